@@ -68,7 +68,7 @@ public sealed interface Message {
 
   /// Reports that the entry at `previousIndex` is missing or differs from the leader's.
   ///
-  /// @param round the number of the request
+  /// @param round the number of the request; 0 if that was of an earlier term
   /// @param conflict where the leader may continue
   record AppendRejected(long term, long round, long previousIndex, Conflict conflict)
       implements Message {}

@@ -20,6 +20,10 @@ import java.util.random.RandomGenerator;
 /// [PreCandidate], [Candidate] and [Leader]; their decisions are in [Rules], their state in
 /// [Server].
 public final class Raft implements Replica {
+  /// The round in the refusal of a request from an earlier term. Its sender may lead the present
+  /// term as well, and would take the round of the request for one of this term.
+  private static final long NO_ROUND = 0;
+
   private final Server server;
   private Role role;
 
@@ -127,12 +131,11 @@ public final class Raft implements Replica {
               from,
               new AppendRejected(
                   server.term(),
-                  append.round(),
+                  NO_ROUND,
                   append.previous().index(),
                   new Conflict(0, last + 1, last)));
       case InstallSnapshot piece ->
-          server.outbox.send(
-              from, new SnapshotReply(server.term(), piece.last(), 0, piece.round()));
+          server.outbox.send(from, new SnapshotReply(server.term(), piece.last(), 0, NO_ROUND));
       case ReadIndex question ->
           server.outbox.send(
               from, new ReadIndexReply(server.term(), question.read(), ReadIndexReply.REFUSED));

@@ -80,6 +80,20 @@ final class ReadsTest {
     assertThat(answer).containsExactly(query(1, "q"));
   }
 
+  /// Rounds begin anew in each term, and the same server may lead twice.
+  @Test
+  void theRefusalOfAHeartbeatOfAnEarlierTermConfirmsNothing() {
+    Subject n1 = leader(INDEX, 3);
+    long round = Subject.messages(n1.read("q"), N2, AppendEntries.class).getFirst().round();
+    List<Effect> refusal =
+        follower(INDEX, 3).receive(N2, new AppendEntries(4, LogPosition.ZERO, List.of(), 0, round));
+
+    List<Effect> effects =
+        n1.receive(N2, Subject.messages(refusal, N2, Message.AppendRejected.class).getFirst());
+
+    assertThat(Subject.only(effects, Query.class)).isEmpty();
+  }
+
   /// The same answer twice is one answer.
   @Test
   void theSameAnswerTwiceIsNoMajority() {
