@@ -128,18 +128,37 @@ final class RandomPlan {
       for (int i = 0; i < count; i++) {
         repeated(fault(), draw.time(part * elections), lines);
       }
+      if (draw.isIn(30)) {
+        lateMessages(draw.time(part * elections), lines);
+      }
     }
     lines.add("end:");
     lines.add("  at: " + draw.time(parts * elections));
     if (canStay && nodes > 2) {
-      lines.add(
-          "  stays: "
-              + draw.any(
-                  "\"kill:target=minority\"",
-                  "\"isolate:target=one,direction=inbound\"",
-                  "\"isolate:target=one,direction=outbound\""));
+      lines.add("  stays: \"%s\"".formatted(lasting()));
     }
     return String.join("\n", lines) + "\n";
+  }
+
+  /// Draws a fault of a minority, which the others have to tolerate for good.
+  private String lasting() {
+    return draw.isIn(25)
+        ? "kill:target=minority"
+        : "isolate:target=%s,direction=%s"
+            .formatted(draw.any("leader", "one"), draw.any("inbound", "inbound", "outbound"));
+  }
+
+  /// Adds moments in which messages are delayed for so long that they arrive in a later term. In
+  /// between the network is fast, so that the cluster goes on without them.
+  private void lateMessages(String until, List<String> lines) {
+    String fault =
+        "unreliable:target=%s,drop=0%%,duplicate=50%%,reorder=0%%,delay=0s..%s"
+            .formatted(draw.any("all", "majority", "one"), draw.time(draw.any(3, 6)));
+    if (isPossible(fault)) {
+      lines.add(
+          "      - {fault: \"%s\", for: %s, calm: %s, until: %s}"
+              .formatted(fault, draw.range(0.1, 1), draw.range(0.3, 2), until));
+    }
   }
 
   /// Adds a leader that hears others late, is frozen meanwhile, and goes on at about the time at

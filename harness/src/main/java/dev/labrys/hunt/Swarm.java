@@ -53,7 +53,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     Draw draw = new Draw(from.stream("run"), drawn.electionTimeout().toNanos());
     boolean isReal = cluster.deployment() != Deployment.SIMULATION;
     Times times = isReal ? Times.ofRealCluster(draw) : Times.ofSimulation(draw);
-    boolean canStay = hasBothChecks(drawn) && draw.isIn(25);
+    boolean canStay = hasBothChecks(drawn) && draw.isIn(50);
     if (canStay) {
       times = times.withGone((drawn.nodes() - 1) / 2);
     }

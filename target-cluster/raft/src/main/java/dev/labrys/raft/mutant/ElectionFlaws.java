@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /// Mistakes in elections and terms that are made between a server and its shell.
 final class ElectionFlaws {
@@ -90,15 +91,15 @@ final class ElectionFlaws {
     return (id, options, stored, random) ->
         new MutantReplica(
             ReplicaFactory.RAFT.open(id, options, stored, random),
-            new RestartsTimerAlways(options.electionMaxNanos()));
+            new RestartsTimerAlways(() -> Rules.RAFT.electionTimeoutNanos(options, random)));
   }
 
   private static final class RestartsTimerAlways implements MutantReplica.Flaw {
-    private final long timeoutNanos;
+    private final LongSupplier timeoutNanos;
     private long now;
-    private long untilNanos;
+    private long deadlineNanos;
 
-    private RestartsTimerAlways(long timeoutNanos) {
+    private RestartsTimerAlways(LongSupplier timeoutNanos) {
       this.timeoutNanos = timeoutNanos;
     }
 
@@ -109,17 +110,17 @@ final class ElectionFlaws {
 
     @Override
     public List<Effect> wanted(Input input, List<Effect> effects, Replica raft) {
-      if (input instanceof Input.Received) {
-        untilNanos = now + timeoutNanos;
+      for (Effect effect : effects) {
+        if (effect instanceof Effect.SetTimer(long atNanos)) {
+          deadlineNanos = atNanos;
+        }
       }
-      return raft.status().role() == Status.RoleName.LEADER
-          ? effects
-          : effects.stream()
-              .map(effect ->
-                  effect instanceof Effect.SetTimer(long atNanos)
-                      ? new Effect.SetTimer(Math.max(atNanos, untilNanos))
-                      : effect)
-              .toList();
+      if (!(input instanceof Input.Received) || raft.status().role() == Status.RoleName.LEADER) {
+        return effects;
+      }
+      List<Effect> all = new ArrayList<>(effects);
+      all.add(new Effect.SetTimer(Math.max(deadlineNanos, now + timeoutNanos.getAsLong())));
+      return all;
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /// Checks terms, votes and leaders: [Invariant#ELECTION_SAFETY], [Invariant#MONOTONE_TERM],
-/// [Invariant#VOTE_DURABILITY] and [Invariant#VOTE_GRANTING].
+/// [Invariant#STALE_TERM_REJECTION], [Invariant#VOTE_DURABILITY] and [Invariant#VOTE_GRANTING].
 final class ElectionInvariants {
   /// The number of terms whose leaders are remembered.
   private static final int REMEMBERED_TERMS = 1 << 12;
@@ -117,6 +117,41 @@ final class ElectionInvariants {
           last,
           candidate,
           request.last());
+    }
+  }
+
+  /// Checks that a message of an earlier term had no effect that only the present term may have.
+  void received(Status status, ServerId from, Message message, List<Effect> effects) {
+    // Servers that grant a pre-vote may stay in an earlier term, and TimeoutNow begins a new one.
+    if (message.term() >= status.term()
+        || (message instanceof Message.VoteReply reply
+            && reply.campaign() == Message.Campaign.PRE_VOTE)
+        || message instanceof Message.TimeoutNow) {
+      return;
+    }
+    // The timer also serves heartbeats, and requests that are given up.
+    boolean isElectionTimer =
+        status.role() != Status.RoleName.LEADER
+            && effects.stream().noneMatch(Effect.Answer.class::isInstance);
+    for (Effect effect : effects) {
+      String reaction =
+          switch (effect) {
+            case Effect.Apply apply -> "commits entry " + apply.entry().position();
+            case Effect.Query query -> "answers read " + query.request();
+            case Effect.SetTimer _ when isElectionTimer -> "restarts its election timer";
+            default -> "";
+          };
+      if (!reaction.isEmpty()) {
+        throw violations.between(
+            Invariant.STALE_TERM_REJECTION,
+            List.of(status.id(), from),
+            "%s is in term %d, and %s because of a message that %s sent in term %d",
+            status.id(),
+            status.term(),
+            reaction,
+            from,
+            message.term());
+      }
     }
   }
 

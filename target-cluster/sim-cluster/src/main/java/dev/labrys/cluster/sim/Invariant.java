@@ -23,6 +23,9 @@ public enum Invariant {
   MONOTONE_COMMIT_INDEX("Monotone Commit Index", "Figure 2, commitIndex"),
   /// The term of a server never decreases, even after a restart.
   MONOTONE_TERM("Monotone Term", "§5.1 and Figure 2, currentTerm"),
+  /// A message of an earlier term is refused or ignored: it commits nothing, confirms no read, and
+  /// does not put off an election.
+  STALE_TERM_REJECTION("Stale Term Rejection", "§5.1 and Figure 2, Rules for Servers"),
   /// A server votes for at most one candidate in a term, even after a restart.
   VOTE_DURABILITY("Vote Durability", "§5.2 and Figure 2, votedFor"),
   /// A server that has not voted in a term votes for a candidate whose log is up-to-date.

@@ -99,6 +99,9 @@ public final class Invariants implements Observer {
     }
     logs.stepped(status);
     commits.stepped(status, replica.log());
+    if (input instanceof Input.Received(ServerId from, Message message)) {
+      elections.received(status, from, message, effects);
+    }
   }
 
   private void ordered(Status status, Effect effect) {

@@ -11,6 +11,7 @@ import dev.labrys.raft.Input;
 import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.Message;
 import dev.labrys.raft.Message.Campaign;
+import dev.labrys.raft.RequestId;
 import dev.labrys.raft.ServerId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,28 @@ final class ElectionInvariantsTest {
   @Test
   void aLeaderMayLeadAgainInALaterTerm() {
     script.elect(1, 1, 2).restart(1).elect(1, 2, 2).stepDown(1).elect(1, 3, 3);
+  }
+
+  @Test
+  void onlyAReplyOfThePresentTermConfirmsARead() {
+    Effect read = new Effect.Query(new RequestId(1), Bytes.of("q"));
+    script
+        .elect(1, 2, 2)
+        .step(1, new Input.Received(N2, new Message.AppendAccepted(2, 1, 0)), read);
+
+    assertViolated(
+        Invariant.STALE_TERM_REJECTION,
+        () -> script.step(1, new Input.Received(N2, new Message.AppendAccepted(1, 1, 0)), read));
+  }
+
+  @Test
+  void onlyAHeartbeatOfThePresentTermPutsOffAnElection() {
+    Effect timer = new Effect.SetTimer(1);
+    script.elect(1, 2, 2).step(2, new Input.Received(N1, heartbeat(2)), timer);
+
+    assertViolated(
+        Invariant.STALE_TERM_REJECTION,
+        () -> script.step(2, new Input.Received(N3, heartbeat(1)), timer));
   }
 
   @Test
