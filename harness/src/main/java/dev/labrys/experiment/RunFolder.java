@@ -105,6 +105,11 @@ public record RunFolder(Path path) {
     return path.resolve("schedule.txt");
   }
 
+  /// The last line of the story of a shrunk run: from when on its violation was likely.
+  public Path likelihood() {
+    return path.resolve("likelihood.txt");
+  }
+
   /// The logs and data of the nodes.
   public Path nodes() {
     return path.resolve("nodes");

@@ -59,7 +59,7 @@ public final class RunJudge {
             events.stallsToShow(),
             new RunReport.Setup(configuration(kept), Versions.read(kept), findings.remarks()));
     ResultsJson.of(report, fingerprint, stamp).write(folder.results());
-    String story = report.mainViolation().isPresent() ? Story.of(report) : "";
+    String story = report.mainViolation().isPresent() ? Story.of(report, folder) : "";
     WholeFile.write(folder.report(), out -> RunPage.write(report, story, out));
     return report;
   }

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -63,6 +64,11 @@ final class SimRun {
   }
 
   void perform(Recording recording) throws IOException {
+    perform(recording, _ -> {});
+  }
+
+  /// @param atStart receives the simulation when the run begins
+  void perform(Recording recording, Consumer<Simulation> atStart) throws IOException {
     FaultPlan plan = FaultPlan.of(experiment, SimCluster.CAPABILITIES);
     RaftOptions raft = RaftSetup.parse(experiment.cluster().raftOptions()).options();
     Seed seed = new Seed(experiment.seed());
@@ -77,6 +83,7 @@ final class SimRun {
     context.progress().step("preparing");
     AsyncClient first = StoreClient.of(simulation, clientOptions());
     RunCourse.prepare(context, action -> invoke(simulation, first, action));
+    atStart.accept(simulation);
     long origin = simulation.nowNanos();
     SimTimeline timeline = new SimTimeline(simulation, origin);
     try (Recorder recorder = recording.open(timeline::nowNanos)) {

@@ -6,6 +6,11 @@ import dev.labrys.history.Outcome;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.report.RunReport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +24,10 @@ import java.util.stream.Stream;
 /// contradict each other.
 public final class Story {
   private static final int MOST_SENTENCES = 20;
+  private static final int LONGEST_LINE = 500;
+
+  /// The width of the column of times.
+  private static final int INDENT = 12;
 
   /// Operations that take longer are told with their length.
   private static final long LONG_NANOS = 100_000_000;
@@ -75,8 +84,19 @@ public final class Story {
         story.essence().stream()
             .map(each -> String.format(Locale.ROOT, "%8.3f s  %s", each.nanos() / 1e9, each.text()))
             .collect(Collectors.toCollection(ArrayList::new));
-    lines.add("            " + end);
+    lines.add(" ".repeat(INDENT) + end);
     return String.join("\n", lines) + "\n";
+  }
+
+  /// Returns the story of the run in `folder`, with what shrinking has found out about it.
+  public static String of(RunReport report, RunFolder folder) throws IOException {
+    if (!Files.isRegularFile(folder.likelihood(), LinkOption.NOFOLLOW_LINKS)) {
+      return of(report);
+    }
+    try (InputStream in = Files.newInputStream(folder.likelihood())) {
+      return of(report)
+          + new String(in.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8).indent(INDENT);
+    }
   }
 
   /// Returns the operations, and the last of what happened before they ended.

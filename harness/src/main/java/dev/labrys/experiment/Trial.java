@@ -10,6 +10,7 @@ import dev.labrys.report.RunReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// A simulated run without files, for callers that need many.
@@ -38,7 +39,7 @@ public record Trial(
   /// @throws IOException if the cluster could not be prepared for the workload
   public static Trial of(Experiment experiment) throws IOException {
     RunContext context = new RunContext(experiment);
-    return of(context, SimRun.of(context));
+    return of(context, SimRun.of(context), _ -> {});
   }
 
   /// Performs a run of `experiment` and judges it.
@@ -49,7 +50,7 @@ public record Trial(
       Experiment experiment, RaftVariant variant, Function<SimulationOptions, Simulation> builder)
       throws IOException {
     RunContext context = new RunContext(experiment);
-    return of(context, new SimRun(context, variant, builder));
+    return of(context, new SimRun(context, variant, builder), _ -> {});
   }
 
   /// Judges the run in a folder, which stays as it is.
@@ -61,9 +62,10 @@ public record Trial(
     return of(experiment, RunHistory.read(folder.history(), new RunContext(experiment).workload()));
   }
 
-  private static Trial of(RunContext context, SimRun run) throws IOException {
+  private static Trial of(RunContext context, SimRun run, Consumer<Simulation> atStart)
+      throws IOException {
     RunHistory.Reading reading = new RunHistory.Reading(context.workload(), "");
-    run.perform(clock -> Recorder.to(event -> reading.add(event, 0), clock));
+    run.perform(clock -> Recorder.to(event -> reading.add(event, 0), clock), atStart);
     return of(context.experiment(), reading.done());
   }
 
@@ -76,5 +78,17 @@ public record Trial(
         findings,
         read.whole(),
         RunReport.Reign.changes(events.reigns()));
+  }
+
+  /// Performs a run of `experiment` that takes another course after `nanos`, and judges it.
+  ///
+  /// @param future the number of that course, from 1
+  /// @throws IOException if the cluster could not be prepared for the workload
+  public static Trial diverging(Experiment experiment, long nanos, int future) throws IOException {
+    RunContext context = new RunContext(experiment);
+    return of(
+        context,
+        SimRun.of(context),
+        simulation -> simulation.after(nanos, () -> simulation.diverge(future)));
   }
 }

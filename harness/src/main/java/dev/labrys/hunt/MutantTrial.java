@@ -22,14 +22,15 @@ public record MutantTrial(Mutant mutant, List<Result> hunts) {
   /// The first lines of a table in Markdown.
   public static final String HEADING =
       """
-      | Mistake | Found | Median time | Median runs | By |
-      |---|--:|--:|--:|---|
+      | Mistake | Found | Median time | Median runs | Seed | By |
+      |---|--:|--:|--:|--:|---|
       """;
 
   /// A hunt that ended with the first violation, or without one.
   ///
+  /// @param seed with which `labrys hunt` repeats it
   /// @param properties the violated properties; empty if none was found
-  public record Result(double seconds, long runs, List<String> properties) {}
+  public record Result(long seed, double seconds, long runs, List<String> properties) {}
 
   public MutantTrial {
     hunts =
@@ -61,6 +62,7 @@ public record MutantTrial(Mutant mutant, List<Result> hunts) {
       }
       results.add(
           new Result(
+              number,
               (System.nanoTime() - start) / 1e9,
               state.runs(),
               state.found().stream().map(found -> found.failure().property()).toList()));
@@ -83,13 +85,14 @@ public record MutantTrial(Mutant mutant, List<Result> hunts) {
     boolean isFound = !median.properties().isEmpty();
     return String.format(
         Locale.ROOT,
-        "| %s%s | %d of %d | %s | %s | %s |%n",
+        "| %s%s | %d of %d | %s | %s | %s | %s |%n",
         mutant.description(),
         mutant.isRight() ? " (which is right)" : "",
         found(),
         hunts.size(),
         isFound ? String.format(Locale.ROOT, "%.1f s", median.seconds()) : "–",
         isFound ? Long.toString(median.runs()) : "–",
+        isFound ? Long.toString(median.seed()) : "–",
         hunts.stream()
             .flatMap(hunt -> hunt.properties().stream())
             .distinct()

@@ -1,5 +1,6 @@
 package dev.labrys.hunt;
 
+import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Experiment;
 import dev.labrys.experiment.RunFolder;
 import dev.labrys.experiment.RunJudge;
@@ -20,7 +21,13 @@ public record Reproduction(RunFolder folder, RunReport report, String story) {
       throws IOException {
     RunFolder folder = trials.folder(experiment);
     RunReport report = RunJudge.judge(folder);
-    String story = Story.of(report);
+    if (experiment.cluster().deployment() == Deployment.SIMULATION) {
+      Files.writeString(
+          folder.likelihood(),
+          new Likelihood(trials, experiment, failure).describe(report.run().durationNanos()));
+      report = RunJudge.judge(folder);
+    }
+    String story = Story.of(report, folder);
     Path path = folder.path();
     Files.writeString(path.resolve("story.txt"), story);
     Files.writeString(

@@ -8,6 +8,7 @@ import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.Experiment;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
+import dev.labrys.history.Operation;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Schedule;
 import java.io.IOException;
@@ -50,6 +51,8 @@ final class HuntTest {
       strings = {
         "vote-not-stored",
         "ignores-later-terms",
+        "restarts-timer-always",
+        "counts-old-copies",
         "log-not-stored",
         "commits-old-terms",
         "reads-locally",
@@ -88,6 +91,26 @@ final class HuntTest {
   }
 
   @Test
+  void otherFuturesHaveTheSamePast() throws Exception {
+    Experiment experiment = swarm().draw(1);
+    long moment = TimeUnit.SECONDS.toNanos(1);
+
+    List<Long> usual = returns(Trial.of(experiment));
+    List<Long> other = returns(Trial.diverging(experiment, moment, 1));
+
+    assertThat(other)
+        .isNotEqualTo(usual)
+        .isNotEqualTo(returns(Trial.diverging(experiment, moment, 2)));
+    assertThat(other.stream().filter(time -> time < moment))
+        .isNotEmpty()
+        .isEqualTo(usual.stream().filter(time -> time < moment).toList());
+  }
+
+  private static List<Long> returns(Trial trial) {
+    return trial.history().operations().stream().map(Operation::returnTime).toList();
+  }
+
+  @Test
   void aViolationIsShrunkToAStory() throws Exception {
     Hunt.Found found = hunt(swarm("mutant=never-syncs"), 500, 1, true).found().getFirst();
     Trials trials = trials();
@@ -99,6 +122,7 @@ final class HuntTest {
     assertThat(Schedule.parse(smallest.nemesis().schedule()).entries()).hasSizeLessThan(4);
     assertThat(Trial.of(kept.folder()).conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(kept.story()).contains("loses power", found.failure().property());
+    assertThat(kept.folder().report()).content().contains("of 20 runs with other timing");
     assertThat(kept.folder().path().resolve("ViolationTest.java"))
         .content()
         .contains("./labrys run --deploy simulation");

@@ -21,6 +21,11 @@ final class SimRandom implements RandomGenerator {
     return new SimRandom(seed.stream(name).nextLong());
   }
 
+  /// Continues with other numbers, which depend on `future`.
+  void diverge(long future) {
+    state = nextLong() + future;
+  }
+
   @Override
   public long nextLong() {
     state += GOLDEN;

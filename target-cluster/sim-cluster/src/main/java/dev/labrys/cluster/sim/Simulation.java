@@ -25,6 +25,8 @@ public final class Simulation {
   private final Observer observer;
   private final List<SimServer> servers = new ArrayList<>();
   private final SimNetwork network;
+  private final List<SimRandom> randoms = new ArrayList<>();
+  private long future;
   private int clients;
   private int processes;
 
@@ -161,7 +163,20 @@ public final class Simulation {
 
   /// Returns the random numbers of `consumer` for the purpose `name`.
   RandomGenerator random(String consumer, String name) {
-    return SimRandom.of(seed, consumer + " " + name);
+    SimRandom random = SimRandom.of(seed, consumer + " " + name);
+    if (future != 0) {
+      random.diverge(future);
+    }
+    randoms.add(random);
+    return random;
+  }
+
+  /// Continues from the present state with other timeouts, delays and losses.
+  ///
+  /// @param number of the other future, from 1
+  public void diverge(long number) {
+    future = number;
+    randoms.forEach(random -> random.diverge(number));
   }
 
   /// Returns random numbers for the user of this simulation.
