@@ -1,5 +1,9 @@
 package dev.labrys.raft.mutant;
 
+import static dev.labrys.raft.mutant.HeldOutFlaws.doing;
+import static dev.labrys.raft.mutant.HeldOutFlaws.hearing;
+import static dev.labrys.raft.mutant.HeldOutFlaws.recovering;
+import static dev.labrys.raft.mutant.MutantReplica.ruledBy;
 import static dev.labrys.raft.mutant.MutantReplica.with;
 
 import dev.labrys.raft.Entry;
@@ -19,9 +23,9 @@ import java.util.stream.Collectors;
 /// @param name for the option `mutant`
 /// @param description the mistake, as a sentence without its full stop
 /// @param options options of Raft that belong to it
-/// @param isRight whether it only looks like a mistake, so that no test may report it
+/// @param kind what it is used for
 public record Mutant(
-    String name, String description, List<String> options, RaftVariant variant, boolean isRight) {
+    String name, String description, List<String> options, RaftVariant variant, Kind kind) {
   private static final List<Mutant> ALL = new ArrayList<>();
 
   static {
@@ -118,7 +122,7 @@ public record Mutant(
     replica(
         "commits-unverified",
         "Commits as far as the leader, whatever its own log has",
-        MutantReplica.ruledBy(MutantRules::commitsUnverified));
+        ruledBy(MutantRules::commitsUnverified));
     replica(
         "counts-itself-early", "Counts its own copy before that is stored", MutantReplica.hasty());
     replica("applies-twice", "Applies some entries twice", with(MutantFlaws.AppliesTwice::new));
@@ -177,6 +181,59 @@ public record Mutant(
         "Answers a request with whatever got to its index",
         with(MutantFlaws.WaitsForIndex::new));
 
+    // Held out
+    heldOut("votes-by-stored-log", "Votes without regard to entries that it is writing")
+        .add(with(HeldOutFlaws.VotesByStoredLog::new));
+    heldOut("stands-once", "Has no timeout as a candidate").add(hearing(HeldOutFlaws::standsOnce));
+    heldOut("ignores-refused-pre-votes", "Does not learn the term from a refused pre-vote")
+        .add(hearing(HeldOutFlaws::ignoresRefusedPreVotes));
+    heldOut("clears-vote", "Clears its vote when it hears a leader")
+        .add(ruledBy(HeldOutRules.ClearsVote::new));
+    heldOut("follows-old-leaders", "Takes entries from leaders of earlier terms")
+        .add(hearing(HeldOutFlaws::followsOldLeaders));
+    heldOut("looks-up-compacted", "Looks up a previous entry that a snapshot has replaced")
+        .add(ruledBy(HeldOutRules.LooksUpCompacted::new));
+    heldOut("searches-past-snapshot", "Searches for a conflict beyond the start of its log")
+        .add(ruledBy(HeldOutRules.SearchesPastSnapshot::new));
+    heldOut("no-first-entry", "Commits nothing as a new leader until a client asks")
+        .options("no-op=false", "reads=log")
+        .add(RaftVariant.CORRECT);
+    heldOut("commits-at-start", "Takes its whole log for committed when it starts")
+        .add(with(HeldOutFlaws.CommitsAtStart::new));
+    heldOut("forgets-own-copy", "Does not count its own copy")
+        .add(hearing(HeldOutFlaws::forgetsOwnCopy));
+    heldOut("loses-vote-with-log", "Loses term and vote if a snapshot has emptied its log")
+        .add(recovering(HeldOutFlaws::losesVoteWithLog));
+    heldOut("drops-last-entry", "Takes its last stored entry for a torn one")
+        .add(recovering(HeldOutFlaws::dropsLastEntry));
+    heldOut("accepts-from-memory", "Confirms unstored entries in answer to a heartbeat")
+        .add(with(HeldOutFlaws.AcceptsFromMemory::new));
+    heldOut("leader-reads-alone", "Answers reads for as long as it believes that it leads")
+        .add(with(HeldOutFlaws.LeaderReadsAlone::new));
+    heldOut("keeps-lease", "Keeps its lease when it hands over")
+        .options("reads=lease", "check-quorum=true")
+        .add(with(HeldOutFlaws.KeepsLease::new));
+    heldOut("reads-before-applying", "Does not wait for the index of a read as a follower")
+        .add(hearing(HeldOutFlaws::readsBeforeApplying));
+    heldOut("sends-no-snapshots", "Sends no snapshot to a follower that needs one")
+        .add(doing(HeldOutFlaws::sendsNoSnapshots));
+    heldOut("mislabels-snapshots", "Reads the index of a snapshot later than its state")
+        .add(hearing(HeldOutFlaws::mislabelsSnapshots));
+    heldOut("loses-snapshot-term", "Starts without the term of its snapshot")
+        .add(recovering(HeldOutFlaws::losesSnapshotTerm));
+    heldOut("saves-latest-members", "Stores uncommitted members with a snapshot")
+        .add(doing(HeldOutFlaws::savesLatestMembers));
+    heldOut("old-cluster-elects", "Is elected by the old members alone during a change")
+        .add(ruledBy(HeldOutRules.OldClusterElects::new));
+    heldOut("leaves-early", "Stops standing for election before its removal is committed")
+        .add(hearing(HeldOutFlaws::leavesEarly));
+    heldOut("denies-open-requests", "Reports waiting requests as failed when it is deposed")
+        .add(doing(HeldOutFlaws::deniesOpenRequests));
+    heldOut("executes-late-copies", "Executes a request again once its answer is forgotten")
+        .add(sessionsWith(HeldOutSessions.Mistake.LATE_COPIES));
+    heldOut("reuses-session-numbers", "Numbers sessions by a counter that is in no snapshot")
+        .add(sessionsWith(HeldOutSessions.Mistake.REUSED_NUMBERS));
+
     // Variants that are right
     right("votes-once", "Does not repeat a vote").add(rule(MutantRules.VOTES_ONCE));
     right("sends-twice", "Sends each message twice")
@@ -195,12 +252,27 @@ public record Mutant(
     options = List.copyOf(options);
   }
 
+  /// The use of a mutant.
+  public enum Kind {
+    /// A mistake with which hunts were tuned.
+    TUNING,
+    /// A mistake that was planted without knowledge of hunts, to measure them.
+    HELD_OUT,
+    /// A variant that only looks like a mistake.
+    CORRECT
+  }
+
+  /// Returns whether it only looks like a mistake, so that no test may report it.
+  public boolean isRight() {
+    return kind == Kind.CORRECT;
+  }
+
   /// Collects the properties of a mutant.
   private static final class Builder {
     private final String name;
     private final String description;
     private List<String> options = List.of();
-    private boolean isRight;
+    private Kind kind = Kind.TUNING;
 
     private Builder(String name, String description) {
       this.name = name;
@@ -212,15 +284,29 @@ public record Mutant(
       return this;
     }
 
+    void add(ReplicaFactory replicas) {
+      add(variant(replicas));
+    }
+
     void add(RaftVariant variant) {
-      ALL.add(new Mutant(name, description, options, variant, isRight));
+      ALL.add(new Mutant(name, description, options, variant, kind));
     }
   }
 
   private static Builder right(String name, String description) {
     Builder builder = new Builder(name, description);
-    builder.isRight = true;
+    builder.kind = Kind.CORRECT;
     return builder;
+  }
+
+  private static Builder heldOut(String name, String description) {
+    Builder builder = new Builder(name, description);
+    builder.kind = Kind.HELD_OUT;
+    return builder;
+  }
+
+  private static RaftVariant sessionsWith(HeldOutSessions.Mistake mistake) {
+    return new RaftVariant(ReplicaFactory.RAFT, inside -> new HeldOutSessions(inside, mistake));
   }
 
   private static RaftVariant rule(Rules rules) {

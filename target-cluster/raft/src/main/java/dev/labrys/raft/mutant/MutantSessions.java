@@ -59,7 +59,7 @@ final class MutantSessions implements StateMachine {
     return new SessionAnswer.Executed(answer);
   }
 
-  private static SessionCommand parse(Bytes bytes) {
+  static SessionCommand parse(Bytes bytes) {
     try {
       return SessionCommand.of(bytes);
     } catch (WireFormatException malformed) {
