@@ -19,13 +19,6 @@ import java.util.stream.Collectors;
 /// @param hunts in order of their length
 public record MutantTrial(Mutant mutant, List<Result> hunts) {
 
-  /// The first lines of a table in Markdown.
-  public static final String HEADING =
-      """
-      | Mistake | Found | Median time | Median runs | Seed | By |
-      |---|--:|--:|--:|--:|---|
-      """;
-
   /// A hunt that ended with the first violation, or without one.
   ///
   /// @param seed with which `labrys hunt` repeats it
@@ -79,15 +72,33 @@ public record MutantTrial(Mutant mutant, List<Result> hunts) {
     return mutant.isRight() && found() > 0;
   }
 
+  /// Returns the title and the first lines of the table for one kind of mutants, in Markdown.
+  public static String heading(Mutant.Kind kind) {
+    String title =
+        switch (kind) {
+          case TUNING -> "Mistakes with which hunts were tuned";
+          case HELD_OUT -> "Mistakes that were kept out of tuning";
+          case CORRECT -> "Correct variants, which must not be found";
+        };
+    return """
+
+    ### %s
+
+    | Name | Description | Found | Median time | Runs | Seed | By |
+    |---|---|--:|--:|--:|--:|---|
+    """
+        .formatted(title);
+  }
+
   /// Returns the line of the table.
   public String row() {
     Result median = hunts.get((hunts.size() - 1) / 2);
     boolean isFound = !median.properties().isEmpty();
     return String.format(
         Locale.ROOT,
-        "| %s%s | %d of %d | %s | %s | %s | %s |%n",
+        "| `%s` | %s | %d of %d | %s | %s | %s | %s |%n",
+        mutant.name(),
         mutant.description(),
-        mutant.isRight() ? " (which is right)" : "",
         found(),
         hunts.size(),
         isFound ? String.format(Locale.ROOT, "%.1f s", median.seconds()) : "–",

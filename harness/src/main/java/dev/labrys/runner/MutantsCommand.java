@@ -10,7 +10,10 @@ import dev.labrys.hunt.Trials;
 import dev.labrys.raft.mutant.Mutant;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -90,9 +93,12 @@ final class MutantsCommand implements Callable<Integer> {
     CountDownLatch end = new CountDownLatch(1);
     terminal.onInterrupt(trials::stop, end);
     try {
-      terminal.print(MutantTrial.HEADING);
+      Set<Mutant.Kind> begun = EnumSet.noneOf(Mutant.Kind.class);
       boolean isFalseAlarm = false;
       for (Mutant mutant : mutants) {
+        if (begun.add(mutant.kind())) {
+          terminal.print(MutantTrial.heading(mutant.kind()));
+        }
         MutantTrial trial = MutantTrial.of(mutant, cluster, trials, time, repeat);
         if (trials.isStopped()) {
           break;
@@ -109,7 +115,7 @@ final class MutantsCommand implements Callable<Integer> {
 
   private List<Mutant> mutants() {
     try {
-      return names.isEmpty() ? Mutant.all() : names.stream().map(Mutant::named).toList();
+      return names.isEmpty() ? Mutant.all() : names.stream().map(Mutant::named).sorted(Comparator.comparing(Mutant::kind)).toList();
     } catch (IllegalArgumentException unknown) {
       throw CommandFailure.usage(Diagnosis.messageOf(unknown));
     }
