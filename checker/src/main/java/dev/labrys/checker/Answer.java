@@ -10,9 +10,20 @@ sealed interface Answer {
 
   /// No linearization exists. `operations` are those that contradict each other, if the procedure
   /// knows them; the contradiction is complete by the last of their returns.
+  ///
+  /// @param isProof whether `reason` and `operations` convince a reader without the rest; the last
+  ///   of them is then the one that is not possible
   // As above.
   @SuppressWarnings("ArrayRecordComponent")
-  record Contradiction(String reason, int[] operations) implements Answer {}
+  record Contradiction(String reason, int[] operations, boolean isProof) implements Answer {
+    Contradiction(String reason, int[] operations) {
+      this(reason, operations, false);
+    }
+
+    static Contradiction provedBy(String reason, int... operations) {
+      return new Contradiction(reason, operations, true);
+    }
+  }
 
   /// No decision within the given steps; the search can continue.
   record Undecided() implements Answer {

@@ -1,7 +1,5 @@
 package dev.labrys.checker;
 
-import java.util.function.IntPredicate;
-
 /// The operations that a search has not linearized, in order of call: a linked list from which
 /// operations are removed, and to which they are restored in reverse order. The first few are those
 /// open now.
@@ -15,17 +13,12 @@ final class CallOrder {
   private final int[] previous;
 
   CallOrder(SearchSpace space) {
-    this(space.size, space::isRequired);
-  }
-
-  /// @param contains whether an operation, of `size`, is one of those to remember
-  CallOrder(int size, IntPredicate contains) {
-    end = size;
+    end = space.size;
     next = new int[end + 1];
     previous = new int[end + 1];
     int last = end;
     for (int i = 0; i < end; i++) {
-      if (contains.test(i)) {
+      if (space.isRequired(i)) {
         next[last] = i;
         previous[i] = last;
         last = i;

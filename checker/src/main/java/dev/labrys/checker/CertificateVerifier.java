@@ -4,6 +4,7 @@ import dev.labrys.history.Operation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Verifies a linearization: the independent check of every history found valid. Takes linear time,
 /// and does not depend on the algorithm that found the linearization.
@@ -12,30 +13,39 @@ final class CertificateVerifier {
 
   /// Checks that `order` is a linearization of `partition`, and throws if it is not.
   static <S> void verify(Model<S> model, Partition partition, int[] order) {
+    String mistake = findMistake(model, partition, order);
+    if (mistake != null) {
+      throw new IllegalStateException(mistake);
+    }
+  }
+
+  /// Returns why `order` is no linearization of `partition`; null if it is one.
+  static <S> @Nullable String findMistake(Model<S> model, Partition partition, int[] order) {
     boolean[] seen = new boolean[partition.size()];
     Set<S> states = Set.of(model.initial());
     int latestCall = -1;
     for (int index : order) {
       if (seen[index]) {
-        throw wrong(partition, index, "takes effect twice");
+        return wrong(partition, index, "takes effect twice");
       }
       seen[index] = true;
       // An operation must not have returned before one that is earlier in the order was
       // called.
       if (partition.returnAt(index) < latestCall) {
-        throw wrong(partition, index, "returned before an operation ordered earlier was called");
+        return wrong(partition, index, "returned before an operation ordered earlier was called");
       }
       latestCall = Math.max(latestCall, partition.callAt(index));
       states = after(model, states, partition.call(index));
       if (states.isEmpty()) {
-        throw wrong(partition, index, "can't answer so in any state that is possible there");
+        return wrong(partition, index, "can't answer so in any state that is possible there");
       }
     }
     for (int index = 0; index < partition.size(); index++) {
       if (partition.isRequired(index) && !seen[index]) {
-        throw wrong(partition, index, "returned but never takes effect");
+        return wrong(partition, index, "returned but never takes effect");
       }
     }
+    return null;
   }
 
   private static <S> Set<S> after(Model<S> model, Set<S> states, Call call) {
@@ -50,10 +60,9 @@ final class CertificateVerifier {
     return next;
   }
 
-  private static IllegalStateException wrong(Partition partition, int index, String how) {
+  private static String wrong(Partition partition, int index, String how) {
     Operation operation = partition.operation(index);
-    return new IllegalStateException(
-        "the linearization is wrong: %s by process %d (operation %d) %s"
-            .formatted(partition.call(index), operation.process(), operation.index(), how));
+    return "the linearization is wrong: %s by process %d (operation %d) %s"
+        .formatted(partition.call(index), operation.process(), operation.index(), how);
   }
 }

@@ -14,18 +14,20 @@ final class Competition {
 
   private final List<Search> searches;
   private final Limits limits;
+  private final List<Search> running;
+  private long turn = FIRST_TURN;
+  private long taken;
 
   Competition(List<Search> searches, Limits limits) {
     this.searches = searches;
     this.limits = limits;
+    this.running = new ArrayList<>(searches);
   }
 
   /// Returns the answer, or [Answer.Undecided] after about `most` configurations in each search.
+  /// Another call goes on from there.
   Decision run(long most) {
-    List<Search> running = new ArrayList<>(searches);
     String bound = "no search applies";
-    long turn = FIRST_TURN;
-    long taken = 0;
     while (!running.isEmpty()) {
       if (taken >= most) {
         return decision(Answer.Undecided.INSTANCE, running.get(0));

@@ -30,6 +30,13 @@ final class Explainer<S> {
   private static final long ATTEMPT_TURN = 1_000;
   private static final int NONE = -1;
 
+  /// In longer partitions the proof of a procedure is preferred: a minimal counterexample keeps
+  /// everything that a read of a set or a sum saw.
+  private static final int LONGEST_RELAXED = 200;
+
+  /// In longer partitions, an explanation begins with the operations that a procedure named.
+  static final int LONGEST_HALVED = 1_000;
+
   /// Longer attempts are reduced to the minimal operations.
   private static final int LONGEST_ATTEMPT = 20_000;
 
@@ -51,10 +58,13 @@ final class Explainer<S> {
   /// confirmed.
   Optional<Counterexample> explain(
       Partition partition, Answer.Contradiction contradiction, Decision decision) {
+    if (contradiction.isProof() && partition.size() > LONGEST_RELAXED) {
+      return Optional.of(asProved(partition, contradiction, decision));
+    }
     Minimizer<S> minimizer = new Minimizer<>(checker, limits);
     // Halving a long history would use up the patience. What the procedure named is a contradiction
     // already, if perhaps not the first.
-    boolean isLong = partition.size() > LONGEST_ATTEMPT;
+    boolean isLong = partition.size() > LONGEST_HALVED;
     Minimizer.@Nullable Minimal named =
         isLong ? minimizer.minimizeNamed(partition, contradiction.operations()) : null;
     int culprit = named != null ? NONE : firstCulprit(partition, contradiction);
@@ -80,6 +90,21 @@ final class Explainer<S> {
             decision.procedure()));
   }
 
+  private Counterexample asProved(
+      Partition partition, Answer.Contradiction proof, Decision decision) {
+    int[] named = proof.operations();
+    return new Counterexample(
+        partition.key(),
+        proof.reason(),
+        partition.operation(named[named.length - 1]),
+        Arrays.stream(named)
+            .mapToObj(partition::operation)
+            .map(each -> new Contribution(each, true, checker.evidence(each)))
+            .toList(),
+        List.of(),
+        decision.procedure());
+  }
+
   private List<Contribution> contributions(Partition minimal) {
     TraceEvidence traces = TraceEvidence.of(minimal, checker.model().shape());
     List<Contribution> contributions = new ArrayList<>(minimal.size());
@@ -103,7 +128,7 @@ final class Explainer<S> {
   /// Returns the operation whose return completes the contradiction. A contradictory prefix stays
   /// contradictory as it grows, so binary search finds it.
   private int firstCulprit(Partition partition, Answer.Contradiction contradiction) {
-    int[] byReturn = byReturn(partition);
+    int[] byReturn = partition.byReturn();
     int high = byReturn.length - 1;
     int last = -1;
     for (int operation : contradiction.operations()) {
@@ -133,18 +158,6 @@ final class Explainer<S> {
   private boolean isContradictory(Partition partition, int culprit) {
     Partition prefix = partition.upTo(partition.returnAt(culprit), checker.model());
     return checker.decide(prefix, limits).answer() instanceof Answer.Contradiction;
-  }
-
-  private static int[] byReturn(Partition partition) {
-    long[] keys = new long[partition.required()];
-    int count = 0;
-    for (int i = 0; i < partition.size(); i++) {
-      if (partition.isRequired(i)) {
-        keys[count++] = ((long) partition.returnAt(i) << 32) | i;
-      }
-    }
-    Arrays.sort(keys);
-    return Arrays.stream(keys).mapToInt(key -> (int) key).toArray();
   }
 
   /// Returns the culprit if it is part of `minimal`, else the last required operation of that to

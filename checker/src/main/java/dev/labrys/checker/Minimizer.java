@@ -20,6 +20,8 @@ final class Minimizer<S> {
   /// harder; one that is too hard is answered no.
   private static final long EFFORT = 1 << 12;
 
+  private static final long EFFORT_OF_TRANSACTIONS = 1 << 14;
+
   private static final int MANY = 64;
 
   private final PartitionChecker<S> checker;
@@ -77,6 +79,25 @@ final class Minimizer<S> {
     return holds ? new Minimal(relax(guess, this::isContradictory), false) : null;
   }
 
+  /// Returns operations around the return number `rank` that contradict each other whatever the
+  /// rest did; none if there are no such.
+  int[] findNear(Partition partition, int rank) {
+    int[] byReturn = partition.byReturn();
+    for (int radius = MANY / 4; radius <= 2 * MANY && !limits.isOver(); radius += radius / 2) {
+      int[] near =
+          Arrays.copyOfRange(
+              byReturn, Math.max(0, rank - radius), Math.min(byReturn.length, rank + radius));
+      Partition relaxed = onlyRequired(partition, near);
+      if (relaxed.size() > MANY * radius) {
+        break;
+      }
+      if (isContradictory(relaxed)) {
+        return near;
+      }
+    }
+    return new int[0];
+  }
+
   private Partition relax(Partition contradictory, Predicate<Partition> isContradictory) {
     Partition smallest = WholeValues.leaveOut(contradictory, checker, isContradictory);
     int chunk = Integer.highestOneBit(Math.max(1, smallest.size()));
@@ -88,7 +109,8 @@ final class Minimizer<S> {
         chunk /= 2;
       }
     }
-    return smallest;
+    // Removals that have become optional may be needless now.
+    return WholeValues.leaveOut(smallest, checker, isContradictory);
   }
 
   /// Makes each chunk of operations optional that the contradiction does not need.
@@ -130,7 +152,8 @@ final class Minimizer<S> {
   }
 
   private boolean isContradictory(Partition partition) {
-    Decision decision = checker.decide(partition, limits, EFFORT);
+    long effort = checker.shape() instanceof Shape.Registers ? EFFORT_OF_TRANSACTIONS : EFFORT;
+    Decision decision = checker.decide(partition, limits, effort);
     return decision.answer() instanceof Answer.Contradiction;
   }
 }

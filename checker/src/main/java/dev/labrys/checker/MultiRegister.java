@@ -94,7 +94,7 @@ record MultiRegister() implements Model<ValueMap<Value>> {
         Value own = written.get(step.key());
         Value before = own != null ? own : seen.putIfAbsent(step.key(), step.value());
         if (before != null && !before.equals(step.value())) {
-          return new Shape.Registers.Other();
+          return new Shape.Registers.Impossible();
         }
       }
     }

@@ -133,6 +133,19 @@ final class Partition {
     return required;
   }
 
+  /// Returns the required operations in order of return.
+  int[] byReturn() {
+    long[] keys = new long[required()];
+    int count = 0;
+    for (int i = 0; i < size(); i++) {
+      if (isRequired(i)) {
+        keys[count++] = ((long) returnAt(i) << 32) | i;
+      }
+    }
+    Arrays.sort(keys);
+    return Arrays.stream(keys).mapToInt(key -> (int) key).toArray();
+  }
+
   Operation operation(int index) {
     return operations[index];
   }

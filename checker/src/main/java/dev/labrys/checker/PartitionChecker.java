@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <S> the state of the model
 final class PartitionChecker<S> {
+  /// The configurations in which a search decides most histories, for each operation.
+  private static final int USUAL_CONFIGURATIONS = 8;
+
   private final Model<S> model;
   private final Shape shape;
   private final Algorithm algorithm;
@@ -79,12 +82,35 @@ final class PartitionChecker<S> {
     // Procedures know by themselves what the history says of optional operations.
     Narrowing narrowing = Narrowing.of(partition, model, shape);
     try {
-      List<Search> searches = searches(narrowing.partition(), limits.memoryBytes());
-      return narrowing.translate(new Competition(searches, limits).run(most));
+      return narrowing.translate(search(narrowing.partition(), limits, most));
     } catch (OutOfMemoryError exhausted) {
       // States may weigh more than the tables reckon with. The searches are garbage by now.
       return new Decision(new Answer.GaveUp(Answer.GaveUp.MEMORY), "searches", 0, 0);
     }
+  }
+
+  /// A search that gets stuck late in a long history goes back through all orders of what came
+  /// before. Mostly the operations at that place contradict each other by themselves.
+  private Decision search(Partition partition, Limits limits, long most) {
+    Competition competition = new Competition(searches(partition, limits.memoryBytes()), limits);
+    long usual = (long) USUAL_CONFIGURATIONS * partition.size();
+    if (shape instanceof Shape.Registers
+        && partition.size() > Explainer.LONGEST_HALVED
+        && most == Long.MAX_VALUE) {
+      Decision first = competition.run(usual);
+      if (first.answer() instanceof Answer.Linearizable) {
+        return first;
+      }
+      int[] near = new Minimizer<>(this, limits).findNear(partition, first.established());
+      if (near.length > 0) {
+        return first.withAnswer(
+            new Answer.Contradiction("no order of the operations explains all answers", near));
+      }
+      if (!(first.answer() instanceof Answer.Undecided)) {
+        return first;
+      }
+    }
+    return competition.run(most);
   }
 
   /// Returns whether a search without a [Guide] finds `minimal` contradictory as well.

@@ -43,7 +43,8 @@ final class PartitionedCheck<S> {
       int[] order = undecided();
       if (threads == 1 || order.length == 1) {
         for (int index : order) {
-          decide(index, effortPerPartition);
+          // The only one delays no other.
+          decide(index, order.length == 1 ? Long.MAX_VALUE : effortPerPartition);
         }
       } else if (order.length > 0) {
         runOnThreads(threads, order, effortPerPartition);

@@ -18,7 +18,7 @@ interface Procedure {
       case Shape.Sequence sequence ->
           switch (sequence.order()) {
             case FIRST_IN_FIRST_OUT, ANY -> new UniqueValueQueue(sequence);
-            case LAST_IN_FIRST_OUT -> new UniqueValueStack(sequence);
+            case LAST_IN_FIRST_OUT -> new UniqueValueStack(sequence, model);
           };
       case Shape.Registers registers -> new SetReads(registers);
       case Shape.Sums sums -> new SumReads(sums, model);

@@ -96,6 +96,33 @@ final class RegisterFacts {
     return fact;
   }
 
+  Value key(int fact) {
+    return registers.get(registerOf[fact]);
+  }
+
+  Value value(int fact) {
+    return valueOf.get(fact);
+  }
+
+  /// Returns for each fact the operations that establish it, in order.
+  ///
+  /// @param callClass of each operation
+  int[][] providers(int[] callClass) {
+    int[] counts = new int[size()];
+    for (int each : callClass) {
+      for (int fact : established[each]) {
+        counts[fact]++;
+      }
+    }
+    int[][] providers = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
+    for (int operation = callClass.length - 1; operation >= 0; operation--) {
+      for (int fact : established[callClass[operation]]) {
+        providers[fact][--counts[fact]] = operation;
+      }
+    }
+    return providers;
+  }
+
   int size() {
     return valueOf.size();
   }
@@ -111,7 +138,17 @@ final class RegisterFacts {
       }
       return ANY;
     }
-    Value seen = accesses[callClass].seen().getOrDefault(registers.get(register), Value.nil());
+    return find(
+        register, accesses[callClass].seen().getOrDefault(registers.get(register), Value.nil()));
+  }
+
+  /// Returns the fact that the register `key` holds `value`; [#NONE] if no call names it.
+  int find(Value key, Value value) {
+    int register = registerNumbers.number(key);
+    return register < registers.size() ? find(register, value) : NONE;
+  }
+
+  private int find(int register, Value seen) {
     int fact = firstFact[register];
     while (fact != NONE && !valueOf.get(fact).equals(seen)) {
       fact = nextFact[fact];

@@ -70,11 +70,13 @@ final class RegisterGuide extends Guide {
     requiredObservers = new int[facts.size()];
     providersLeft = new int[facts.size()];
     openedProviders = new int[facts.size()];
-    providers = new int[facts.size()][];
+    providers = facts.providers(space.callClass);
     isTaken = new boolean[space.size];
     openWriters = new int[held.length];
     waiting = new CallOrder(space);
-    findProviders();
+    for (int operation = 0; operation < space.size; operation++) {
+      count(operation, 1);
+    }
     wholeReads =
         IntStream.range(0, space.size)
             .filter(operation -> facts.accesses[space.callClass[operation]].isWhole())
@@ -85,21 +87,6 @@ final class RegisterGuide extends Guide {
   static @Nullable RegisterGuide of(Shape.Registers shape, SearchSpace space) {
     RegisterFacts facts = RegisterFacts.of(shape, space.classes);
     return facts == null ? null : new RegisterGuide(space, facts);
-  }
-
-  private void findProviders() {
-    for (int operation = 0; operation < space.size; operation++) {
-      count(operation, 1);
-    }
-    for (int fact = 0; fact < providers.length; fact++) {
-      providers[fact] = new int[providersLeft[fact]];
-    }
-    int[] found = new int[providers.length];
-    for (int operation = 0; operation < space.size; operation++) {
-      for (int fact : established[space.callClass[operation]]) {
-        providers[fact][found[fact]++] = operation;
-      }
-    }
   }
 
   private void count(int operation, int change) {

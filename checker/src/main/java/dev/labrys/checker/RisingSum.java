@@ -267,7 +267,7 @@ final class RisingSum {
     return place == LongIntMap.ABSENT ? null : next.get(place);
   }
 
-  /// Returns the reads and changes in order. Between two totals, changes are in order of call.
+  /// Returns the operations in order. Between two totals, changes are in order of call.
   private int[] order(Step end) {
     Deque<Step> path = new ArrayDeque<>();
     for (Step step = end; step != null; step = step.before()) {
@@ -289,6 +289,24 @@ final class RisingSum {
     }
     open.moveTo(Integer.MAX_VALUE, Integer.MAX_VALUE);
     open.with(0, returned).sorted().forEach(order::add);
-    return order.stream().mapToInt(Integer::intValue).toArray();
+    return withOthers(order);
+  }
+
+  /// Adds the operations that neither change nor read the sum, each as late as it can be.
+  private int[] withOthers(Set<Integer> order) {
+    Partition partition = sums.partition();
+    int[] others =
+        sums.byReturn(
+            IntStream.range(0, partition.size())
+                .filter(i -> sums.isNeither(i) && partition.isRequired(i)));
+    IntStream.Builder all = IntStream.builder();
+    int at = 0;
+    for (int operation : order) {
+      while (at < others.length && partition.returnAt(others[at]) <= partition.callAt(operation)) {
+        all.add(others[at++]);
+      }
+      all.add(operation);
+    }
+    return IntStream.concat(all.build(), Arrays.stream(others, at, others.length)).toArray();
   }
 }

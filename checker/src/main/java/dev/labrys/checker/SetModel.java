@@ -1,11 +1,14 @@
 package dev.labrys.checker;
 
 import dev.labrys.history.Value;
-import java.util.HashMap;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A set, asked for single elements or read as a whole. It starts empty.
 ///
@@ -108,11 +111,10 @@ record SetModel() implements Model<ValueMap<Boolean>> {
   private static Shape.Registers.Access access(Call call) {
     if (call.function().equals("read")) {
       Seen seen = call.isAnswered() ? seenElements(call) : new Seen(Set.of(), 0);
-      Map<Value, Value> inside = new HashMap<>();
-      seen.elements().forEach(element -> inside.put(element, INSIDE));
       return seen.isSet()
-          ? new Shape.Registers.Transaction(inside, Map.of(), call.isAnswered())
-          : new Shape.Registers.Other();
+          ? new Shape.Registers.Transaction(
+              new Inside(seen.elements()), Map.of(), call.isAnswered())
+          : new Shape.Registers.Impossible();
     }
     if (call.function().equals("contains")) {
       return call.isAnswered() ? found(call, seenMembership(call)) : Shape.Registers.NOTHING;
@@ -125,6 +127,45 @@ record SetModel() implements Model<ValueMap<Boolean>> {
         Arguments.answers(call, true) ? membership(call, !isAddition) : Map.of(),
         membership(call, isAddition),
         false);
+  }
+
+  /// A view of elements as registers. Reads make up most of a history, so they are not copied.
+  private static final class Inside extends AbstractMap<Value, Value> {
+    private final Set<Value> elements;
+
+    Inside(Set<Value> elements) {
+      this.elements = elements;
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+      return elements.contains(key);
+    }
+
+    @Override
+    public @Nullable Value get(Object key) {
+      return elements.contains(key) ? INSIDE : null;
+    }
+
+    @Override
+    public Set<Value> keySet() {
+      return elements;
+    }
+
+    @Override
+    public Set<Entry<Value, Value>> entrySet() {
+      return new AbstractSet<>() {
+        @Override
+        public int size() {
+          return elements.size();
+        }
+
+        @Override
+        public Iterator<Entry<Value, Value>> iterator() {
+          return elements.stream().map(element -> Map.entry(element, INSIDE)).iterator();
+        }
+      };
+    }
   }
 
   private static Shape.Registers.Access found(Call call, boolean isInside) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// reads, and determines for each element the reads between which it was added. The rest is
 /// [Precedence]. An optional addition can be left out if no read saw it; otherwise it has taken
 /// effect.
+///
+/// Other sets and registers are only searched for [ImpossibleReads].
 final class SetReads implements Procedure {
   private static final int NONE = -1;
 
@@ -23,7 +25,7 @@ final class SetReads implements Procedure {
 
   @Override
   public String name() {
-    return "chain of set reads";
+    return "comparison of reads";
   }
 
   @Override
@@ -39,13 +41,13 @@ final class SetReads implements Procedure {
         return null;
       }
       if (!(shape.interpret().apply(partition.call(i)) instanceof Transaction access)) {
-        return null;
+        return ImpossibleReads.find(shape, partition, limits);
       }
       if (access.isWhole() && access.written().isEmpty()) {
         seen[i] = access.seen().keySet();
         reads[readCount++] = ((long) access.seen().size() << 32) | i;
       } else if (!isAddition(access) || !isAddedOnce(access, i, values, adds)) {
-        return null;
+        return ImpossibleReads.find(shape, partition, limits);
       }
     }
     Arrays.sort(reads, 0, readCount);

@@ -79,6 +79,9 @@ public sealed interface Shape {
     public record Transaction(Map<Value, Value> seen, Map<Value, Value> written, boolean isWhole)
         implements Registers.Access {}
 
+    /// Never allowed, as its answer contradicts itself.
+    public record Impossible() implements Registers.Access {}
+
     public record Other() implements Registers.Access {}
   }
 

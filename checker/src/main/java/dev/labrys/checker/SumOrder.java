@@ -1,337 +1,239 @@
 package dev.labrys.checker;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// Searches an order of the reads of a sum, and the changes that come between one read and the
-/// next.
+/// Searches a linearization of sums that rise and fall, from one read to the next.
 ///
-/// Changes commute, so their order between two reads does not matter, and the difference of the two
-/// totals must be the sum of some changes. All decisions are of this kind: which read is next, and
-/// which changes precede it. Changes that returned before all remaining reads were called, and
-/// reads of the present total, need none.
+/// [NextReads] finds the reads that may come next, with the changes that lead to them, and
+/// [GapOrders] the orders in which those are possible. The search always extends the prefix with
+/// the most reads. It begins with little effort, and comes back to a prefix with more when it gets
+/// no further: the more effort, the further back it has looked with less.
 ///
-/// Of the optional changes, those called last are tried first, as most take effect soon or never.
-/// The others are only considered near a read that can't be reached without them.
+/// It leaves out possibilities, so it proves nothing if it finds no order.
 ///
-/// [RisingSum] is for sums that never fall, whose totals tell the order of the reads.
-final class SumOrder {
-  /// The number of optional changes that are always considered.
-  private static final int RECENT = 24;
+/// @param <S> the state of the model
+final class SumOrder<S> {
+  private static final int ALL = Integer.MAX_VALUE;
 
-  /// The number of steps without progress after which a read is taken to be hard.
-  private static final int MANY_STEPS = 1 << 12;
+  /// Most optional changes take effect soon after their call, or never.
+  private static final List<Effort> EFFORTS =
+      List.of(
+          new Effort(0, 0, 0),
+          new Effort(1, 4, 2),
+          new Effort(6, 24, 1),
+          new Effort(12, 16, 4),
+          new Effort(24, ALL, 1),
+          new Effort(32, 24, ALL),
+          new Effort(64, ALL, 3));
 
-  /// The number of reads before a hard one that are as hard.
-  private static final int NEAR = 16;
+  /// The steps without a further read after which the search ends, for each operation and at most.
+  private static final long STEPS_OF_OPERATION = 1 << 18;
 
-  private final Partition partition;
+  private static final long MOST_STEPS = 1 << 28;
+
+  /// An estimate of the memory for a prefix.
+  private static final int PREFIX_BYTES = 512;
+
   private final Sums sums;
-
-  /// The required reads and changes that are not placed, in order of call; the optional changes,
-  /// the last one first.
-  private final CallOrder reads;
-
-  private final CallOrder changes;
-  private final int[] optional;
-
-  private final int[] readsByReturn;
-  private final int[] rank;
-  private int front;
-
-  private long total;
-
-  private long placed;
-  private final boolean[] isPlaced;
-  private final int[] order;
-  private int size;
-
-  private final List<Decision> decisions = new ArrayList<>();
-  private final Set<Long> failed = new HashSet<>();
-  private final SubsetSums subsets = new SubsetSums();
-
-  /// The greatest number of reads that were placed in order of return.
-  private int furthest;
-
-  /// The step at which [#furthest] grew.
-  private int reached;
-
-  /// The value of [#furthest] when all possibilities were tried for the last time.
-  private int exhausted = -1;
-
-  /// For each value of [#front] whether all optional changes are considered, and two at a time.
-  private final boolean[] isHard;
-
-  // The changes for the next read, and the read.
-  private int[] candidates = {};
-  private int next;
-  private int[] chosen = {};
-  private int left;
-
-  private final Feasibility<?> feasibility;
+  private final Partition partition;
+  private final Model<S> model;
   private final Limits limits;
+  private final int[] optional;
+  private final NextReads nextReads;
+  private final GapOrders<S> gapOrders;
 
-  /// The number of operations in the order up to the last read.
-  private int performed;
+  private final Set<Long> known = new HashSet<>();
+  private final PriorityQueue<Prefix> prefixes =
+      new PriorityQueue<>(
+          Comparator.comparingInt((Prefix each) -> EFFORTS.get(each.effort).handicap - each.reads)
+              .thenComparingInt(each -> each.uses)
+              .thenComparingInt(each -> each.number));
 
-  /// Whether some changes between two reads are not possible in any order.
-  private boolean isImpossible;
+  /// @param handicap the number of reads by which a prefix counts as shorter
+  /// @param recent the number of optional changes that are considered, the last called ones
+  /// @param together the number of them that may come between two reads
+  private record Effort(int handicap, int recent, int together) {}
 
-  private record Decision(
-      int size, long total, long placed, int ordinal, int performed, Runnable state) {}
+  /// The beginning of a linearization, up to a read.
+  private final class Prefix {
+    final @Nullable Prefix before;
 
-  SumOrder(Sums sums, Model<?> model, Limits limits) {
-    this.sums = sums;
-    this.limits = limits;
-    feasibility = new Feasibility<>(model, sums.partition());
-    partition = sums.partition();
-    int count = partition.size();
-    reads = new CallOrder(count, i -> sums.isRead()[i]);
-    changes = new CallOrder(count, i -> sums.isChange()[i] && partition.isRequired(i));
-    int[] byCall = sums.optionalChanges();
-    optional =
-        IntStream.rangeClosed(1, byCall.length).map(i -> byCall[byCall.length - i]).toArray();
-    readsByReturn = sums.readsByReturn();
-    rank = new int[count];
-    for (int i = 0; i < readsByReturn.length; i++) {
-      rank[readsByReturn[i]] = i;
+    /// The operations after those of `before`.
+    final int[] last;
+
+    final S state;
+    final int number = known.size();
+    int effort;
+    int reads;
+
+    /// A hash of the set of its operations.
+    long hash;
+
+    /// Its optional changes, by their places in `optional`, and their number.
+    BitSet used = new BitSet();
+
+    int uses;
+
+    /// The number of operations that were called before the first of the remaining reads returned.
+    int called;
+
+    /// The required ones of them that it lacks, in order of return.
+    int[] open = {};
+
+    Prefix(@Nullable Prefix before, int[] last, S state) {
+      this.before = before;
+      this.last = last;
+      this.state = state;
+      if (before != null) {
+        reads = before.reads + 1;
+        hash = before.hash;
+        used = before.used;
+        uses = before.uses;
+        called = before.called;
+        open = before.open;
+      }
+      for (int operation : last) {
+        add(operation);
+      }
+      findOpen();
     }
-    isPlaced = new boolean[count];
-    order = new int[count];
-    isHard = new boolean[readsByReturn.length + 1];
+
+    private void add(int operation) {
+      hash +=
+          Sums.mix(
+              partition.isRequired(operation) ? operation + 1 : Sums.mix(sums.number()[operation]));
+      if (!partition.isRequired(operation)) {
+        used = (BitSet) used.clone();
+        used.set(Arrays.binarySearch(optional, operation));
+        uses++;
+      }
+    }
+
+    private void findOpen() {
+      int[] placed = last.clone();
+      Arrays.sort(placed);
+      IntStream.Builder left = IntStream.builder();
+      int bound = Integer.MAX_VALUE;
+      for (int operation : open) {
+        if (Arrays.binarySearch(placed, operation) < 0) {
+          left.add(operation);
+          bound = Math.min(bound, boundBy(operation));
+        }
+      }
+      for (; called < partition.size() && partition.callAt(called) < bound; called++) {
+        if (partition.isRequired(called)) {
+          left.add(called);
+          bound = Math.min(bound, boundBy(called));
+        }
+      }
+      open = sums.byReturn(left.build());
+    }
+
+    private int boundBy(int operation) {
+      return sums.isRead()[operation] ? partition.returnAt(operation) : Integer.MAX_VALUE;
+    }
+
+    /// Returns the last called of the optional changes that it lacks, in order of call.
+    int[] unused(int most) {
+      int found = Arrays.binarySearch(optional, called);
+      int end = found < 0 ? ~found : found;
+      return IntStream.iterate(end - 1, i -> i >= 0, i -> i - 1)
+          .filter(i -> !used.get(i))
+          .limit(most)
+          .map(i -> optional[i])
+          .sorted()
+          .toArray();
+    }
+  }
+
+  SumOrder(Sums sums, Model<S> model, Limits limits) {
+    this.sums = sums;
+    this.model = model;
+    this.limits = limits;
+    partition = sums.partition();
+    optional = sums.optionalChanges();
+    nextReads = new NextReads(sums);
+    gapOrders = new GapOrders<>(sums, model);
   }
 
   /// Searches, as long as the limits allow.
   SumResult search() {
-    int most = (1 << 12) + 16 * readsByReturn.length;
-    for (int step = 0; step < most && !(step % 64 == 63 && limits.isOver()); step++) {
-      placeCertain();
-      if (front > furthest) {
-        furthest = front;
-        reached = step;
-      } else if (step - reached == MANY_STEPS) {
-        considerMore();
+    int[] reads = sums.readsByReturn();
+    long patience = Math.min(MOST_STEPS, STEPS_OF_OPERATION * partition.size());
+    long mostSteps = patience;
+    Prefix longest = new Prefix(null, new int[0], model.initial());
+    prefixes.add(longest);
+    for (int turn = 1; !prefixes.isEmpty() && steps() < mostSteps && isAllowed(turn); turn++) {
+      Prefix prefix = prefixes.remove();
+      if (prefix.reads > longest.reads) {
+        longest = prefix;
+        mostSteps = steps() + patience;
       }
-      if (front == readsByReturn.length && !isImpossible) {
-        placeRest();
-        return new SumResult.Found(Arrays.copyOf(order, size));
-      }
-      if (!isImpossible && !failed.contains(placed) && choose(0)) {
+      if (prefix.reads < reads.length) {
+        extend(prefix);
         continue;
       }
-      failed.add(placed);
-      if (!goBack() && !beginAgain()) {
-        break;
+      int[] rest = gapOrders.ofRest(prefix.state, prefix.open, prefix.unused(ALL));
+      if (rest != null) {
+        return new SumResult.Found(order(prefix, rest));
       }
     }
-    return new SumResult.Stuck(readsByReturn[Math.min(furthest, readsByReturn.length - 1)], false);
+    int first = IntStream.of(longest.open).filter(i -> sums.isRead()[i]).findFirst().orElse(-1);
+    return new SumResult.Stuck(first < 0 ? reads[reads.length - 1] : first, false);
   }
 
-  /// Considers more changes near the read that could not be reached so far.
-  private void considerMore() {
-    Arrays.fill(isHard, Math.max(0, furthest - NEAR), furthest + 1, true);
-    failed.clear();
+  private long steps() {
+    return nextReads.steps() + gapOrders.steps();
   }
 
-  /// Tries all possibilities again, now with more changes. Returns false if that was of no use.
-  private boolean beginAgain() {
-    if (furthest == exhausted) {
-      return false;
-    }
-    exhausted = furthest;
-    considerMore();
-    return true;
+  private boolean isAllowed(int turn) {
+    return turn % 8 != 0
+        || (!limits.isOver() && (long) PREFIX_BYTES * known.size() < limits.memoryBytes());
   }
 
-  private int bound() {
-    return partition.returnAt(readsByReturn[front]);
-  }
-
-  /// Places everything that needs no decision.
-  private void placeCertain() {
-    boolean moved = true;
-    while (moved && front < readsByReturn.length) {
-      moved = false;
-      int bound = bound();
-      int firstCall = partition.callAt(first(reads));
-      int earliest = Integer.MAX_VALUE;
-      for (int i = first(changes); isOpen(changes, i); i = changes.next[i]) {
-        if (partition.returnAt(i) < firstCall) {
-          place(i);
-          moved = true;
-        } else {
-          earliest = Math.min(earliest, partition.returnAt(i));
-        }
+  /// Adds the prefixes with one more read, and `prefix` itself for an attempt with more effort.
+  private void extend(Prefix prefix) {
+    Effort effort = EFFORTS.get(prefix.effort);
+    boolean isThorough = prefix.effort > 0;
+    int[] unused = effort.recent == 0 ? new int[0] : prefix.unused(effort.recent);
+    int previous = prefix.before == null ? Sums.START : prefix.last[prefix.last.length - 1];
+    List<NextReads.Next> taken = new ArrayList<>();
+    for (NextReads.Next next : nextReads.after(previous, prefix.open, unused, effort.together)) {
+      // A read that lies on the way comes first. Changes that cancel out can mostly wait.
+      if (taken.stream()
+          .anyMatch(
+              other -> next.includes(other) && (!isThorough || other.read() != next.read()))) {
+        continue;
       }
-      for (int i = first(reads); i != reads.end && partition.callAt(i) < bound; i = reads.next[i]) {
-        if (sums.number()[i] == total && earliest > partition.callAt(i)) {
-          place(i);
-          moved = true;
+      for (GapOrders.Order<S> order : gapOrders.of(prefix.state, prefix.open, next, isThorough)) {
+        taken.add(next);
+        Prefix longer = new Prefix(prefix, order.operations(), order.state());
+        if (known.add(longer.hash)) {
+          prefixes.add(longer);
         }
       }
     }
-  }
-
-  private static int first(CallOrder waiting) {
-    return waiting.next[waiting.end];
-  }
-
-  private boolean isOpen(CallOrder waiting, int operation) {
-    return operation != waiting.end && partition.callAt(operation) < bound();
-  }
-
-  /// Returns a number for the set of placed operations. Of the optional changes, only the amounts
-  /// matter.
-  private long mark(int operation) {
-    boolean isNamed = partition.isRequired(operation);
-    long mixed = (isNamed ? operation + 1 : ~sums.number()[operation]) * 0x9E3779B97F4A7C15L;
-    return (mixed ^ (mixed >>> 29)) * 0xBF58476D1CE4E5B9L;
-  }
-
-  private void placeRest() {
-    while (first(changes) != changes.end) {
-      place(first(changes));
+    if (++prefix.effort < EFFORTS.size() && (!isThorough || unused.length > 0)) {
+      prefixes.add(prefix);
     }
   }
 
-  private void place(int operation) {
-    order[size++] = operation;
-    isPlaced[operation] = true;
-    placed += mark(operation);
-    if (sums.isRead()[operation]) {
-      isImpossible |= !feasibility.perform(order, performed, size - 1);
-      performed = size;
-      reads.take(operation);
-      while (front < readsByReturn.length && isPlaced[readsByReturn[front]]) {
-        front++;
-      }
-      return;
+  private int[] order(Prefix end, int[] rest) {
+    Deque<int[]> parts = new ArrayDeque<>(List.of(rest));
+    for (Prefix prefix = end; prefix != null; prefix = prefix.before) {
+      parts.push(prefix.last);
     }
-    total += sums.number()[operation];
-    if (partition.isRequired(operation)) {
-      changes.take(operation);
-    }
-  }
-
-  /// Takes the alternative number `ordinal`, counted from 0, for the next read. Returns false if
-  /// there are not so many.
-  private boolean choose(int ordinal) {
-    if (!chooseNext(ordinal)) {
-      return false;
-    }
-    decisions.add(new Decision(size, total, placed, ordinal, performed, feasibility.mark()));
-    int read = next;
-    Arrays.stream(chosen).sorted().forEach(this::place);
-    place(read);
-    return true;
-  }
-
-  /// Takes the next alternative of the last decision that has one. Returns false if none has.
-  private boolean goBack() {
-    while (!decisions.isEmpty()) {
-      int ordinal = undo();
-      if (choose(ordinal + 1)) {
-        return true;
-      }
-      failed.add(placed);
-    }
-    return false;
-  }
-
-  /// Undoes the last decision, and returns its ordinal.
-  private int undo() {
-    Decision last = decisions.remove(decisions.size() - 1);
-    while (size > last.size()) {
-      int operation = order[--size];
-      isPlaced[operation] = false;
-      if (sums.isRead()[operation]) {
-        reads.giveBack(operation);
-        front = Math.min(front, rank[operation]);
-      } else if (partition.isRequired(operation)) {
-        changes.giveBack(operation);
-      }
-    }
-    total = last.total();
-    placed = last.placed();
-    performed = last.performed();
-    last.state().run();
-    isImpossible = false;
-    return last.ordinal();
-  }
-
-  private boolean isFree(int change) {
-    return !isPlaced[change] && partition.callAt(change) < bound();
-  }
-
-  /// Finds the required changes that may precede the next read, in order of return.
-  private void findCandidates() {
-    int first = first(changes);
-    candidates =
-        sums.byReturn(IntStream.iterate(first, i -> isOpen(changes, i), i -> changes.next[i]));
-  }
-
-  /// Chooses a read, and any number of changes before it.
-  private boolean chooseNext(int ordinal) {
-    findCandidates();
-    long[] numbers = new long[candidates.length];
-    int[] calls = new int[candidates.length];
-    for (int i = 0; i < candidates.length; i++) {
-      numbers[i] = sums.number()[candidates[i]];
-      calls[i] = partition.callAt(candidates[i]);
-    }
-    subsets.load(numbers, calls, Long.MAX_VALUE);
-    left = ordinal;
-    int[] free = Arrays.stream(optional).filter(this::isFree).toArray();
-    int[] recent = Arrays.copyOf(free, Math.min(free.length, RECENT));
-    return chooseWith()
-        || IntStream.of(isHard[front] ? free : recent).anyMatch(this::chooseWith)
-        || (isHard[front] && chooseWithTwo(recent));
-  }
-
-  private boolean chooseWithTwo(int... free) {
-    return IntStream.range(0, free.length)
-        .anyMatch(i -> IntStream.range(0, i).anyMatch(j -> chooseWith(free[i], free[j])));
-  }
-
-  /// Chooses a read, and required changes that have the right sum with the given ones.
-  private boolean chooseWith(int... with) {
-    long sum = total + IntStream.of(with).mapToLong(i -> sums.number()[i]).sum();
-    int latestCall = IntStream.of(with).map(partition::callAt).max().orElse(0);
-    for (int i = first(reads); isOpen(reads, i) && !limits.isOver(); i = reads.next[i]) {
-      int after = Math.max(latestCall, partition.callAt(i));
-      if (subsets.find(sums.number()[i] - sum, left, isChosen -> isAllowed(after, isChosen))) {
-        boolean[] isChosen = subsets.chosen();
-        next = i;
-        chosen =
-            IntStream.concat(
-                    IntStream.of(with),
-                    IntStream.range(0, isChosen.length)
-                        .filter(j -> isChosen[j])
-                        .map(j -> candidates[j]))
-                .toArray();
-        return true;
-      }
-      left = subsets.missing();
-    }
-    return false;
-  }
-
-  /// Returns whether all changes that are not chosen may come later: none returned before `called`,
-  /// or before one of the chosen was called.
-  private boolean isAllowed(int called, boolean[] isChosen) {
-    int latestCall = called;
-    int earliestReturn = Integer.MAX_VALUE;
-    for (int i = 0; i < isChosen.length; i++) {
-      if (isChosen[i]) {
-        latestCall = Math.max(latestCall, partition.callAt(candidates[i]));
-      } else {
-        earliestReturn = Math.min(earliestReturn, partition.returnAt(candidates[i]));
-      }
-    }
-    return earliestReturn > latestCall;
+    return parts.stream().flatMapToInt(Arrays::stream).toArray();
   }
 }

@@ -5,7 +5,7 @@ sealed interface SumResult {
 
   /// An order was found.
   ///
-  /// @param order the reads and the changes that take effect
+  /// @param order the operations that take effect
   // The array is handed over, not shared, and nobody compares it.
   @SuppressWarnings("ArrayRecordComponent")
   record Found(int[] order) implements SumResult {}

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Elements that are never certainly inside are pushed and popped at one moment. An empty answer
 /// needs a moment outside all runs. [UnseenPops] chooses what optional pops have taken; if that
-/// leads to a contradiction, the search has to decide.
+/// leads to a contradiction that depends on them, the search has to decide.
 final class UniqueValueStack implements Procedure {
   private final Shape.Sequence shape;
+  private final Model<?> model;
 
-  UniqueValueStack(Shape.Sequence shape) {
+  UniqueValueStack(Shape.Sequence shape, Model<?> model) {
+    this.model = model;
     this.shape = shape;
   }
 
@@ -38,13 +40,33 @@ final class UniqueValueStack implements Procedure {
     if (elements.unseenRemovals.length == 0) {
       return new Run(elements).decide();
     }
+    int[] ofPopped = deadlinesOfPopped(elements);
     Answer problem = new UnseenPops(elements).assign();
     if (problem != null) {
       return problem;
     }
-    // Another choice may be possible.
     Answer answer = new Run(elements).decide();
-    return answer instanceof Answer.Linearizable ? answer : null;
+    if (answer instanceof Answer.Linearizable) {
+      return answer;
+    }
+    // Another choice may be possible, unless the other elements contradict each other.
+    Narrowing popped = new Narrowing(partition.withDeadlines(ofPopped, model), partition);
+    return decide(popped.partition(), limits) instanceof Answer.Contradiction found
+        ? popped.translate(new Decision(found, name(), 0, 0)).answer()
+        : null;
+  }
+
+  /// Returns deadlines that leave out optional pops, and the elements that they may have taken.
+  private static int[] deadlinesOfPopped(Elements elements) {
+    int[] deadlines = new int[elements.partition.size()];
+    Arrays.setAll(deadlines, elements.partition::returnAt);
+    Arrays.stream(elements.unseenRemovals).forEach(pop -> deadlines[pop] = -1);
+    for (int element = 0; element < elements.size(); element++) {
+      if (elements.isPresent(element) && elements.remover[element] == Elements.NONE) {
+        deadlines[elements.inserter[element]] = -1;
+      }
+    }
+    return deadlines;
   }
 
   private static final class Run {

@@ -77,8 +77,8 @@ final class WholeValues {
     if (!isAllowed(contradictory, shape)) {
       return contradictory;
     }
-    Partition smallest = contradictory;
     WholeValues values = new WholeValues(contradictory, shape);
+    Partition smallest = values.without(Set.of(), checker.model());
     List<Value> left = new ArrayList<>(values.operations.keySet());
     Set<Value> out = new HashSet<>();
     for (int chunk = Math.max(1, left.size() / 2); ; chunk /= 2) {
@@ -125,6 +125,28 @@ final class WholeValues {
     for (Value value : values) {
       operations.getOrDefault(value, List.of()).forEach(i -> deadlines[i] = -1);
     }
+    if (model.shape() instanceof Shape.Sequence sequence) {
+      leaveOutSurplusRemovals(sequence, deadlines);
+    }
     return partition.withDeadlines(deadlines, model);
+  }
+
+  /// Keeps as many removals of unknown outcome as there are elements. The first ones can do all
+  /// that later ones can.
+  private void leaveOutSurplusRemovals(Shape.Sequence shape, int[] deadlines) {
+    int elements = 0;
+    List<Integer> removals = new ArrayList<>();
+    for (int i = 0; i < deadlines.length; i++) {
+      switch (shape.interpret().apply(partition.call(i))) {
+        case Shape.Sequence.Insert insert -> elements += deadlines[i] < 0 ? 0 : 1;
+        case Shape.Sequence.RemoveUnseen unseen -> removals.add(i);
+        case Shape.Sequence.Remove remove -> {}
+        case Shape.Sequence.Empty empty -> {}
+        case Shape.Sequence.Other other -> {
+          return;
+        }
+      }
+    }
+    removals.stream().skip(elements).forEach(removal -> deadlines[removal] = -1);
   }
 }

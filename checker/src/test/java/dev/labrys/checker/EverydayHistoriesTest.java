@@ -9,11 +9,14 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
 import dev.labrys.synthetic.Adversary;
+import dev.labrys.synthetic.Corruption;
 import dev.labrys.synthetic.ObjectKind;
 import dev.labrys.synthetic.Recipe;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Histories as ordinary runs record them, which must not stay undecided.
 final class EverydayHistoriesTest {
@@ -24,6 +27,7 @@ final class EverydayHistoriesTest {
     "counter, 5000, 25, 0.01",
     "bank, 2000, 25, 0",
     "bank, 3000, 25, 0.02",
+    "bank, 20000, 25, 0.01",
     "stack, 5000, 25, 0.01",
     "queue, 5000, 25, 0.01",
     "unordered-queue, 5000, 25, 0.01",
@@ -44,6 +48,79 @@ final class EverydayHistoriesTest {
     LinearizabilityChecker checker = LinearizabilityChecker.of(Models.named(kind.model()));
 
     assertThat(checker.check(history)).isInstanceOf(Verdict.Valid.class);
+  }
+
+  private static Recipe everyday(ObjectKind kind, long seed) {
+    return Recipe.of(kind)
+        .withOperations(4_000)
+        .withClients(25)
+        .withCrashFraction(0.01)
+        .withSeed(new Seed(seed));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BANK", "COUNTER", "MULTI_REGISTER", "QUEUE", "SET", "STACK"})
+  void theirViolationsAreFoundWithoutSearch(ObjectKind kind) {
+    History valid = everyday(kind, 1).make().history();
+    LinearizabilityChecker checker =
+        LinearizabilityChecker.of(Models.named(kind.model())).using(Algorithm.SPECIAL);
+
+    assertThat(Corruption.of(kind))
+        .isNotEmpty()
+        .allMatch(damage ->
+            checker.decide(damage.apply(kind, valid, new Seed(1)).history()) == Status.INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BANK, WRONG_TOTAL", "COUNTER, LOST_UPDATE", "SET, LOST_SET_ELEMENT"})
+  void aWrongReadIsExplainedWithoutAllThatItSaw(ObjectKind kind, Corruption damage) {
+    History valid = everyday(kind, 2).make().history();
+    History damaged = damage.apply(kind, valid, new Seed(2)).history();
+
+    Verdict verdict = LinearizabilityChecker.of(Models.named(kind.model())).check(damaged);
+
+    Verdict.Counterexample found = ((Verdict.Invalid) verdict).counterexample();
+    assertThat(found.minimal()).hasSizeLessThan(4);
+    assertThat(found.culprit().output())
+        .isNotEqualTo(valid.operations().get(found.culprit().index()).output());
+  }
+
+  /// Each register by itself is linearizable.
+  @Test
+  void halfOfATransactionIsNoticedAfterThousandsOfOthers() {
+    HistoryBuilder history = new HistoryBuilder();
+    everyday(ObjectKind.MULTI_REGISTER, 3).events().forEachRemaining(history::add);
+    Value x = Value.of("x");
+    Value y = Value.of("y");
+    long end = Long.MAX_VALUE / 2;
+    history.add(
+        new Event.Invoked(9_000, "write", Value.nil(), new Value.MapOf(Map.of(x, x, y, y)), end));
+    history.add(new Event.Invoked(9_001, "read", Value.nil(), Value.nil(), end));
+    history.add(
+        new Event.Completed(9_001, Outcome.ok(new Value.MapOf(Map.of(x, x, y, Value.nil()))), end));
+    history.add(new Event.Completed(9_000, Outcome.ok(Value.nil()), end));
+
+    assertThat(LinearizabilityChecker.of(Models.named("multi-register")).decide(history.build()))
+        .isEqualTo(Status.INVALID);
+  }
+
+  /// A refusal is only possible while the balance is low, which may be between two reads.
+  @Test
+  void aBankThatAnswersRefusalsIsDecided() {
+    HistoryBuilder history = new HistoryBuilder();
+    everyday(ObjectKind.BANK, 4)
+        .events()
+        .forEachRemaining(event ->
+            history.add(
+                event instanceof Event.Completed end && end.outcome() instanceof Outcome.Failed
+                    ? new Event.Completed(end.process(), Outcome.ok(Value.of(false)), end.time())
+                    : event));
+
+    assertThat(
+            LinearizabilityChecker.of(Models.named("bank"))
+                .using(Algorithm.SPECIAL)
+                .check(history.build()))
+        .isInstanceOf(Verdict.Valid.class);
   }
 
   @Test

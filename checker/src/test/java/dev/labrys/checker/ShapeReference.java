@@ -127,6 +127,9 @@ interface ShapeReference {
 
     @Override
     public Reaction take(Call call) {
+      if (shape.interpret().apply(call) instanceof Shape.Registers.Impossible) {
+        return Reaction.REFUSED;
+      }
       if (!(shape.interpret().apply(call) instanceof Shape.Registers.Transaction access)) {
         return Reaction.NOT_COVERED;
       }

@@ -115,7 +115,9 @@ final class MutantsCommand implements Callable<Integer> {
 
   private List<Mutant> mutants() {
     try {
-      return names.isEmpty() ? Mutant.all() : names.stream().map(Mutant::named).sorted(Comparator.comparing(Mutant::kind)).toList();
+      return names.isEmpty()
+          ? Mutant.all()
+          : names.stream().map(Mutant::named).sorted(Comparator.comparing(Mutant::kind)).toList();
     } catch (IllegalArgumentException unknown) {
       throw CommandFailure.usage(Diagnosis.messageOf(unknown));
     }

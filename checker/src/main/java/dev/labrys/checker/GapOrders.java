@@ -1,0 +1,182 @@
+package dev.labrys.checker;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds orders in which the changes between two reads of sums are possible, as a transfer may need
+/// a balance.
+///
+/// An operation that changes nothing, such as a transfer that was refused, is placed as soon as it
+/// is possible. Orders differ in which of these they place.
+///
+/// @param <S> the state of the model
+final class GapOrders<S> {
+  private static final int MOST_PLACEMENTS = 1 << 14;
+
+  /// The steps of [NextReads] that take as long as a step of the model.
+  private static final int STEPS_OF_MODEL = 32;
+
+  private final Sums sums;
+  private final Partition partition;
+  private final Model<S> model;
+  private long steps;
+
+  /// Operations in order, and the state after them.
+  // The array is handed over, not shared, and nobody compares it.
+  @SuppressWarnings("ArrayRecordComponent")
+  record Order<S>(int[] operations, S state) {}
+
+  /// A placed operation, after others.
+  private final class Step {
+    final @Nullable Step before;
+    final int operation;
+    final S state;
+
+    /// The places of all of them among the candidates.
+    final BitSet placed;
+
+    /// The first candidate that was not tried after it.
+    int untried;
+
+    Step(@Nullable Step before, int operation, S state, BitSet placed) {
+      this.before = before;
+      this.operation = operation;
+      this.state = state;
+      this.placed = placed;
+    }
+
+    boolean includes(BitSet places) {
+      BitSet others = (BitSet) places.clone();
+      others.andNot(placed);
+      return others.isEmpty();
+    }
+
+    int[] operations() {
+      int[] operations = new int[placed.cardinality()];
+      int at = operations.length;
+      for (Step step = this; step.before != null; step = step.before) {
+        operations[--at] = step.operation;
+      }
+      return operations;
+    }
+  }
+
+  GapOrders(Sums sums, Model<S> model) {
+    this.sums = sums;
+    this.model = model;
+    partition = sums.partition();
+  }
+
+  /// Returns the effort so far, in steps of [NextReads].
+  long steps() {
+    return steps;
+  }
+
+  /// Returns orders of the changes of `next` that end with its read.
+  ///
+  /// @param open the required operations that may come next, in order of return
+  /// @param wantsAll whether to go on after the first order
+  List<Order<S>> of(S state, int[] open, NextReads.Next next, boolean wantsAll) {
+    IntStream optional = IntStream.of(next.changes()).filter(i -> !partition.isRequired(i));
+    Gap gap = new Gap(IntStream.concat(IntStream.of(open), optional).toArray());
+    for (int place = 0; place < gap.candidates.length; place++) {
+      gap.allowed.set(place, next.has(gap.candidates[place]));
+      gap.read = gap.candidates[place] == next.read() ? place : gap.read;
+    }
+    gap.needed.or(gap.allowed);
+    return gap.search(state, wantsAll && IntStream.of(open).anyMatch(sums::isNeither)).stream()
+        .map(step -> new Order<>(step.operations(), step.state))
+        .toList();
+  }
+
+  /// Returns an order of the operations after the last read; null if none is found.
+  int @Nullable [] ofRest(S state, int[] open, int[] optional) {
+    Gap gap = new Gap(IntStream.concat(IntStream.of(open), IntStream.of(optional)).toArray());
+    gap.allowed.set(0, gap.candidates.length);
+    gap.needed.set(0, open.length);
+    List<Step> ends = gap.search(state, false);
+    return ends.isEmpty() ? null : ends.get(0).operations();
+  }
+
+  /// A depth-first search. Changes commute, so the set of those placed tells the state.
+  private final class Gap {
+    /// In order of return.
+    final int[] candidates;
+
+    // The places of those that may be placed, of those that must be, and of the read after them.
+    final BitSet allowed = new BitSet();
+    final BitSet needed = new BitSet();
+    int read = -1;
+
+    Gap(int[] candidates) {
+      this.candidates = candidates;
+    }
+
+    List<Step> search(S state, boolean wantsAll) {
+      List<Step> ends = new ArrayList<>();
+      Set<BitSet> known = new HashSet<>();
+      Deque<Step> path = new ArrayDeque<>();
+      path.push(withUnchanging(new Step(null, -1, state, new BitSet())));
+      while (!path.isEmpty() && known.size() < MOST_PLACEMENTS && (wantsAll || ends.isEmpty())) {
+        Step step = path.pop();
+        if (step.untried == 0 && step.includes(needed)) {
+          keep(read < 0 ? step : place(step, read), ends);
+          continue;
+        }
+        int place = allowed.nextSetBit(step.placed.nextClearBit(step.untried));
+        if (place >= 0) {
+          step.untried = place + 1;
+          path.push(step);
+          Step next = place(step, place);
+          if (next != null && known.add(next.placed)) {
+            path.push(withUnchanging(next));
+          }
+        }
+      }
+      return ends;
+    }
+
+    /// Keeps the orders that place the most.
+    private void keep(@Nullable Step end, List<Step> ends) {
+      if (end != null && ends.stream().noneMatch(other -> other.includes(end.placed))) {
+        ends.removeIf(other -> end.includes(other.placed));
+        ends.add(end);
+      }
+    }
+
+    private Step withUnchanging(Step from) {
+      Step step = from;
+      for (int place = from.placed.nextClearBit(0); place < candidates.length; place++) {
+        Step next = sums.isNeither(candidates[place]) ? place(step, place) : null;
+        step = next == null ? step : next;
+      }
+      return step;
+    }
+
+    /// Returns null if the candidate can't come after `step`.
+    private @Nullable Step place(Step step, int place) {
+      int operation = candidates[place];
+      steps++;
+      if (step.placed.get(place)
+          || partition.returnAt(candidates[step.placed.nextClearBit(0)])
+              <= partition.callAt(operation)) {
+        return null;
+      }
+      steps += STEPS_OF_MODEL;
+      List<S> states = model.step(step.state, partition.call(operation));
+      if (states.isEmpty()) {
+        return null;
+      }
+      BitSet placed = (BitSet) step.placed.clone();
+      placed.set(place);
+      return new Step(step, operation, states.get(0), placed);
+    }
+  }
+}
