@@ -98,25 +98,25 @@ final class ElectionInvariants {
       ServerId candidate,
       Message.RequestVote request,
       List<Effect> effects) {
-    boolean isFree =
-        status.term() == request.term()
-            && status.votedFor().equals(ServerId.NOBODY)
-            && request.campaign() != Message.Campaign.PRE_VOTE;
-    if (isFree
-        && request.last().compareTo(last) >= 0
-        && effects.stream()
-            .anyMatch(effect ->
-                effect instanceof Effect.Send(ServerId _, Message.VoteReply reply)
-                    && !reply.isGranted())) {
-      throw violations.of(
-          Invariant.VOTE_GRANTING,
-          status.id(),
-          "%s has not voted in term %d and has entries up to %s, but refuses %s, which has %s",
-          status.id(),
-          status.term(),
-          last,
-          candidate,
-          request.last());
+    if (request.campaign() == Message.Campaign.PRE_VOTE) {
+      return;
+    }
+    boolean isFree = status.term() == request.term() && status.votedFor().equals(ServerId.NOBODY);
+    boolean isUpToDate = request.last().compareTo(last) >= 0;
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Send(ServerId _, Message.VoteReply reply)
+          && (reply.isGranted() ? !isUpToDate : isFree && isUpToDate)) {
+        throw violations.of(
+            Invariant.VOTE_GRANTING,
+            status.id(),
+            "%s has entries up to %s, but in term %d %s %s, which has %s",
+            status.id(),
+            last,
+            status.term(),
+            reply.isGranted() ? "votes for" : "has not voted and refuses",
+            candidate,
+            request.last());
+      }
     }
   }
 

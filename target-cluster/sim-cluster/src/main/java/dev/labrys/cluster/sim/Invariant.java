@@ -28,7 +28,8 @@ public enum Invariant {
   STALE_TERM_REJECTION("Stale Term Rejection", "§5.1 and Figure 2, Rules for Servers"),
   /// A server votes for at most one candidate in a term, even after a restart.
   VOTE_DURABILITY("Vote Durability", "§5.2 and Figure 2, votedFor"),
-  /// A server that has not voted in a term votes for a candidate whose log is up-to-date.
+  /// A server that has not voted in a term votes for a candidate if, and only if, that has an
+  /// up-to-date log.
   VOTE_GRANTING("Vote Granting", "Figure 2, RequestVote RPC, and §5.4.1"),
   /// A server has stored, and keeps, the entries that it has acknowledged.
   LOG_DURABILITY("Log Durability", "Figure 2, log[]; thesis §3.8"),

@@ -4,6 +4,7 @@ import static dev.labrys.cluster.sim.InvariantScript.assertViolated;
 
 import dev.labrys.raft.Bytes;
 import dev.labrys.raft.Configuration;
+import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.HardState;
@@ -76,6 +77,19 @@ final class ElectionInvariantsTest {
     assertViolated(
         Invariant.STALE_TERM_REJECTION,
         () -> script.step(2, new Input.Received(N3, heartbeat(1)), timer));
+  }
+
+  @Test
+  void aCandidateThatLacksAnEntryGetsNoVote() {
+    Entry entry = new Entry(1, 1, new Content.Noop());
+    Effect vote = new Effect.Send(N3, new Message.VoteReply(2, 2, Campaign.ELECTION, true));
+    script.elect(1, 1, 2).write(1, entry).step(1, asks(entry.position()), vote);
+
+    assertViolated(Invariant.VOTE_GRANTING, () -> script.step(1, asks(LogPosition.ZERO), vote));
+  }
+
+  private static Input asks(LogPosition last) {
+    return new Input.Received(N3, new Message.RequestVote(2, last, Campaign.ELECTION));
   }
 
   @Test
