@@ -14,7 +14,6 @@ import dev.labrys.cluster.Readiness;
 import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.raft.node.NodeControl;
 import dev.labrys.raft.node.ServerStatus;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,15 +75,8 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
             "-Xmx256m",
             "-XX:-UsePerfData",
             "-cp",
-            absoluteClassPath());
+            RaftImage.classPath().getFirst().toString());
     return new RaftProgram(java, cluster, options);
-  }
-
-  /// Returns the class path with absolute paths, as nodes run in folders of their own.
-  private static String absoluteClassPath() {
-    return List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)).stream()
-        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 
   @Override
@@ -121,17 +113,6 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
     add(command, "advertise-client", site.advertised(site.node(), CLIENT_PORT).toString());
     command.addAll(options);
     return new Launch(command, new TreeMap<>(), new Readiness.Line("\"event\":\"READY\""));
-  }
-
-  /// Returns the command of a server that is a cluster of one, on free ports.
-  List<String> alone(Path data) {
-    List<String> command = new ArrayList<>(java);
-    command.add(MAIN);
-    add(command, "cluster", cluster);
-    add(command, "node", "n1");
-    add(command, "data", data.toString());
-    add(command, "members", "n1");
-    return command;
   }
 
   @Override
