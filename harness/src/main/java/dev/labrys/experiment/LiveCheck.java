@@ -8,6 +8,8 @@ import dev.labrys.history.Event;
 import dev.labrys.history.Value;
 import dev.labrys.workload.OperationRecorder;
 import dev.labrys.workload.Workload;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,16 @@ import org.jspecify.annotations.Nullable;
 /// too much for this check or that it has no model for.
 final class LiveCheck implements Consumer<Event>, AutoCloseable {
   private static final int MOST_WAITING = 1 << 18;
-  private static final long LOOK_MILLIS = 50;
+
+  /// Events are checked in batches, as it costs more to wake a thread than to check one.
+  private static final Duration BETWEEN_BATCHES = Duration.ofMillis(20);
+
+  /// The processor time that the check may always take, and its share beyond that: of the runner's
+  /// processor time, or of the time of the run if the runner is mostly idle.
+  private static final Duration FREE_TIME = Duration.ofSeconds(2);
+
+  private static final int SHARE_OF_TIME = 10;
+  private static final int EVENTS_BETWEEN_TIMES = 256;
   private static final long MEMORY_PER_KEY = 32 << 20;
 
   /// The maximum memory for all keys together, as a fraction of the heap: runs have any length.
@@ -43,6 +54,7 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   private final Thread thread;
   private final long mostBytes;
   private final boolean isInStep;
+  private final BooleanSupplier isTooExpensive;
   private int events;
   private volatile boolean isOver;
 
@@ -50,12 +62,25 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   /// @param isInStep whether each event is checked before the next, so that a simulated run always
   ///   ends at the same one
   LiveCheck(Workload workload, Progress progress, Runnable violated, boolean isInStep) {
-    this(workload, progress, violated, isInStep, Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP);
+    this(
+        workload,
+        progress,
+        violated,
+        isInStep,
+        Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP,
+        exceedsShare());
   }
 
   /// @param mostBytes the maximum memory for all keys together
+  /// @param isTooExpensive asked now and then, on the thread of the check
   LiveCheck(
-      Workload workload, Progress progress, Runnable violated, boolean isInStep, long mostBytes) {
+      Workload workload,
+      Progress progress,
+      Runnable violated,
+      boolean isInStep,
+      long mostBytes,
+      BooleanSupplier isTooExpensive) {
+    this.isTooExpensive = isTooExpensive;
     this.isInStep = isInStep;
     this.mostBytes = mostBytes;
     this.progress = progress;
@@ -85,9 +110,14 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   private void work() {
     try {
       while (!isOver) {
-        Event event = waiting.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        if (event != null) {
-          take(event);
+        Event event = waiting.poll();
+        if (event == null) {
+          Thread.sleep(BETWEEN_BATCHES);
+          continue;
+        }
+        take(event);
+        if (events % EVENTS_BETWEEN_TIMES == 0 && isTooExpensive.getAsBoolean()) {
+          putOff("takes too much processor time");
         }
       }
     } catch (InterruptedException stop) {
@@ -96,6 +126,22 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
     isOver = true;
     waiting.clear();
     checkers.clear();
+  }
+
+  /// Returns whether the present thread has used more than its share since now.
+  private static BooleanSupplier exceedsShare() {
+    long startNanos = System.nanoTime();
+    long before = runnerNanos();
+    return () -> {
+      long own = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      return own > FREE_TIME.toNanos()
+          && SHARE_OF_TIME * own > System.nanoTime() - startNanos
+          && SHARE_OF_TIME * own > runnerNanos() - before;
+    };
+  }
+
+  private static long runnerNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
   }
 
   private void take(Event event) {
@@ -135,6 +181,10 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
     if (violation.isPresent()) {
       progress.anomaly("%s: %s".formatted(model, violation.get().reason()));
       violated.run();
+    }
+    if (checker.status() == Status.UNKNOWN) {
+      progress.anomaly(
+          "live checking of %s is too hard: it is checked at the end".formatted(model));
     }
     if (checker.status() != Status.VALID) {
       checkers.remove(model);

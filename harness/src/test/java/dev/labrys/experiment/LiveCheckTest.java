@@ -59,11 +59,25 @@ final class LiveCheckTest {
     }
   }
 
+  @Test
+  void aCheckThatWouldStarveTheClusterIsPutOff() throws IOException {
+    try (LiveCheck check =
+            new LiveCheck(REGISTER, progress, () -> {}, false, Long.MAX_VALUE, () -> true);
+        Recorder recorder = recorder(check)) {
+      for (long key = 0; key < 100; key++) {
+        writeAndRead(recorder, key, 1);
+      }
+
+      await(() -> progress.look().anomaly().contains("takes too much processor time"));
+    }
+  }
+
   /// A run of any length fits into memory: beyond its bound it is judged at its end only.
   @Test
   void moreKeysThanFitArePutOff() throws IOException {
     try (LiveCheck check =
-            new LiveCheck(REGISTER, progress, () -> isViolated.set(true), false, 1_000);
+            new LiveCheck(
+                REGISTER, progress, () -> isViolated.set(true), false, 1_000, () -> false);
         Recorder recorder = recorder(check)) {
       for (long key = 0; key < 5_000; key++) {
         writeAndRead(recorder, key, 1);
