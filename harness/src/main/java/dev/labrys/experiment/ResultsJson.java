@@ -87,7 +87,7 @@ final class ResultsJson {
 
   private static List<Json> latencies(RunReport report) {
     List<Json> all = new ArrayList<>();
-    for (Latencies.OfFunction each : Latencies.of(report.history()).functions()) {
+    for (Latencies.OfFunction each : report.latencies().functions()) {
       all.add(
           Json.empty()
               .with("function", each.function())

@@ -83,6 +83,7 @@ public final class RunJudge {
         experiment.cluster().deploymentText(),
         experiment.cluster().nodes(),
         experiment.load().workload(),
+        experiment.load().rate(),
         experiment.nemesis().schedule().isEmpty()
             ? experiment.nemesis().faults()
             : "as " + folder.schedule().getFileName() + " says",

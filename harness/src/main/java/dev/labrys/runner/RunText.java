@@ -78,7 +78,7 @@ final class RunText {
   }
 
   private void facts() {
-    List<Latencies.OfFunction> functions = Latencies.of(report.history()).functions();
+    List<Latencies.OfFunction> functions = report.latencies().functions();
     long ok = functions.stream().mapToLong(Latencies.OfFunction::ok).sum();
     long failed = functions.stream().mapToLong(Latencies.OfFunction::failed).sum();
     long unknown = functions.stream().mapToLong(Latencies.OfFunction::unknown).sum();

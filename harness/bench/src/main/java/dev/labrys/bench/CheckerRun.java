@@ -8,6 +8,7 @@ import dev.labrys.checker.StreamingChecker;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.Seed;
+import dev.labrys.synthetic.Corruption;
 import dev.labrys.synthetic.ObjectKind;
 import dev.labrys.synthetic.Recipe;
 import java.io.IOException;
@@ -69,6 +70,12 @@ final class CheckerRun implements Callable<Integer> {
       description = "How many values are written again and again. Default: 0 = each only once.")
   private int distinctValues;
 
+  @Option(
+      names = "--corrupt",
+      paramLabel = "KIND",
+      description = "Damage each history, as 'labrys gen --corrupt' does. Default: valid ones.")
+  private String corruption = "";
+
   @Option(names = "--streaming", description = "Judge while the history is read, as during a run.")
   private boolean isStreaming;
 
@@ -100,12 +107,13 @@ final class CheckerRun implements Callable<Integer> {
             .withCrashFraction(unknown)
             .withDistinctValues(distinctValues);
     String setting =
-        "%s, %d clients, %s %% unknown%s%s"
+        "%s, %d clients, %s %% unknown%s%s%s"
             .formatted(
                 object,
                 clients,
                 100 * unknown,
                 distinctValues == 0 ? "" : ", %d values".formatted(distinctValues),
+                corruption.isEmpty() ? "" : ", " + corruption,
                 isStreaming ? ", streaming" : "");
     // Round by round, so that other load on the machine affects all lengths alike.
     double[][] millis = new double[lengths.size()][rounds];
@@ -119,8 +127,9 @@ final class CheckerRun implements Callable<Integer> {
       Arrays.sort(millis[i]);
       double median = millis[i][rounds / 2];
       String subject = "%s, %d operations".formatted(setting, lengths.get(i));
-      if (median == Double.POSITIVE_INFINITY) {
-        results.say(subject + ": undecided");
+      long undecided = Arrays.stream(millis[i]).filter(Double::isInfinite).count();
+      if (undecided > 0) {
+        results.add(subject + ": undecided", 100.0 * undecided / rounds, "% of the rounds");
       } else if (isStreaming) {
         results.add(subject, lengths.get(i) * MILLIS_PER_SECOND / median, "operations/s");
       } else {
@@ -146,13 +155,13 @@ final class CheckerRun implements Callable<Integer> {
     }
     long start = System.nanoTime();
     for (Supplier<Status> verdict : verdicts) {
-      switch (verdict.get()) {
-        case VALID -> {}
-        case UNKNOWN -> {
-          return Double.POSITIVE_INFINITY;
-        }
-        default ->
-            throw new IllegalStateException("a valid history was judged otherwise: " + recipe);
+      Status status = verdict.get();
+      if (status == Status.UNKNOWN) {
+        return Double.POSITIVE_INFINITY;
+      }
+      if (status != (corruption.isEmpty() ? Status.VALID : Status.INVALID)) {
+        throw new IllegalStateException(
+            "a history was wrongly judged %s: %s".formatted(status, recipe));
       }
     }
     return (System.nanoTime() - start) / NANOS_PER_MILLI / count;
@@ -160,16 +169,19 @@ final class CheckerRun implements Callable<Integer> {
 
   private Supplier<Status> verdict(Recipe recipe) {
     String model = recipe.kind().model();
+    History valid = recipe.make().history();
+    History history =
+        corruption.isEmpty()
+            ? valid
+            : Corruption.named(corruption).apply(recipe.kind(), valid, recipe.seed()).history();
     if (isStreaming) {
-      List<Event> events = new ArrayList<>();
-      recipe.events().forEachRemaining(events::add);
+      List<Event> events = history.journal();
       return () -> {
         StreamingChecker checker = StreamingChecker.of(Models.named(model)).lookingAheadEvery(64);
         events.forEach(checker::accept);
         return checker.close();
       };
     }
-    History history = recipe.make().history();
     LinearizabilityChecker checker =
         LinearizabilityChecker.of(Models.named(model))
             .within(

@@ -91,9 +91,11 @@ final class LoadRun implements Callable<Integer> {
               RunFolder.create(folder, "load", Instant.now()),
               folder.resolve("registry"));
       double before = processorSeconds();
-      RunReport report = run.perform();
-      report(report, processorSeconds() - before);
-      return report.conclusion().status() == Status.INVALID ? Bench.FAILURE : Bench.SUCCESS;
+      try (LoadSampler sampler = new LoadSampler(run.progress())) {
+        RunReport report = run.perform();
+        report(report, processorSeconds() - before, sampler);
+        return report.conclusion().status() == Status.INVALID ? Bench.FAILURE : Bench.SUCCESS;
+      }
     } finally {
       FileTrees.delete(folder);
     }
@@ -101,11 +103,11 @@ final class LoadRun implements Callable<Integer> {
 
   /// Returns the processor time that this process has used.
   private static double processorSeconds() {
-    return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos()
-        / SECOND;
+    return LoadSampler.processorNanos(ProcessHandle.current()) / SECOND;
   }
 
-  private void report(RunReport report, double processorSeconds) throws IOException {
+  private void report(RunReport report, double processorSeconds, LoadSampler sampler)
+      throws IOException {
     String setting =
         "%s, %s, %d nodes, %s, %d clients, %s"
             .formatted(
@@ -117,7 +119,7 @@ final class LoadRun implements Callable<Integer> {
                 rate == 0 ? "unlimited" : "%.0f/s".formatted(rate));
     double time = report.run().durationNanos() / SECOND;
     long ok = 0;
-    for (Latencies.OfFunction each : Latencies.of(report.history()).functions()) {
+    for (Latencies.OfFunction each : report.latencies().functions()) {
       results.add("%s: %s, p50".formatted(setting, each.function()), each.p50Nanos() / MILLI, "ms");
       results.add("%s: %s, p99".formatted(setting, each.function()), each.p99Nanos() / MILLI, "ms");
       ok += each.ok();
@@ -125,6 +127,8 @@ final class LoadRun implements Callable<Integer> {
     results.add(setting + ": throughput", ok / time, "operations/s");
     if (deployment == Deployment.SIMULATION) {
       results.add(setting + ": speed", time / processorSeconds, "simulated s/s of processor time");
+    } else if (deployment == Deployment.PROCESSES) {
+      sampler.report(setting, results);
     }
     results.say(report.conclusion().toString());
   }

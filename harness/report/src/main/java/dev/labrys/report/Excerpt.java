@@ -4,6 +4,7 @@ import dev.labrys.checker.Verdict;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import java.util.TreeSet;
 record Excerpt(List<Operation> operations, Map<Integer, Integer> places, int total) {
   Excerpt {
     operations = List.copyOf(operations);
-    places = Map.copyOf(places);
+    // Map.copyOf takes linear time to miss a key among consecutive numbers.
+    places = Collections.unmodifiableMap(places);
   }
 
   static Excerpt of(Judgement judgement, int limit) {

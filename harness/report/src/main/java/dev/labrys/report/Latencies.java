@@ -4,14 +4,26 @@ import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /// The latencies of a run's operations by function.
 ///
+/// Clients that all wait for a system send no requests, so a stall of a second would show in a few
+/// operations only (coordinated omission). The requests that were due meanwhile count as well: each
+/// with the time until a client was free, and the latency of one of the operations after that.
+///
 /// @param functions in alphabetical order
 public record Latencies(List<OfFunction> functions) {
+  /// A pause of so many intervals between requests is no chance.
+  private static final int LONGEST_PAUSE = 10;
+
+  /// The most omitted requests for each operation, as a rate may be far beyond reach.
+  private static final int MOST_OMITTED = 10;
+
   public Latencies {
     functions = List.copyOf(functions);
   }
@@ -34,22 +46,56 @@ public record Latencies(List<OfFunction> functions) {
       long p999Nanos,
       long mostNanos) {}
 
-  public static Latencies of(History history) {
+  /// @param rate the requested operations per second; 0 for unlimited, so that none is ever due
+  public static Latencies of(History history, double rate) {
     Map<String, List<Operation>> byFunction = new TreeMap<>();
     for (Operation operation : history.operations()) {
       byFunction.computeIfAbsent(operation.function(), name -> new ArrayList<>()).add(operation);
     }
-    return new Latencies(
-        byFunction.entrySet().stream().map(entry -> of(entry.getKey(), entry.getValue())).toList());
+    Map<String, LongStream.Builder> omitted =
+        rate == 0 || history.size() == 0 ? Map.of() : omitted(history.operations(), rate);
+    List<OfFunction> functions = new ArrayList<>();
+    byFunction.forEach((function, operations) ->
+        functions.add(
+            of(
+                function,
+                operations,
+                omitted.getOrDefault(function, LongStream.builder()).build())));
+    return new Latencies(functions);
   }
 
-  private static OfFunction of(String function, List<Operation> operations) {
-    long[] sorted =
-        operations.stream()
-            .filter(Operation::isOk)
-            .mapToLong(operation -> operation.returnTime() - operation.callTime())
-            .sorted()
-            .toArray();
+  /// Returns the latencies of the requests that were not sent, by function.
+  private static Map<String, LongStream.Builder> omitted(List<Operation> operations, double rate) {
+    long[] returns = operations.stream().mapToLong(Operation::returnTime).sorted().toArray();
+    long length = operations.getLast().callTime() - operations.getFirst().callTime();
+    long interval = Math.max(Math.round(1e9 / rate), 1 + length / MOST_OMITTED / returns.length);
+    Map<String, LongStream.Builder> omitted = new HashMap<>();
+    int returned = 0;
+    for (int next = 1; next < operations.size(); next++) {
+      // A pause after the last answer is not the system's.
+      long due = 0;
+      while (returned < returns.length && returns[returned] <= operations.get(next).callTime()) {
+        due = (returns[returned++] - operations.get(next - 1).callTime()) / interval;
+      }
+      for (long i = 0; i < due && due >= LONGEST_PAUSE; i++) {
+        Operation like = operations.get(next + (int) (i % (operations.size() - next)));
+        if (like.isOk()) {
+          omitted
+              .computeIfAbsent(like.function(), name -> LongStream.builder())
+              .add((due - 1 - i) * interval + nanos(like));
+        }
+      }
+    }
+    return omitted;
+  }
+
+  private static long nanos(Operation operation) {
+    return operation.returnTime() - operation.callTime();
+  }
+
+  private static OfFunction of(String function, List<Operation> operations, LongStream omitted) {
+    long[] ok = operations.stream().filter(Operation::isOk).mapToLong(Latencies::nanos).toArray();
+    long[] sorted = LongStream.concat(LongStream.of(ok), omitted).sorted().toArray();
     int failed =
         Math.toIntExact(
             operations.stream()
@@ -57,9 +103,9 @@ public record Latencies(List<OfFunction> functions) {
                 .count());
     return new OfFunction(
         function,
-        sorted.length,
+        ok.length,
         failed,
-        operations.size() - sorted.length - failed,
+        operations.size() - ok.length - failed,
         percentile(sorted, 500),
         percentile(sorted, 900),
         percentile(sorted, 990),

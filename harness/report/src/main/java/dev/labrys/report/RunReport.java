@@ -47,6 +47,10 @@ public record RunReport(
     reigns = List.copyOf(reigns);
   }
 
+  public Latencies latencies() {
+    return Latencies.of(history, run.rate());
+  }
+
   /// Returns the violation that says most: the state of the cluster, before its consequences for
   /// clients.
   public Optional<Finding> mainViolation() {
@@ -71,6 +75,7 @@ public record RunReport(
   /// @param deployment the kind of cluster: `processes`, `containers`, `simulation`
   /// @param nodes the number of nodes
   /// @param workload the workload, in the words of the command line
+  /// @param rate the requested operations per second; 0 for unlimited
   /// @param faults the requested faults, in the words of the command line; empty for none
   /// @param seed the seed as text that the command line takes
   /// @param durationNanos its duration, from the first operation to the last answer
@@ -85,6 +90,7 @@ public record RunReport(
       String deployment,
       int nodes,
       String workload,
+      double rate,
       String faults,
       String seed,
       long durationNanos,

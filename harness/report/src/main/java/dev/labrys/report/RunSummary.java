@@ -106,7 +106,7 @@ final class RunSummary {
 
   private String facts() {
     Run run = report.run();
-    Latencies latencies = Latencies.of(report.history());
+    Latencies latencies = report.latencies();
     return fact("System", String.join(" ", run.system(), settings()).strip())
         + fact("On", DisplayText.count(run.nodes(), "node") + ", " + run.deployment())
         + fact("Workload", run.workload())

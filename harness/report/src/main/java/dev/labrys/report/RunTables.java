@@ -223,7 +223,7 @@ final class RunTables {
 
   String latencies() {
     StringBuilder rows = new StringBuilder();
-    for (OfFunction function : first(Latencies.of(report.history()).functions())) {
+    for (OfFunction function : first(report.latencies().functions())) {
       rows.append("<tr><th scope=\"row\"><code>")
           .append(shown(function.function()))
           .append("</code></th>");

@@ -22,7 +22,7 @@ final class LatenciesTest {
     operations.add(RunStories.operation(1000, "write", Outcome.failed(), 1000, 99_999));
     operations.add(RunStories.operation(1001, "write", Outcome.unknown(), 1001, RunReport.NEVER));
 
-    Latencies latencies = Latencies.of(new History(operations));
+    Latencies latencies = Latencies.of(new History(operations), 0);
 
     assertThat(latencies.functions())
         .containsExactly(
@@ -38,7 +38,7 @@ final class LatenciesTest {
                 RunStories.operation(1, "read", Outcome.ok(Value.nil()), 1, 30),
                 RunStories.operation(2, "cas", Outcome.failed(), 2, 20)));
 
-    Latencies latencies = Latencies.of(history);
+    Latencies latencies = Latencies.of(history, 0);
 
     assertThat(latencies.functions())
         .containsExactly(
@@ -47,8 +47,35 @@ final class LatenciesTest {
             new Latencies.OfFunction("write", 1, 0, 0, 40, 40, 40, 40, 40));
   }
 
+  /// One client, a request each microsecond, and none for 100 microseconds after the 100th.
+  private static History withPause(long nanosOfTheLastBefore) {
+    List<Operation> operations = new ArrayList<>();
+    for (int i = 0; i < 900; i++) {
+      long call = 1_000L * (i < 100 ? i : i + 99);
+      operations.add(
+          RunStories.operation(
+              i, "write", Outcome.ok(Value.nil()), call, i == 99 ? nanosOfTheLastBefore : 10));
+    }
+    return new History(operations);
+  }
+
+  @Test
+  void requestsThatWereDueDuringAStallCount() {
+    History history = withPause(100_000);
+
+    assertThat(Latencies.of(history, 0).functions().getFirst().p99Nanos()).isEqualTo(10);
+    assertThat(Latencies.of(history, 1e6).functions())
+        .containsExactly(
+            new Latencies.OfFunction("write", 900, 0, 0, 10, 10, 90_010, 99_010, 100_000));
+  }
+
+  @Test
+  void aPauseOfIdleClientsIsNoLatency() {
+    assertThat(Latencies.of(withPause(10), 1e6).functions().getFirst().mostNanos()).isEqualTo(10);
+  }
+
   @Test
   void ofNothingIsNothing() {
-    assertThat(Latencies.of(new History(List.of())).functions()).isEmpty();
+    assertThat(Latencies.of(new History(List.of()), 100).functions()).isEmpty();
   }
 }

@@ -49,6 +49,7 @@ final class RunStories {
           "processes",
           5,
           "register",
+          0,
           "partitions, kills, pauses",
           "4711",
           30 * SECOND,
@@ -91,6 +92,7 @@ final class RunStories {
             "simulation",
             0,
             "register",
+            0,
             "",
             "0",
             0,
@@ -120,7 +122,8 @@ final class RunStories {
     Judgement judgement = Stories.hostile(text);
     Setting setting = new Setting(text, text);
     return new RunReport(
-        new Run(text, Instant.EPOCH, text, text, 1, text, text, text, 5_000_000, text, text, text),
+        new Run(
+            text, Instant.EPOCH, text, text, 1, text, 0, text, text, 5_000_000, text, text, text),
         new Conclusion(Status.INVALID, List.of(text, text)),
         List.of(
             new Finding.Judged(judgement), new Finding.Stated(text, Status.INVALID, text, 5_000)),

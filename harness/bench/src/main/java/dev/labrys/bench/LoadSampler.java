@@ -1,0 +1,82 @@
+package dev.labrys.bench;
+
+import dev.labrys.experiment.Progress;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// Measures who uses the processors while the clients of a run are at work.
+final class LoadSampler implements AutoCloseable {
+  private static final long INTERVAL_MILLIS = 500;
+
+  private final long startNanos = System.nanoTime();
+  private final List<Sample> samples = new CopyOnWriteArrayList<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("sampler").factory());
+
+  /// The times are nanoseconds: until the load began, and of the processors so far.
+  private record Sample(
+      long beforeLoad, long operations, long runner, long liveCheck, long nodes) {}
+
+  LoadSampler(Progress progress) {
+    var _ =
+        timer.scheduleWithFixedDelay(
+            () -> sample(progress.look()), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void sample(Progress.Look look) {
+    if (look.step().equals("testing") && look.loadNanos() > 0) {
+      samples.add(
+          new Sample(
+              System.nanoTime() - look.loadNanos() - startNanos,
+              look.ok(),
+              processorNanos(ProcessHandle.current()),
+              liveCheckNanos(),
+              ProcessHandle.current().descendants().mapToLong(LoadSampler::processorNanos).sum()));
+    }
+  }
+
+  static long processorNanos(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
+  }
+
+  private static long liveCheckNanos() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
+      if (thread != null && thread.getThreadName().equals("live check")) {
+        return threads.getThreadCpuTime(thread.getThreadId());
+      }
+    }
+    return 0;
+  }
+
+  /// Adds the figures, if the load lasted long enough.
+  void report(String setting, Results results) throws IOException {
+    if (samples.isEmpty() || samples.getLast().operations == samples.getFirst().operations) {
+      return;
+    }
+    Sample first = samples.getFirst();
+    Sample last = samples.getLast();
+    double operations = (double) (last.operations - first.operations);
+    double runner = (double) (last.runner - first.runner);
+    // Its thread ends if it steps back.
+    long liveCheck =
+        samples.stream().mapToLong(Sample::liveCheck).max().orElse(0) - first.liveCheck;
+    results.add(setting + ": start", first.beforeLoad / 1e9, "s");
+    results.add(setting + ": nodes", (last.nodes - first.nodes) / 1e3 / operations, "us/operation");
+    results.add(setting + ": runner", runner / 1e3 / operations, "us/operation");
+    results.add(setting + ": live check", 100 * liveCheck / runner, "% of the runner");
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+  }
+}
