@@ -46,6 +46,8 @@ public record Latencies(List<OfFunction> functions) {
       long p999Nanos,
       long mostNanos) {}
 
+  /// Returns the latencies of a history.
+  ///
   /// @param rate the requested operations per second; 0 for unlimited, so that none is ever due
   public static Latencies of(History history, double rate) {
     Map<String, List<Operation>> byFunction = new TreeMap<>();
