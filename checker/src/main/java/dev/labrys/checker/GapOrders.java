@@ -2,6 +2,7 @@ package dev.labrys.checker;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashSet;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <S> the state of the model
 final class GapOrders<S> {
-  private static final int MOST_PLACEMENTS = 1 << 14;
+  private static final long MOST_STEPS = 1 << 22;
+
+  /// The configurations for each operation after the last read.
+  private static final long MOST_CONFIGURATIONS = 16;
 
   /// The steps of [NextReads] that take as long as a step of the model.
   private static final int STEPS_OF_MODEL = 32;
@@ -85,24 +89,31 @@ final class GapOrders<S> {
   /// @param wantsAll whether to go on after the first order
   List<Order<S>> of(S state, int[] open, NextReads.Next next, boolean wantsAll) {
     IntStream optional = IntStream.of(next.changes()).filter(i -> !partition.isRequired(i));
-    Gap gap = new Gap(IntStream.concat(IntStream.of(open), optional).toArray());
-    for (int place = 0; place < gap.candidates.length; place++) {
-      gap.allowed.set(place, next.has(gap.candidates[place]));
-      gap.read = gap.candidates[place] == next.read() ? place : gap.read;
-    }
-    gap.needed.or(gap.allowed);
-    return gap.search(state, wantsAll && IntStream.of(open).anyMatch(sums::isNeither)).stream()
+    Gap gap = new Gap(IntStream.concat(IntStream.of(open), optional).toArray(), next);
+    return gap.search(state, wantsAll && !gap.unchanging.isEmpty()).stream()
         .map(step -> new Order<>(step.operations(), step.state))
         .toList();
   }
 
   /// Returns an order of the operations after the last read; null if none is found.
-  int @Nullable [] ofRest(S state, int[] open, int[] optional) {
-    Gap gap = new Gap(IntStream.concat(IntStream.of(open), IntStream.of(optional)).toArray());
-    gap.allowed.set(0, gap.candidates.length);
-    gap.needed.set(0, open.length);
-    List<Step> ends = gap.search(state, false);
-    return ends.isEmpty() ? null : ends.get(0).operations();
+  int @Nullable [] ofRest(S state, int[] open, int[] optional, Limits limits) {
+    int[] rest = IntStream.concat(IntStream.of(open), IntStream.of(optional)).sorted().toArray();
+    int[] deadlines = new int[partition.size()];
+    Arrays.fill(deadlines, -1);
+    IntStream.of(rest).forEach(operation -> deadlines[operation] = partition.returnAt(operation));
+    SearchSpace space = new SearchSpace(partition.withDeadlines(deadlines, model), model);
+    Search search =
+        new DepthFirstSearch(
+            space,
+            new ModelTransitions<>(model, state, space.classes),
+            new Guide(),
+            limits.memoryBytes() / 2);
+    Decision decision =
+        new Competition(List.of(search), limits).run(1 + MOST_CONFIGURATIONS * rest.length);
+    steps += partition.size() + STEPS_OF_MODEL * decision.configurations();
+    return decision.answer() instanceof Answer.Linearizable valid
+        ? IntStream.of(valid.order()).map(place -> rest[place]).toArray()
+        : null;
   }
 
   /// A depth-first search. Changes commute, so the set of those placed tells the state.
@@ -110,27 +121,33 @@ final class GapOrders<S> {
     /// In order of return.
     final int[] candidates;
 
-    // The places of those that may be placed, of those that must be, and of the read after them.
-    final BitSet allowed = new BitSet();
-    final BitSet needed = new BitSet();
-    int read = -1;
+    // The places of the changes, of operations that change nothing, and of the read after them.
+    final BitSet changes = new BitSet();
+    final BitSet unchanging = new BitSet();
+    int read;
 
-    Gap(int[] candidates) {
+    Gap(int[] candidates, NextReads.Next next) {
       this.candidates = candidates;
+      for (int place = 0; place < candidates.length; place++) {
+        changes.set(place, next.has(candidates[place]));
+        unchanging.set(place, sums.isNeither(candidates[place]));
+        read = candidates[place] == next.read() ? place : read;
+      }
     }
 
     List<Step> search(S state, boolean wantsAll) {
       List<Step> ends = new ArrayList<>();
       Set<BitSet> known = new HashSet<>();
+      long mostSteps = steps + MOST_STEPS;
       Deque<Step> path = new ArrayDeque<>();
       path.push(withUnchanging(new Step(null, -1, state, new BitSet())));
-      while (!path.isEmpty() && known.size() < MOST_PLACEMENTS && (wantsAll || ends.isEmpty())) {
+      while (!path.isEmpty() && steps < mostSteps && (wantsAll || ends.isEmpty())) {
         Step step = path.pop();
-        if (step.untried == 0 && step.includes(needed)) {
-          keep(read < 0 ? step : place(step, read), ends);
+        if (step.untried == 0 && step.includes(changes)) {
+          keep(place(step, read), ends);
           continue;
         }
-        int place = allowed.nextSetBit(step.placed.nextClearBit(step.untried));
+        int place = changes.nextSetBit(step.placed.nextClearBit(step.untried));
         if (place >= 0) {
           step.untried = place + 1;
           path.push(step);
@@ -153,8 +170,10 @@ final class GapOrders<S> {
 
     private Step withUnchanging(Step from) {
       Step step = from;
-      for (int place = from.placed.nextClearBit(0); place < candidates.length; place++) {
-        Step next = sums.isNeither(candidates[place]) ? place(step, place) : null;
+      for (int place = unchanging.nextSetBit(0);
+          place >= 0;
+          place = unchanging.nextSetBit(place + 1)) {
+        Step next = place(step, place);
         step = next == null ? step : next;
       }
       return step;

@@ -156,8 +156,12 @@ final class ImpossibleReads {
       return null;
     }
     return Answer.Contradiction.provedBy(
-        "%s saw %s, which was no longer true after an earlier %s"
-            .formatted(function(read), words(facts.key(fact), facts.value(fact)), function(other)),
+        "%s saw %s, but an earlier %s %s it otherwise, and no operation can have changed it in between"
+            .formatted(
+                function(read),
+                words(facts.key(fact), facts.value(fact)),
+                function(other),
+                facts.accesses[other].written().containsKey(facts.key(fact)) ? "left" : "saw"),
         writer == NONE ? new int[] {other, read} : new int[] {writer, other, read});
   }
 

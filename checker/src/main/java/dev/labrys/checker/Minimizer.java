@@ -88,7 +88,8 @@ final class Minimizer<S> {
           Arrays.copyOfRange(
               byReturn, Math.max(0, rank - radius), Math.min(byReturn.length, rank + radius));
       Partition relaxed = onlyRequired(partition, near);
-      if (relaxed.size() > MANY * radius) {
+      // If values repeat, many optional operations stay, and the question is harder than before.
+      if (relaxed.size() > 2 * near.length) {
         break;
       }
       if (isContradictory(relaxed)) {

@@ -8,9 +8,13 @@ final class ModelTransitions<S> implements Transitions {
   private final StateTable<S> table;
 
   ModelTransitions(Model<S> model, Call[] classes) {
+    this(model, model.initial(), classes);
+  }
+
+  ModelTransitions(Model<S> model, S initial, Call[] classes) {
     this.classes = classes;
     table = new StateTable<>(model, model::mayLeadTo);
-    table.number(model.initial());
+    table.number(initial);
   }
 
   @Override

@@ -174,7 +174,7 @@ final class SumOrder<S> {
     long mostSteps = patience;
     Prefix longest = new Prefix(null, new int[0], model.initial());
     prefixes.add(longest);
-    for (int turn = 1; !prefixes.isEmpty() && steps() < mostSteps && isAllowed(turn); turn++) {
+    while (!prefixes.isEmpty() && steps() < mostSteps && isWithinLimits()) {
       Prefix prefix = prefixes.remove();
       if (prefix.reads > longest.reads) {
         longest = prefix;
@@ -184,7 +184,7 @@ final class SumOrder<S> {
         extend(prefix);
         continue;
       }
-      int[] rest = gapOrders.ofRest(prefix.state, prefix.open, prefix.unused(ALL));
+      int[] rest = gapOrders.ofRest(prefix.state, prefix.open, prefix.unused(ALL), limits);
       if (rest != null) {
         return new SumResult.Found(order(prefix, rest));
       }
@@ -197,8 +197,8 @@ final class SumOrder<S> {
     return nextReads.steps() + gapOrders.steps();
   }
 
-  private boolean isAllowed(int turn) {
-    return turn % 8 != 0
+  private boolean isWithinLimits() {
+    return steps() < Limits.STRIDE
         || (!limits.isOver() && (long) PREFIX_BYTES * known.size() < limits.memoryBytes());
   }
 
@@ -210,6 +210,9 @@ final class SumOrder<S> {
     int previous = prefix.before == null ? Sums.START : prefix.last[prefix.last.length - 1];
     List<NextReads.Next> taken = new ArrayList<>();
     for (NextReads.Next next : nextReads.after(previous, prefix.open, unused, effort.together)) {
+      if (!isWithinLimits()) {
+        return;
+      }
       // A read that lies on the way comes first. Changes that cancel out can mostly wait.
       if (taken.stream()
           .anyMatch(

@@ -1,6 +1,7 @@
 package dev.labrys.checker;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides sums that are read as a whole: counters, and accounts between which money is
@@ -139,23 +140,29 @@ final class SumReads implements Procedure {
         }
         int anchor = before < 0 ? NONE : reads[before];
         if (isContradiction(partition, sums, anchor, reads[at])) {
-          return contradiction(partition, anchor, reads[at]);
+          return contradiction(sums, anchor, reads[at]);
         }
       }
     }
     return null;
   }
 
-  private static Answer.Contradiction contradiction(Partition partition, int anchor, int read) {
-    return anchor == NONE
-        ? new Answer.Contradiction(
-            "no choice of the changes until then explains %s".formatted(partition.call(read)),
-            new int[] {read})
-        : Answer.Contradiction.provedBy(
-            "no choice of the changes in between leads from %s to %s"
-                .formatted(partition.call(anchor), partition.call(read)),
-            anchor,
-            read);
+  private static Answer.Contradiction contradiction(Sums sums, int anchor, int read) {
+    Partition partition = sums.partition();
+    if (anchor == NONE) {
+      return new Answer.Contradiction(
+          "no choice of the changes until then explains %s".formatted(partition.call(read)),
+          new int[] {read});
+    }
+    return Answer.Contradiction.provedBy(
+        "no choice of the changes in between leads from %s to %s"
+            .formatted(partition.call(anchor), partition.call(read)),
+        IntStream.rangeClosed(anchor, read)
+            .filter(i ->
+                i == anchor
+                    || i == read
+                    || (sums.isChange()[i] && partition.returnAt(i) <= partition.callAt(read)))
+            .toArray());
   }
 
   /// Returns whether no subset of the changes that may have come after `anchor`, or after the

@@ -43,8 +43,8 @@ public sealed interface Verdict {
   /// @param reason the contradiction in one sentence
   /// @param culprit the first operation whose return made it certain; a long history may have an
   ///   earlier contradiction
-  /// @param minimal operations of this partition that contradict each other by themselves; of a long
-  ///   history perhaps only those that `reason` speaks of
+  /// @param minimal operations of this partition that contradict each other by themselves; of a
+  ///   long history perhaps only those that `reason` speaks of
   /// @param attempts the longest ways to order the operations up to the culprit's return
   /// @param procedure the procedure that found it
   record Counterexample(

@@ -124,6 +124,21 @@ final class EverydayHistoriesTest {
   }
 
   @Test
+  void anyNumberOfChangesMayFollowTheLastRead() {
+    HistoryBuilder history = new HistoryBuilder();
+    addCall(history, "read", Value.nil(), Value.of(0));
+    for (int i = 0; i < 30_000; i++) {
+      addCall(history, "add", Value.of(i % 3 - 1), Value.nil());
+    }
+
+    assertThat(
+            LinearizabilityChecker.of(Models.counter())
+                .using(Algorithm.SPECIAL)
+                .decide(history.build()))
+        .isEqualTo(Status.VALID);
+  }
+
+  @Test
   void additionsThatMakeNoSumAreNotTriedOneByOne() {
     History history = Adversary.named("subset-sum-odd").make(22, new Seed(1));
 

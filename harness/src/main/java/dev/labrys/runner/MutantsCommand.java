@@ -28,7 +28,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Plants one mistake after another in labrys-raft, hunts until it is found, and prints a table"
           + " in Markdown. The last ones are no mistakes: if one of them is reported, the exit code"
-          + " is 1."
+          + " is 1.",
+      "",
+      "'labrys hunt --set mutant=NAME --fail-fast --seed SEED' repeats a hunt in simulation."
     },
     optionListHeading = "%nOptions:%n",
     footerHeading = "%nExamples:%n",
@@ -84,8 +86,11 @@ final class MutantsCommand implements Callable<Integer> {
     }
     List<Mutant> mutants = mutants();
     if (list) {
-      mutants.forEach(
-          each -> terminal.print("%-28s %s%n".formatted(each.name(), each.description())));
+      mutants.forEach(each ->
+          terminal.print(
+              "%-28s %s%s%n"
+                  .formatted(
+                      each.name(), each.description(), each.isRight() ? " (no mistake)" : "")));
       return ExitCode.SUCCESS.code();
     }
     Trials trials = new Trials(terminal.folder("runs"), Registry.ofUser());

@@ -73,14 +73,20 @@ public record Latencies(List<OfFunction> functions) {
     long interval = Math.max(Math.round(1e9 / rate), 1 + length / MOST_OMITTED / returns.length);
     Map<String, LongStream.Builder> omitted = new HashMap<>();
     int returned = 0;
+    int clients = 0;
     for (int next = 1; next < operations.size(); next++) {
+      int waiting = next - returned;
+      clients = Math.max(clients, waiting);
       // A pause after the last answer is not the system's.
       long due = 0;
       while (returned < returns.length && returns[returned] <= operations.get(next).callTime()) {
         due = (returns[returned++] - operations.get(next - 1).callTime()) / interval;
       }
-      for (long i = 0; i < due && due >= LONGEST_PAUSE; i++) {
-        Operation like = operations.get(next + (int) (i % (operations.size() - next)));
+      if (due < LONGEST_PAUSE || waiting < clients) {
+        continue;
+      }
+      for (int i = 0; i < due && next + i < operations.size(); i++) {
+        Operation like = operations.get(next + i);
         if (like.isOk()) {
           omitted
               .computeIfAbsent(like.function(), name -> LongStream.builder())

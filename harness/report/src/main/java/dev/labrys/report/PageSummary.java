@@ -114,7 +114,7 @@ final class PageSummary {
     return """
     <section class="card" aria-labelledby="contradiction">
     <h2 id="contradiction">The contradiction in %s</h2>
-    <p class="hint">%s, whatever the rest of the history did.</p>
+    <p class="hint">%s.</p>
     <div class="scroll" tabindex="0" role="region" aria-label="The operations over time">
     <table id="minimal">
     <thead><tr><th scope="col">Operation</th><th scope="col">Process</th>\
@@ -129,9 +129,12 @@ final class PageSummary {
     """
         .formatted(
             DisplayText.count(found.minimal().size(), "operation"),
-            found.minimal().size() == 1
-                ? "This operation is not possible"
-                : "These operations contradict each other by themselves",
+            found.attempts().isEmpty()
+                ? "The operations concerned, without the rest of the history"
+                : found.minimal().size() == 1
+                    ? "This operation is not possible, whatever the rest of the history did"
+                    : "These operations contradict each other by themselves, whatever the rest of"
+                          + " the history did",
             rows);
   }
 

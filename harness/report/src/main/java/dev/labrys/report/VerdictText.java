@@ -73,9 +73,11 @@ public final class VerdictText {
     line("");
     int count = found.minimal().size();
     line(
-        count == 1
-            ? "  This operation is not possible, whatever the others did:"
-            : "  These %,d operations contradict each other by themselves:".formatted(count));
+        found.attempts().isEmpty()
+            ? "  The operations concerned, without the rest of the history:"
+            : count == 1
+                ? "  This operation is not possible, whatever the others did:"
+                : "  These %,d operations contradict each other by themselves:".formatted(count));
     line("");
     new TextTimeline(found, WIDTH - 2).lines().forEach(row -> line("  " + highlight(row)));
     evidence(found);

@@ -75,6 +75,20 @@ final class LatenciesTest {
   }
 
   @Test
+  void nothingIsOmittedWhileAClientIsFree() {
+    Outcome ok = Outcome.ok(Value.nil());
+    History history =
+        new History(
+            List.of(
+                RunStories.operation(0, "read", ok, 0, 10),
+                RunStories.operation(1, "read", ok, 1, 10),
+                RunStories.operation(2, "write", Outcome.unknown(), 1_000, 100_000),
+                RunStories.operation(3, "read", ok, 101_000, 10)));
+
+    assertThat(Latencies.of(history, 1e6).functions().getFirst().mostNanos()).isEqualTo(10);
+  }
+
+  @Test
   void ofNothingIsNothing() {
     assertThat(Latencies.of(new History(List.of()), 100).functions()).isEmpty();
   }
