@@ -3,6 +3,7 @@ package dev.labrys.checker;
 import dev.labrys.history.Operation;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class CertificateVerifier {
     boolean[] seen = new boolean[partition.size()];
     Set<S> states = Set.of(model.initial());
     int latestCall = -1;
+    Map<Integer, Call> answered = UnseenDequeues.answer(model.shape(), partition, order);
     for (int index : order) {
       if (seen[index]) {
         return wrong(partition, index, "takes effect twice");
@@ -35,7 +37,7 @@ final class CertificateVerifier {
         return wrong(partition, index, "returned before an operation ordered earlier was called");
       }
       latestCall = Math.max(latestCall, partition.callAt(index));
-      states = after(model, states, partition.call(index));
+      states = after(model, states, answered.getOrDefault(index, partition.call(index)));
       if (states.isEmpty()) {
         return wrong(partition, index, "can't answer so in any state that is possible there");
       }

@@ -41,7 +41,8 @@ final class UniqueValueStack implements Procedure {
       return new Run(elements).decide();
     }
     int[] ofPopped = deadlinesOfPopped(elements);
-    Answer problem = new UnseenPops(elements).assign();
+    UnseenPops unseen = new UnseenPops(elements);
+    Answer problem = unseen.assign();
     if (problem != null) {
       return problem;
     }
@@ -51,9 +52,18 @@ final class UniqueValueStack implements Procedure {
     }
     // Another choice may be possible, unless the other elements contradict each other.
     Narrowing popped = new Narrowing(partition.withDeadlines(ofPopped, model), partition);
-    return decide(popped.partition(), limits) instanceof Answer.Contradiction found
-        ? popped.translate(new Decision(found, name(), 0, 0)).answer()
-        : null;
+    if (!(Elements.of(popped.partition(), shape, limits) instanceof Elements known)) {
+      return null;
+    }
+    Run run = new Run(known);
+    if (run.decide() instanceof Answer.Contradiction found) {
+      return popped.translate(new Decision(found, name(), 0, 0)).answer();
+    }
+    unseen.assignAgain(element ->
+        limits.isOver()
+            ? Operation.NEVER
+            : run.endAround(elements.insertCall(element), elements.insertReturn(element)));
+    return new Run(elements).decide() instanceof Answer.Linearizable valid ? valid : null;
   }
 
   /// Returns deadlines that leave out optional pops, and the elements that they may have taken.
@@ -82,6 +92,9 @@ final class UniqueValueStack implements Procedure {
     private int[] pops = {};
     private int popCount;
 
+    /// The beginning of each run whose end and bottom are in `pops`.
+    private int[] begins = {};
+
     Run(Elements elements) {
       this.elements = elements;
       partition = elements.partition;
@@ -107,6 +120,16 @@ final class UniqueValueStack implements Procedure {
         }
       }
       return new Answer.Linearizable(placement.order());
+    }
+
+    /// Returns the end of the innermost run around a period, once the stack is decided;
+    /// [Operation#NEVER] if there is none.
+    int endAround(int from, int to) {
+      int end = Operation.NEVER;
+      for (int i = 0; i < begins.length && begins[i] < from; i++) {
+        end = pops[2 * i] > to ? Math.min(end, pops[2 * i]) : end;
+      }
+      return end;
     }
 
     private @Nullable Answer placeEmpties() {
@@ -162,6 +185,7 @@ final class UniqueValueStack implements Procedure {
       }
       Bottoms bottoms = new Bottoms(elements, solid);
       pops = new int[2 * solid.length];
+      begins = new int[solid.length];
       // Runs still to do, the leftmost on top: so their beginnings never go back.
       int[] todo = new int[2 * solid.length + 2];
       int todoCount = pushRuns(cover, 0, places.length, todo, 0);
@@ -175,6 +199,7 @@ final class UniqueValueStack implements Procedure {
           return noBottom(begin, end);
         }
         placement.place(Placement.at(begin), elements.inserter[bottom]);
+        begins[popCount / 2] = begin;
         pops[popCount++] = end;
         pops[popCount++] = bottom;
         cover.add(place(elements.insertReturn(bottom)), place(elements.removeCall(bottom)), -1);

@@ -1,6 +1,9 @@
 package dev.labrys.checker;
 
+import dev.labrys.history.Operation;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Assigns pops of unknown outcome to the elements of a stack that they must have taken: those that
@@ -84,6 +87,28 @@ final class UnseenPops {
       elements.remover[element] = elements.unseenRemovals[assigned++];
     }
     return null;
+  }
+
+  /// Assigns the pops anew. An element may also lie on one of several others, none of which is
+  /// certainly below it.
+  ///
+  /// @param endOfRun for an element the moment at which the others around it may be gone
+  void assignAgain(IntUnaryOperator endOfRun) {
+    long[] due =
+        IntStream.range(0, elements.size())
+            .filter(elements::isPresent)
+            .filter(element -> elements.removeReturn(element) == Operation.NEVER)
+            .mapToLong(element -> {
+              int empty = firstEmptyAfter(elements.insertReturn(element));
+              return ((long) Math.min(empty, endOfRun.applyAsInt(element)) << 32) | element;
+            })
+            .sorted()
+            .toArray();
+    int[] pops = elements.unseenRemovals;
+    for (int i = 0; i < due.length; i++) {
+      boolean isTaken = i < pops.length && due[i] >>> 32 != Operation.NEVER;
+      elements.remover[(int) due[i]] = isTaken ? pops[i] : Elements.NONE;
+    }
   }
 
   private void add(int element) {

@@ -123,6 +123,20 @@ final class EverydayHistoriesTest {
         .isInstanceOf(Verdict.Valid.class);
   }
 
+  /// The stack has an element that lies on one of several others. Dequeues of unknown outcome leave
+  /// the queue in more states than can be listed.
+  @ParameterizedTest
+  @CsvSource({"STACK, 10", "UNORDERED_QUEUE, 7"})
+  void removalsOfUnknownOutcomeAreProved(ObjectKind kind, long seed) {
+    History history = everyday(kind, seed).withOperations(20_000).make().history();
+
+    assertThat(
+            LinearizabilityChecker.of(Models.named(kind.model()))
+                .using(Algorithm.SPECIAL)
+                .check(history))
+        .isInstanceOf(Verdict.Valid.class);
+  }
+
   @Test
   void anyNumberOfChangesMayFollowTheLastRead() {
     HistoryBuilder history = new HistoryBuilder();
