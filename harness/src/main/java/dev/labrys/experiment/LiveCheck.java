@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// too much for this check or that it has no model for.
 final class LiveCheck implements Consumer<Event>, AutoCloseable {
   private static final int MOST_WAITING = 1 << 18;
-
-  /// Events are checked in batches, as it costs more to wake a thread than to check one.
-  private static final Duration BETWEEN_BATCHES = Duration.ofMillis(20);
+  private static final long LOOK_MILLIS = 50;
 
   /// The processor time that the check may always take, and its share beyond that: of the runner's
   /// processor time, or of the time of the run if the runner is mostly idle.
@@ -110,9 +109,8 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   private void work() {
     try {
       while (!isOver) {
-        Event event = waiting.poll();
+        Event event = waiting.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         if (event == null) {
-          Thread.sleep(BETWEEN_BATCHES);
           continue;
         }
         take(event);

@@ -134,7 +134,7 @@ final class PageSummary {
                 : found.minimal().size() == 1
                     ? "This operation is not possible, whatever the rest of the history did"
                     : "These operations contradict each other by themselves, whatever the rest of"
-                          + " the history did",
+                        + " the history did",
             rows);
   }
 
