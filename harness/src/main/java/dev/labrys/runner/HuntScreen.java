@@ -26,8 +26,7 @@ record HuntScreen(Terminal terminal, Hunt hunt) {
     while (!Thread.interrupted()) {
       LockSupport.parkNanos(REDRAW_NANOS);
       Hunt.State state = hunt.state();
-      String text =
-          "%,d runs, %d kinds of violations".formatted(state.runs(), state.found().size());
+      String text = "%s, findings: %d".formatted(HuntText.runs(state.runs()), state.found().size());
       line.show(text);
       if (!terminal.isWatched() && System.nanoTime() - last >= LINE_NANOS) {
         last = System.nanoTime();

@@ -33,14 +33,18 @@ final class HuntText {
         state.found().isEmpty()
             ? state.counts().containsKey(Status.VALID) ? "NOTHING FOUND" : "NOTHING PROVED"
             : "FOUND";
-    lines.add("%s  in %,d runs: %s".formatted(result, state.runs(), counts));
+    lines.add("%s  in %s: %s".formatted(result, runs(state.runs()), counts));
     state.problems().forEach(problem -> lines.add("  failed: " + problem));
     return String.join("\n", lines) + "\n";
   }
 
   static String heading(int number, Hunt.Found found) {
-    return "%n%d. %s%n   in %,d runs, first in run %d%n"
-        .formatted(number, found.failure(), found.times(), found.run());
+    return "%n%d. %s%n   in %s, first in run %d%n"
+        .formatted(number, found.failure(), runs(found.times()), found.run());
+  }
+
+  static String runs(long count) {
+    return count == 1 ? "1 run" : "%,d runs".formatted(count);
   }
 
   /// Keeps a run with a violation, and returns its story and the files to look at.
