@@ -6,6 +6,8 @@ import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Recorder;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Incident;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +29,7 @@ final class ClusterMonitor implements AutoCloseable {
   /// The maximum number of snapshots kept, which is enough to judge liveness.
   private static final int MOST_SNAPSHOTS = 20_000;
 
+  private final Experiment experiment;
   private final Cluster cluster;
   private final Timeline timeline;
   private final Recorder recorder;
@@ -36,13 +39,18 @@ final class ClusterMonitor implements AutoCloseable {
   /// The nodes that have ever told their status.
   private final Set<NodeId> told = ConcurrentHashMap.newKeySet();
 
-  /// Snapshots taken since the last fault was healed.
+  /// The faults that have begun and are not yet healed, by their numbers.
+  private final Map<Long, String> faults = new TreeMap<>();
+
+  /// Snapshots taken since the cluster has been calm or idle.
   private final List<ClusterSnapshot> snapshots = new ArrayList<>();
 
   private long calmNanos = Long.MAX_VALUE;
+  private long idleNanos = Long.MAX_VALUE;
   private volatile boolean isClosed;
 
-  ClusterMonitor(Cluster cluster, Timeline timeline, Recorder recorder) {
+  ClusterMonitor(Experiment experiment, Cluster cluster, Timeline timeline, Recorder recorder) {
+    this.experiment = experiment;
     this.cluster = cluster;
     this.timeline = timeline;
     this.recorder = recorder;
@@ -111,8 +119,31 @@ final class ClusterMonitor implements AutoCloseable {
 
   private synchronized void keepSnapshot() {
     long now = timeline.nowNanos();
-    if (now >= calmNanos && snapshots.size() < MOST_SNAPSHOTS) {
+    if (now >= Math.min(calmNanos, idleNanos) && snapshots.size() < MOST_SNAPSHOTS) {
       snapshots.add(new ClusterSnapshot(now, new TreeMap<>(statuses)));
+    }
+  }
+
+  /// Follows the faults, and judges each time in which the cluster was idle: clients were cut off,
+  /// and there was no other fault.
+  synchronized void happened(Incident incident) {
+    switch (incident.phase()) {
+      case BEGINS -> faults.put(incident.entry(), incident.fault());
+      case HEALED -> faults.remove(incident.entry());
+      case MISSED, IN_FORCE, HEALING, FAILED -> {}
+    }
+    boolean isIdle =
+        calmNanos == Long.MAX_VALUE
+            && incident.phase() != Incident.Phase.HEALING
+            && !faults.isEmpty()
+            && faults.values().stream()
+                .allMatch(fault -> fault.startsWith(FaultKind.CUT_CLIENTS + ":"));
+    if (isIdle) {
+      idleNanos = Math.min(idleNanos, incident.timeNanos());
+    } else if (idleNanos != Long.MAX_VALUE) {
+      complaint(idleNanos).ifPresent(why -> Notes.stuckIdle(recorder, idleNanos, why));
+      snapshots.removeIf(snapshot -> snapshot.nanos() < calmNanos);
+      idleNanos = Long.MAX_VALUE;
     }
   }
 
@@ -123,7 +154,11 @@ final class ClusterMonitor implements AutoCloseable {
 
   /// Returns the step at which the cluster stopped after all faults were healed; empty if it did
   /// not stop, or the step is not known.
-  synchronized Optional<String> complaint(Experiment experiment) {
+  synchronized Optional<String> complaint() {
+    return complaint(calmNanos);
+  }
+
+  private Optional<String> complaint(long fromNanos) {
     // A system that does not tell its state gives no clue.
     if (snapshots.stream().allMatch(snapshot -> snapshot.nodes().isEmpty())) {
       return Optional.empty();
@@ -138,7 +173,7 @@ final class ClusterMonitor implements AutoCloseable {
     if (running.isEmpty()) {
       return Optional.empty();
     }
-    Requirement requirement = Requirement.of(running, calmNanos, election, (int) patience);
+    Requirement requirement = Requirement.of(running, fromNanos, election, (int) patience);
     return switch (Liveness.judge(requirement, snapshots, List.of())) {
       case LivenessVerdict.Violated violated ->
           Optional.of("%s: %s".formatted(violated.failure(), violated.reason()));

@@ -50,7 +50,7 @@ final class Findings {
         .forEach(violation -> all.add(stated("invariant", Status.INVALID, violation)));
     all.addAll(new Crashes(events).findings());
     all.add(new Recovery(service, events, experiment.nemesis().recovery().toNanos()).judge());
-    replicas().ifPresent(all::add);
+    replicas().or(this::idleReplicas).ifPresent(all::add);
     all.add(substance());
     all.add(host());
     all.add(harness());
@@ -68,12 +68,30 @@ final class Findings {
             .noneMatch(
                 fault -> fault.fate() != RunReport.Fate.MISSED && fault.healedNanos() > calm);
     return events.stuck().stream()
-        .filter(why ->
-            why.startsWith(LivenessFailure.COMMIT_WITHOUT_APPLY.toString())
-                || why.startsWith(LivenessFailure.LEADER_WITHOUT_COMMIT.toString()))
+        .filter(Findings::isAboutEntries)
         .filter(_ -> isWhole && LostTime.of(events.stalls()).leaves(recovery, calm, end))
         .findFirst()
         .map(why -> stated("replicas", Status.INVALID, why));
+  }
+
+  /// Judges the same while clients were cut off: new requests hide that a cluster does not get on
+  /// by itself.
+  private Optional<RunReport.Finding> idleReplicas() {
+    long recovery = experiment.nemesis().recovery().toNanos();
+    LostTime lost = LostTime.of(events.stalls());
+    return events.stuckIdle().stream()
+        .filter(idle -> isAboutEntries(idle.why()))
+        .filter(idle -> lost.leaves(recovery, idle.fromNanos(), idle.toNanos()))
+        .findFirst()
+        .map(idle ->
+            "%s, after %s in which only clients were cut off"
+                .formatted(idle.why(), seconds(idle.toNanos() - idle.fromNanos())))
+        .map(why -> stated("replicas", Status.INVALID, why));
+  }
+
+  private static boolean isAboutEntries(String why) {
+    return why.startsWith(LivenessFailure.COMMIT_WITHOUT_APPLY.toString())
+        || why.startsWith(LivenessFailure.LEADER_WITHOUT_COMMIT.toString());
   }
 
   /// Judges whether anything could have gone wrong.

@@ -24,6 +24,7 @@ final class Notes {
   private static final String BROKEN = "broken";
   private static final String REMARK = "remark";
   private static final String STUCK = "stuck";
+  private static final String STUCK_IDLE = "stuck-idle";
   private static final String SHORTCOMING = "shortcoming";
 
   private Notes() {}
@@ -70,6 +71,9 @@ final class Notes {
 
     /// The step at which the cluster stopped, though no fault was in force.
     record Stuck(String why) implements Note {}
+
+    /// The step at which the cluster stopped while its only fault was that clients were cut off.
+    record StuckIdle(long fromNanos, long toNanos, String why) implements Note {}
 
     /// An invariant of the system that was violated, as observed in its internal state.
     record Broken(String promise) implements Note {}
@@ -128,6 +132,10 @@ final class Notes {
 
   static void stuck(Recorder recorder, String why) {
     recorder.note(RUN, STUCK, Value.of(why));
+  }
+
+  static void stuckIdle(Recorder recorder, long fromNanos, String why) {
+    recorder.note(RUN, STUCK_IDLE, Value.sequence(Value.of(fromNanos), Value.of(why)));
   }
 
   static void broken(Recorder recorder, String promise) {
@@ -246,6 +254,10 @@ final class Notes {
       case PHASE -> Optional.of(new Note.Began(constant(Phase.class, note.value())));
       case SHORTCOMING -> Optional.of(new Note.Shortcoming(text(note.value())));
       case STUCK -> Optional.of(new Note.Stuck(text(note.value())));
+      case STUCK_IDLE -> {
+        List<Value> items = items(note.value(), 2);
+        yield Optional.of(new Note.StuckIdle(whole(items.get(0)), note.time(), text(items.get(1))));
+      }
       case REMARK -> Optional.of(new Note.Remark(text(note.value())));
       case BROKEN -> Optional.of(new Note.Broken(text(note.value())));
       case ORIGIN -> {

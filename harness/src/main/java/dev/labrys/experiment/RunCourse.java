@@ -10,6 +10,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Recorder;
 import dev.labrys.history.Seed;
+import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Generator;
@@ -77,14 +78,9 @@ final class RunCourse implements ClientPool.Listener {
     this.clock = clock;
     this.nemesis =
         new Nemesis(
-            cluster,
-            cluster.nodes(),
-            timeline,
-            seed.stream("nemesis"),
-            recorder,
-            progress::happened);
+            cluster, cluster.nodes(), timeline, seed.stream("nemesis"), recorder, this::happened);
     this.end = context.manual().isPresent() ? LoadEnd.soon(experiment) : new LoadEnd(experiment);
-    this.monitor = new ClusterMonitor(cluster, timeline, recorder);
+    this.monitor = new ClusterMonitor(experiment, cluster, timeline, recorder);
   }
 
   /// Brings the objects of the workload into the state in which their models begin.
@@ -125,6 +121,11 @@ final class RunCourse implements ClientPool.Listener {
     end.completed(action, timeNanos, reply);
   }
 
+  private void happened(Incident incident) {
+    monitor.happened(incident);
+    progress.happened(incident);
+  }
+
   /// Performs all phases.
   ///
   /// @param clients which have this as their listener
@@ -146,7 +147,7 @@ final class RunCourse implements ClientPool.Listener {
       await(() -> closing.isDone() || context.isStopped());
       timeline.at(timeline.nowNanos() + SHORT_CLOSING_NANOS, clients::stop);
       finish(closing);
-      monitor.complaint(experiment).ifPresent(why -> Notes.stuck(recorder, why));
+      monitor.complaint().ifPresent(why -> Notes.stuck(recorder, why));
     }
   }
 

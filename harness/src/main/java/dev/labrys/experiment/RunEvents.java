@@ -20,6 +20,7 @@ import java.util.TreeMap;
 /// @param broken invariants of the system that were violated
 /// @param shortcomings differences between the run and its experiment
 /// @param stuck the steps at which the cluster stopped, though no fault was in force
+/// @param stuckIdle the same while clients were cut off
 /// @param remarks remarks for readers of the report
 /// @param phases the start of each phase
 /// @param sightings the observed states of all nodes, in order of time
@@ -34,6 +35,7 @@ record RunEvents(
     List<String> broken,
     List<String> shortcomings,
     List<String> stuck,
+    List<Notes.Note.StuckIdle> stuckIdle,
     List<String> remarks,
     Map<Notes.Phase, Long> phases,
     List<Sighting> sightings,
@@ -114,6 +116,7 @@ record RunEvents(
     private final List<String> broken = new ArrayList<>();
     private final List<String> shortcomings = new ArrayList<>();
     private final List<String> stuck = new ArrayList<>();
+    private final List<Notes.Note.StuckIdle> stuckIdle = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
     private Notes.Note.Watched watched = new Notes.Note.Watched(0, 0);
     private Notes.Note.Origin origin = new Notes.Note.Origin(0, 0);
@@ -125,6 +128,7 @@ record RunEvents(
         case Notes.Note.Exited exited -> exits.add(exited);
         case Notes.Note.Shortcoming(String sentence) -> shortcomings.add(sentence);
         case Notes.Note.Stuck(String why) -> stuck.add(why);
+        case Notes.Note.StuckIdle idle -> stuckIdle.add(idle);
         case Notes.Note.Remark(String sentence) -> remarks.add(sentence);
         case Notes.Note.Broken(String promise) -> broken.add(promise);
         case Notes.Note.Began(Notes.Phase phase) -> phases.putIfAbsent(phase, time);
@@ -173,6 +177,7 @@ record RunEvents(
           broken,
           shortcomings,
           stuck,
+          stuckIdle,
           remarks,
           phases,
           sightings,

@@ -15,6 +15,9 @@ import java.util.function.Supplier;
 /// All of them are faults that a Raft has to tolerate. A member that lost its disk is not among
 /// them, as it may forget its vote.
 final class RandomPlan {
+  /// The election timeouts at the beginning of an [#idle] plan in which nodes have a fault.
+  static final double BEFORE_IDLE = 8;
+
   private static final int MOST_ATTEMPTS = 1_000;
 
   /// Faults that can hit a node without others.
@@ -138,6 +141,32 @@ final class RandomPlan {
       lines.add("  stays: \"%s\"".formatted(lasting()));
     }
     return String.join("\n", lines) + "\n";
+  }
+
+  /// Returns a plan in which clients are cut off at about the time of a fault, and stay so for long
+  /// after it: the cluster has to get on without new requests.
+  ///
+  /// @param elections the length, in election timeouts; the fault is over after [#BEFORE_IDLE]
+  String idle(double elections) {
+    String fault = fault();
+    double start = draw.between(1, BEFORE_IDLE / 2);
+    String length =
+        Fault.parse(fault).isEvent() ? "" : ", for: " + draw.time(draw.between(1, BEFORE_IDLE / 2));
+    return """
+    plan:
+      - together:
+          - {fault: "%s", at: %s%s}
+          - {fault: "cut-clients:target=all", at: %s, for: ever}
+          - wait: %5$s
+    end:
+      at: %5$s
+    """
+        .formatted(
+            fault,
+            draw.time(start),
+            length,
+            draw.time(start + draw.any(0, 0.2, 1)),
+            draw.time(elections));
   }
 
   /// Draws a fault of a minority, which the others have to tolerate for good.

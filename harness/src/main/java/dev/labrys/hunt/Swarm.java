@@ -38,6 +38,9 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   /// mostly the only witnesses, and stale reads what they see.
   private static final int DEPOSED_PERCENT = 40;
 
+  /// How often the cluster is left without clients after a fault.
+  private static final int IDLE_PERCENT = 8;
+
   private static final int MOST_PARTS = 4;
   private static final int MOST_ATTEMPTS = 100;
 
@@ -53,13 +56,18 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     Draw draw = new Draw(from.stream("run"), drawn.electionTimeout().toNanos());
     boolean isReal = cluster.deployment() != Deployment.SIMULATION;
     Times times = isReal ? Times.ofRealCluster(draw) : Times.ofSimulation(draw);
-    boolean canStay = hasBothChecks(drawn) && draw.isIn(50);
-    if (canStay) {
+    boolean isIdle = canBeIdle() && new Draw(from.stream("idle"), 0).isIn(IDLE_PERCENT);
+    boolean canStay = !isIdle && hasBothChecks(drawn) && draw.isIn(50);
+    if (isIdle) {
+      times = times.idle(draw);
+    } else if (canStay) {
       times = times.withGone((drawn.nodes() - 1) / 2);
     }
+    RandomPlan plans = new RandomPlan(draw, drawn.nodes(), capabilities(drawn));
     String plan =
-        new RandomPlan(draw, drawn.nodes(), capabilities(drawn))
-            .text(times.parts, times.elections, canStay, isReal ? DEPOSED_PERCENT : 0);
+        isIdle
+            ? plans.idle(times.elections)
+            : plans.text(times.parts, times.elections, canStay, isReal ? DEPOSED_PERCENT : 0);
     Duration whole = Duration.ofNanos(times.whole(draw.nanos(times.parts * times.elections)));
     return new Experiment(
         "hunt",
@@ -101,6 +109,12 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
       return new Times(patience, recovery + nodes * patience, elections, parts);
     }
 
+    /// Returns the times for a cluster that is idle for longer than it may take to recover.
+    Times idle(Draw draw) {
+      return new Times(
+          patience, recovery, RandomPlan.BEFORE_IDLE + 1.3 * recovery / draw.nanos(1), 1);
+    }
+
     /// Returns the nanoseconds of a run that has faults for so long, and then enough time to
     /// recover.
     long whole(long faults) {
@@ -113,6 +127,12 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
         ? capabilities.without(
             Capability.CHANGE_MEMBERS, "a server that does not know of its removal disturbs others")
         : capabilities;
+  }
+
+  /// Returns whether an idle cluster can be judged: only labrys-raft tells where its logs end.
+  private boolean canBeIdle() {
+    return cluster.system().equals(SystemUnderTest.USUAL)
+        && capabilities.has(Capability.CUT_CLIENTS);
   }
 
   /// Returns whether a minority that is half cut off can't depose leaders for ever.

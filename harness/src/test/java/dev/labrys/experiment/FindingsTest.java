@@ -77,11 +77,15 @@ final class FindingsTest {
         .record(recorder, Value.sequence(Value.of("n1")));
   }
 
-  private RunReport.Finding finding(String name) {
+  private List<RunReport.Finding> findings() {
     History history = recorder.history();
-    Findings findings =
-        new Findings(Samples.simulated("register", "partition", 1), history, RunEvents.of(history));
-    return findings.all().stream()
+    return new Findings(
+            Samples.simulated("register", "partition", 1), history, RunEvents.of(history))
+        .all();
+  }
+
+  private RunReport.Finding finding(String name) {
+    return findings().stream()
         .filter(each -> each.checker().equals(name))
         .findFirst()
         .orElseThrow();
@@ -120,6 +124,17 @@ final class FindingsTest {
     assertThat(finding("recovery").status()).isEqualTo(Status.INVALID);
     assertThat(ResultsJson.reason(finding("recovery")))
         .contains("nothing succeeded any more", "(no leader: nobody leads, in term 3)");
+  }
+
+  @Test
+  void anIdleClusterIsNotBlamedForAStalledHost() {
+    goodRun();
+    Notes.stuckIdle(recorder, 8 * SECOND, "leader without commit: old-term tail");
+    assertThat(finding("replicas").status()).isEqualTo(Status.INVALID);
+
+    Notes.stalled(recorder, new Notes.Note.Stalled(10 * SECOND, 3 * SECOND, "busy"));
+
+    assertThat(findings()).extracting(RunReport.Finding::checker).doesNotContain("replicas");
   }
 
   @Test

@@ -55,6 +55,7 @@ final class HuntTest {
         "counts-old-copies",
         "log-not-stored",
         "commits-old-terms",
+        "no-first-entry",
         "reads-locally",
         "executes-every-copy"
       })

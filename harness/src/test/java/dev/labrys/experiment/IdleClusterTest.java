@@ -1,0 +1,46 @@
+package dev.labrys.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.report.RunReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Without clients, a cluster has to commit by itself what it has.
+final class IdleClusterTest {
+  private static final String CUT_OFF = "{fault: 'cut-clients:target=all', at: 1s, for: 10s}";
+  private static final String RESTART = "{fault: 'kill:target=all', at: 1s, for: 1s}";
+
+  @Test
+  void aLeaderWithoutANoOpIsNoticed() throws IOException {
+    assertThat(violations("no-op=false", RESTART, CUT_OFF)).containsExactly("replicas");
+  }
+
+  @Test
+  void requestsHideIt() throws IOException {
+    assertThat(violations("no-op=false", RESTART)).isEmpty();
+  }
+
+  @Test
+  void aLeaderWithANoOpIsFine() throws IOException {
+    assertThat(violations("no-op=true", RESTART, CUT_OFF)).isEmpty();
+  }
+
+  @Test
+  void aNodeWithAnotherFaultNeedNotCatchUp() throws IOException {
+    String isolated = "{fault: 'isolate:target=n1,direction=both', for: 11s}";
+
+    assertThat(violations("no-op=true", RESTART, CUT_OFF, isolated)).isEmpty();
+  }
+
+  private static List<String> violations(String option, String... faults) throws IOException {
+    String plan = "plan:\n  - together: [%s]\n".formatted(String.join(", ", faults));
+    Experiment.NemesisPlan nemesis = new Experiment.NemesisPlan("", plan, Duration.ofSeconds(5));
+    Experiment experiment = Samples.simulated("register", nemesis, 1, option, "reads=log");
+    return RunReport.mainViolation(Trial.of(experiment).findings()).stream()
+        .map(RunReport.Finding::checker)
+        .toList();
+  }
+}
