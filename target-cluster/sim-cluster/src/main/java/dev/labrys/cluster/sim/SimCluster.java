@@ -186,10 +186,10 @@ public final class SimCluster implements Cluster {
     SimServer leader = leadingServer();
     Configuration now = leader.status().configuration();
     List<ServerId> voters = members.stream().map(this::id).toList();
-    List<ServerId> strangers = voters.stream().filter(id -> !now.isMember(id)).toList();
-    if (!strangers.isEmpty()) {
+    if (!voters.stream().allMatch(now::isMember)) {
       // New servers receive the log before they may vote (thesis §4.2.1).
-      leader.changeMembership(now.voters(), strangers, _ -> {});
+      List<ServerId> learners = voters.stream().filter(id -> !now.voters().contains(id)).toList();
+      leader.changeMembership(now.voters(), learners, _ -> {});
       return false;
     }
     leader.changeMembership(

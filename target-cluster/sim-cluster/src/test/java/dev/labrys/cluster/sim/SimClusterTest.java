@@ -12,7 +12,10 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Seed;
 import java.io.IOException;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Simulated nodes obey the levers that real ones obey.
@@ -47,6 +50,26 @@ final class SimClusterTest {
     assertThat(isLed).isTrue();
     assertThat(cluster.nodes()).hasSize(3);
     assertThat(cluster.state(N2)).isEqualTo(NodeState.STOPPED);
+  }
+
+  @Test
+  void aNodeJoinsWhileAnotherIsStillALearner() throws IOException {
+    simulation.run(5 * SECOND);
+    assertThat(changeMembers(10, 1)).isTrue();
+    assertThat(changeMembers(1, 1, 2)).isFalse();
+
+    assertThat(changeMembers(10, 1, 2, 3)).isTrue();
+  }
+
+  private boolean changeMembers(int attempts, int... numbers) throws IOException {
+    SortedSet<NodeId> members =
+        new TreeSet<>(IntStream.of(numbers).mapToObj(NodeId::numbered).toList());
+    boolean isDone = false;
+    for (int attempt = 0; attempt < attempts && !isDone; attempt++) {
+      isDone = cluster.members(members);
+      simulation.run(5 * SECOND);
+    }
+    return isDone;
   }
 
   /// It is for the run to judge, and not for those who pull levers.
