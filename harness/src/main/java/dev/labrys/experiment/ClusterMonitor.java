@@ -6,6 +6,7 @@ import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Recorder;
+import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Incident;
 import java.io.UncheckedIOException;
@@ -40,13 +41,20 @@ final class ClusterMonitor implements AutoCloseable {
   private final Set<NodeId> told = ConcurrentHashMap.newKeySet();
 
   /// The faults that have begun and are not yet healed, by their numbers.
-  private final Map<Long, String> faults = new TreeMap<>();
+  private final Map<Long, Fault> faults = new TreeMap<>();
 
   /// Snapshots taken since the cluster has been calm or idle.
   private final List<ClusterSnapshot> snapshots = new ArrayList<>();
 
   private long calmNanos = Long.MAX_VALUE;
   private long idleNanos = Long.MAX_VALUE;
+
+  /// Until then, messages or syncs may be under way that a healed fault has delayed.
+  private long delayedNanos;
+
+  /// The last time at which a node told another status than before.
+  private volatile long changedNanos;
+
   private volatile boolean isClosed;
 
   ClusterMonitor(Experiment experiment, Cluster cluster, Timeline timeline, Recorder recorder) {
@@ -106,6 +114,9 @@ final class ClusterMonitor implements AutoCloseable {
     try {
       recordExits(node);
       Optional<NodeStatus> status = cluster.status(node);
+      if (status.isPresent() && !status.get().equals(statuses.get(node))) {
+        changedNanos = timeline.nowNanos();
+      }
       status.ifPresentOrElse(now -> statuses.put(node, now), () -> statuses.remove(node));
       if (status.isPresent()) {
         told.add(node);
@@ -124,27 +135,38 @@ final class ClusterMonitor implements AutoCloseable {
     }
   }
 
-  /// Follows the faults, and judges each time in which the cluster was idle: clients were cut off,
-  /// and there was no other fault.
+  /// Follows the faults, and judges each time in which the cluster was idle: clients were cut off
+  /// from all nodes, and there was no other fault. Nodes that are still catching up are not stuck.
   synchronized void happened(Incident incident) {
-    switch (incident.phase()) {
-      case BEGINS -> faults.put(incident.entry(), incident.fault());
-      case HEALED -> faults.remove(incident.entry());
-      case MISSED, IN_FORCE, HEALING, FAILED -> {}
+    long now = incident.timeNanos();
+    if (incident.phase() == Incident.Phase.BEGINS) {
+      faults.put(incident.entry(), Fault.parse(incident.fault()));
+    } else if (incident.phase() == Incident.Phase.HEALING) {
+      // Clients are back at once, whereas a node takes time to start.
+      faults.computeIfPresent(
+          incident.entry(), (_, fault) -> fault.kind() == FaultKind.CUT_CLIENTS ? null : fault);
+    } else if (incident.phase() == Incident.Phase.HEALED
+        && faults.remove(incident.entry()) instanceof Fault healed) {
+      delayedNanos = Math.max(delayedNanos, now + healed.longestDelayNanos());
     }
-    boolean isIdle =
-        calmNanos == Long.MAX_VALUE
-            && incident.phase() != Incident.Phase.HEALING
-            && !faults.isEmpty()
-            && faults.values().stream()
-                .allMatch(fault -> fault.startsWith(FaultKind.CUT_CLIENTS + ":"));
-    if (isIdle) {
-      idleNanos = Math.min(idleNanos, incident.timeNanos());
+    if (isIdle()) {
+      idleNanos = Math.min(idleNanos, Math.max(now, delayedNanos));
     } else if (idleNanos != Long.MAX_VALUE) {
-      complaint(idleNanos).ifPresent(why -> Notes.stuckIdle(recorder, idleNanos, why));
+      if (now - changedNanos >= experiment.nemesis().recovery().toNanos() / 2) {
+        complaint(idleNanos).ifPresent(why -> Notes.stuckIdle(recorder, idleNanos, why));
+      }
       snapshots.removeIf(snapshot -> snapshot.nanos() < calmNanos);
       idleNanos = Long.MAX_VALUE;
     }
+  }
+
+  private boolean isIdle() {
+    return calmNanos == Long.MAX_VALUE
+        && faults.values().stream().allMatch(fault -> fault.kind() == FaultKind.CUT_CLIENTS)
+        && faults.values().stream()
+            .flatMap(fault -> fault.nodes().stream())
+            .collect(Collectors.toSet())
+            .containsAll(experiment.cluster().nodeNames());
   }
 
   /// Marks the present time as that from which no fault is in force.

@@ -35,6 +35,20 @@ final class IdleClusterTest {
     assertThat(violations("no-op=true", RESTART, CUT_OFF, isolated)).isEmpty();
   }
 
+  @Test
+  void aSecondCutChangesNothing() throws IOException {
+    String second = "{fault: 'cut-clients:target=n1', at: 5s, for: 1500ms}";
+
+    assertThat(violations("no-op=false", RESTART, CUT_OFF, second)).containsExactly("replicas");
+  }
+
+  @Test
+  void delayedMessagesMayOutlastTheirFault() throws IOException {
+    String late = "{fault: 'latency:target=n2,delay=11s,direction=inbound', at: 500ms, for: 1s}";
+
+    assertThat(violations("no-op=true", CUT_OFF, late)).isEmpty();
+  }
+
   private static List<String> violations(String option, String... faults) throws IOException {
     String plan = "plan:\n  - together: [%s]\n".formatted(String.join(", ", faults));
     Experiment.NemesisPlan nemesis = new Experiment.NemesisPlan("", plan, Duration.ofSeconds(5));

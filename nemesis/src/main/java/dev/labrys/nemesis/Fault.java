@@ -158,6 +158,15 @@ public record Fault(FaultKind kind, Map<String, String> options) {
         delay.mostNanos());
   }
 
+  /// Returns by how much this fault delays a message or a sync at most. So long it may have effects
+  /// after it is healed.
+  public long longestDelayNanos() {
+    long jitter = kind == FaultKind.LATENCY ? nanos("jitter") : 0;
+    return Set.of(FaultKind.LATENCY, FaultKind.UNRELIABLE, FaultKind.DISK_SLOW).contains(kind)
+        ? TimeRange.parse(word("delay")).mostNanos() + jitter
+        : 0;
+  }
+
   long nanos(String option) {
     return Durations.parse(word(option));
   }

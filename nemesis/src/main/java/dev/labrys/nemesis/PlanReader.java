@@ -203,6 +203,11 @@ final class PlanReader {
                   .formatted(text)
               + " %s, or nodes by name".formatted(MINORITIES));
     }
+    if (fault.kind() == FaultKind.CUT_CLIENTS) {
+      throw new IllegalArgumentException(
+          "cut-clients can't stay, as Raft does not replace a leader that only clients have lost:"
+              + " make it a step of the plan");
+    }
     return fault;
   }
 

@@ -180,6 +180,13 @@ final class PlanTest {
   }
 
   @Test
+  void clientsAreNotCutOffForGood() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Plan.parse("plan: [{wait: 1s}]\nend: {stays: 'cut-clients:target=n1'}"))
+        .withMessageContaining("cut-clients can't stay");
+  }
+
+  @Test
   void lengthsAreDrawnFromTheSeed() {
     Plan plan =
         Plan.parse(
