@@ -212,7 +212,7 @@ record RunEvents(
           fate = fate == RunReport.Fate.LASTED ? RunReport.Fate.HEALED : fate;
         }
         case MISSED -> {
-          begins = time;
+          begins = Math.min(begins, time);
           fate = RunReport.Fate.MISSED;
           reason = incident.detail();
         }

@@ -43,10 +43,6 @@ public final class Story {
           phrases(FaultKind.DISK_STALL, "syncs of %s hang", "syncs of %s go on"),
           phrases(FaultKind.DISK_SLOW, "syncs of %s are slow", "syncs of %s are fast again"),
           phrases(FaultKind.CUT_CLIENTS, "clients lose %s", "clients reach %s again"),
-          phrases(
-              FaultKind.UNRELIABLE,
-              "messages of %s get lost, repeated and overtaken",
-              "messages of %s arrive in order again"),
           phrases(FaultKind.REMOVE, "%s is removed from the members", "%s joins again"));
 
   private static final Pattern VERB = Pattern.compile("%s (\\w+)");
@@ -123,7 +119,8 @@ public final class Story {
   }
 
   private void add(RunReport.Fault told) {
-    if (told.fate() == RunReport.Fate.MISSED) {
+    // One that was healed before it was fully in force may have had effects all the same.
+    if (told.fate() == RunReport.Fate.MISSED && told.healingNanos() == RunReport.NEVER) {
       return;
     }
     Fault fault = Fault.parse(told.text());
@@ -136,6 +133,10 @@ public final class Story {
             case "outbound" -> List.of("the others no longer hear %s", "the others hear %s again");
             default -> List.of("%s is cut off from the others", "%s is connected again");
           };
+    } else if (fault.kind() == FaultKind.REMOVE && told.inForceNanos() == RunReport.NEVER) {
+      phrases = List.of("the cluster is asked to remove %s", "it is asked to keep %s");
+    } else if (fault.kind() == FaultKind.UNRELIABLE) {
+      phrases = unreliable(fault);
     } else if (fault.kind() == FaultKind.LATENCY && told.text().contains("links=")) {
       String link = "the link " + fault.word("links");
       phrases = List.of(link + " is late by " + fault.word("delay"), link + " is on time again");
@@ -151,6 +152,27 @@ public final class Story {
     if (told.healingNanos() != RunReport.NEVER) {
       add(told.healingNanos(), sentence(phrases.getLast(), fault));
     }
+  }
+
+  private static List<String> unreliable(Fault fault) {
+    String messages =
+        fault.nodes().isEmpty()
+            ? "messages on " + fault.word("links")
+            : fault.word("direction").equals("inbound") ? "messages to %s" : "messages of %s";
+    String harms =
+        Stream.of(
+                Map.entry("drop", "lost"),
+                Map.entry("duplicate", "repeated"),
+                Map.entry("reorder", "overtaken"))
+            .filter(harm -> !fault.word(harm.getKey()).equals("0%"))
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining(" or "));
+    return List.of(
+        messages
+            + " take "
+            + fault.word("delay")
+            + (harms.isEmpty() ? "" : ", and some are " + harms),
+        messages + " arrive in order again");
   }
 
   private String sentence(String phrase, Fault fault) {

@@ -30,34 +30,55 @@ public record Reproduction(RunFolder folder, RunReport report, String story) {
     String story = Story.of(report, folder);
     Path path = folder.path();
     Files.writeString(path.resolve("story.txt"), story);
-    Files.writeString(
-        path.resolve("ViolationTest.java"),
-        """
-        import static org.junit.jupiter.api.Assertions.assertNotEquals;
-
-        import org.junit.jupiter.api.Test;
-
-        /// Fails as long as %1$s can violate: %2$s.
-        ///
-        /// Run it in a checkout of Labrys, or with `labrys` in place of the launcher.
-        final class ViolationTest {
-          @Test
-          void theClusterIsCorrect() throws Exception {
-            String command =
-                \"""
-                %3$s
-                \""";
-
-            int exitCode = new ProcessBuilder("sh", "-c", command).inheritIO().start().waitFor();
-
-            assertNotEquals(1, exitCode, "a violation was found again");
-          }
-        }
-        """
-            .formatted(
-                report.run().system(),
-                failure.property(),
-                report.run().replay().replace("\\", "\\\\")));
+    Files.writeString(path.resolve("ViolationTest.java"), test(report, experiment, failure));
     return new Reproduction(folder, report, story);
+  }
+
+  /// Returns the source of a test that needs nothing from the folder of the run.
+  private static String test(RunReport report, Experiment experiment, Failure failure) {
+    String command =
+        report.run().replay().replaceFirst("--schedule .*? --", "--schedule \"\\$0\" --");
+    return """
+    import static org.junit.jupiter.api.Assertions.assertNotEquals;
+    import static org.junit.jupiter.api.Assertions.assertTrue;
+
+    import java.nio.file.Files;
+    import java.nio.file.Path;
+    import org.junit.jupiter.api.Test;
+    import org.junit.jupiter.api.io.TempDir;
+
+    /// Fails as long as %s can violate: %s.
+    ///
+    /// Run it in a checkout of Labrys, or with `labrys` in place of the launcher.
+    final class ViolationTest {
+      private static final String FAULTS =
+          \"""
+    %s      \""";
+      private static final String COMMAND =
+          \"""
+    %s      \""";
+
+      @Test
+      void theViolationIsGone(@TempDir Path folder) throws Exception {
+        Path faults = Files.writeString(folder.resolve("schedule.txt"), FAULTS);
+
+        int exitCode =
+            new ProcessBuilder("sh", "-c", COMMAND, faults.toString()).inheritIO().start().waitFor();
+
+        assertNotEquals(1, exitCode, "a violation was found again");
+        // A shrunk run may be too small to prove anything else, which is exit code 3.
+        assertTrue(exitCode == 0 || exitCode == 3, "no verdict: exit code " + exitCode);
+      }
+    }
+    """
+        .formatted(
+            report.run().system(),
+            failure.property(),
+            textBlock(experiment.nemesis().schedule()),
+            textBlock(command));
+  }
+
+  private static String textBlock(String text) {
+    return text.replace("\\", "\\\\").replace("\"", "\\\"").indent(6);
   }
 }

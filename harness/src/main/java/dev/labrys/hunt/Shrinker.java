@@ -32,9 +32,11 @@ public final class Shrinker {
   /// The attempts that measure how often a real run shows the violation.
   private static final int MEASURED = 5;
 
+  /// With fewer requests a second, a run may not show that a mended system recovers.
+  private static final double LEAST_RATE = 10;
+
   private static final long MILLI = 1_000_000;
   private static final Duration SHORT = Duration.ofMillis(100);
-  private static final List<String> LIVENESS = List.of("recovery", "replicas");
 
   private final Trials trials;
   private final Consumer<Experiment> progress;
@@ -61,6 +63,10 @@ public final class Shrinker {
       isSmaller = removeFaults();
       isSmaller |= shorten();
       isSmaller |= simplify();
+    }
+    if (!isReal()) {
+      // A shorter run heals its faults sooner than the schedule says.
+      fixFaults();
     }
     return best;
   }
@@ -172,11 +178,9 @@ public final class Shrinker {
     return isSmaller;
   }
 
+  /// The time for recovery remains, so that a mended system passes the shrunk run.
   private boolean shorten() {
     boolean isSmaller = false;
-    if (!isReal() && !LIVENESS.contains(failure.property())) {
-      isSmaller = attempt(with(new NemesisPlan("", best.nemesis().schedule(), SHORT)));
-    }
     for (double part : new double[] {0.5, 0.7, 0.9}) {
       while (attempt(earlier(part)) || attempt(lasting(part)) || attempt(faster(part))) {
         isSmaller = true;
@@ -266,7 +270,12 @@ public final class Shrinker {
         List.of(
             load -> with(load, load.workload(), Math.max(1, load.clients() / 2), load.rate()),
             load -> with(load, load.workload(), Math.max(1, load.clients() - 1), load.rate()),
-            load -> with(load, load.workload(), load.clients(), Math.ceil(load.rate() / 2)),
+            load ->
+                with(
+                    load,
+                    load.workload(),
+                    load.clients(),
+                    Math.max(Math.ceil(load.rate() / 2), Math.min(load.rate(), LEAST_RATE))),
             load -> with(load, "register:keys=1", load.clients(), load.rate()));
     for (UnaryOperator<Load> each : loads) {
       while (attempt(with(each.apply(best.load())))) {

@@ -126,7 +126,20 @@ final class HuntTest {
     assertThat(kept.folder().report()).content().contains("of 20 runs with other timing");
     assertThat(kept.folder().path().resolve("ViolationTest.java"))
         .content()
-        .contains("./labrys run --deploy simulation");
+        .contains("./labrys run --deploy simulation", "power-loss")
+        .doesNotContain(folder.toString());
+    assertThat(Trial.of(mended(smallest)).conclusion().status()).isIn(Status.VALID, Status.VACUOUS);
     assertThat(Files.readString(kept.folder().path().resolve("story.txt"))).isEqualTo(kept.story());
+  }
+
+  private static Experiment mended(Experiment run) {
+    List<String> options =
+        run.cluster().raftOptions().stream().filter(each -> !each.startsWith("mutant=")).toList();
+    return new Experiment(
+        run.name(),
+        run.seed(),
+        run.cluster().with(run.cluster().nodes(), options),
+        run.load(),
+        run.nemesis());
   }
 }
