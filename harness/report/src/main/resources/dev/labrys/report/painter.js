@@ -228,9 +228,9 @@ class Painter {
     const ink = isCulprit ? palette.badInk : [palette.okInk, palette.unknownInk, palette.failedInk][outcome];
     const start = Math.max(from, GUTTER) + 8;
     const label = (isCulprit ? "✗ " : "") + story.label(id);
-    if (isCulprit && (right - start - 6) / this.letter < label.length) {
-      // A long flag would hide the other operations of its row.
-      const brief = label.length > 40 ? label.slice(0, 39) + "…" : label;
+    // A long flag would hide the other operations of its row, and look like a part of the bar.
+    const brief = label.length > 40 ? label.slice(0, 39) + "…" : label;
+    if (isCulprit && (right - start - 6) / this.letter < brief.length) {
       this.view.flag = { label: brief, from: left, to: right, y: y + height / 2 };
     } else if (height >= 14) {
       this.write(label, start, y + height / 2 + 0.5, right - start - 6, ink, (isCulprit ? "bold " : "") + "12px " + palette.mono);
