@@ -145,8 +145,8 @@ final class ClusterMonitor implements AutoCloseable {
       // Clients are back at once, whereas a node takes time to start.
       faults.computeIfPresent(
           incident.entry(), (_, fault) -> fault.kind() == FaultKind.CUT_CLIENTS ? null : fault);
-    } else if (incident.phase() == Incident.Phase.HEALED
-        && faults.remove(incident.entry()) instanceof Fault healed) {
+    } else if (incident.phase() == Incident.Phase.HEALED && faults.containsKey(incident.entry())) {
+      Fault healed = faults.remove(incident.entry());
       delayedNanos = Math.max(delayedNanos, now + healed.longestDelayNanos());
     }
     if (isIdle()) {
