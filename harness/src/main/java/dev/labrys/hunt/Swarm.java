@@ -51,6 +51,12 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   /// requests would hide outages.
   private static final long MAX_SCALED_ELECTION = SECOND / 2;
 
+  /// The limit on the planned operations of a simulated run, multiplied by its nodes.
+  private static final int MAX_WORK = 2_500;
+
+  /// The same limit for a child process, where each step costs a round trip.
+  private static final int MAX_CHILD_WORK = 1_000;
+
   private static final int MAX_PHASES = 4;
   private static final int MAX_ATTEMPTS = 100;
 
@@ -94,7 +100,9 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     return Experiment.builder(drawn)
         .name("hunt")
         .seed(seed)
-        .load(load(draw, total, Duration.ofNanos(timing.timeout), allowsPermanentFault))
+        .load(
+            load(
+                draw, drawn.nodes(), total, Duration.ofNanos(timing.timeout), allowsPermanentFault))
         .nemesis(
             new Experiment.NemesisPlan(new Faults.Planned(plan), Duration.ofNanos(timing.recovery)))
         .build();
@@ -206,10 +214,10 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
 
   /// @param allowsPermanentFault whether the node that a client is pinned to may fail permanently
   private Experiment.Load load(
-      Draw draw, Duration time, Duration timeout, boolean allowsPermanentFault) {
+      Draw draw, int size, Duration time, Duration timeout, boolean allowsPermanentFault) {
     boolean isReal = cluster.deployment() != Deployment.SIMULATION;
     String workload = workload(draw, isReal);
-    double simulatedRate = simulatedRate(draw, workload);
+    double simulatedRate = simulatedRate(draw, workload, size, time);
     return new Experiment.Load(
         workload,
         (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20)),
@@ -219,20 +227,16 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
         !allowsPermanentFault && draw.chance(75) ? Client.Routing.OWN_NODE : Client.Routing.LEADER);
   }
 
-  /// Draws the operations per second. The cost of a simulated run should not depend on the election
-  /// timeout, so the rate is drawn relative to it.
-  private static double simulatedRate(Draw draw, String workload) {
-    double perElection;
-    if (workload.equals("mixed")) {
-      // Each of its parts needs enough operations for a verdict.
-      perElection = 40;
-    } else if (workload.endsWith("reads=85")) {
-      // Recovery is detected by successful writes.
-      perElection = 20;
-    } else {
-      perElection = draw.any(4, 10, 20);
-    }
-    return Math.ceil(perElection * SECOND / Math.min(draw.nanos(1), MAX_SCALED_ELECTION));
+  /// Draws the operations per second. The rate is relative to the election timeout, and is limited
+  /// in long runs of large clusters, which would otherwise take most of a hunt's time.
+  private double simulatedRate(Draw draw, String workload, int size, Duration time) {
+    double election = (double) Math.min(draw.nanos(1), MAX_SCALED_ELECTION) / SECOND;
+    // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
+    boolean isMostlyReads = workload.endsWith("reads=85");
+    double drawn = (isMostlyReads ? 20 : draw.any(4, 10, 20)) / election;
+    double min = (isMostlyReads ? 10 : 4) / election;
+    double work = hasKeyValueClients() ? MAX_CHILD_WORK : MAX_WORK;
+    return Math.ceil(Math.clamp(work / size / (time.toMillis() / 1000.0), min, drawn));
   }
 
   private String workload(Draw draw, boolean isReal) {
@@ -259,8 +263,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
             "cas-register",
             "list-append",
             "log",
-            "kv",
-            "mixed");
+            "kv");
   }
 
   /// Returns whether the system is simulated and its clients send only `get`, `put` and `cas`, as
