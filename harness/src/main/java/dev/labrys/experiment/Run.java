@@ -149,7 +149,7 @@ public final class Run {
     if (schedule.isPresent()) {
       Files.writeString(folder.schedule(), schedule.get());
     }
-    Files.writeString(folder.reproduce(), Replay.command(experiment, folder) + "\n");
+    Files.writeString(folder.reproduce(), new Replay(experiment, folder, true).command() + "\n");
   }
 
   private void onViolation() {

@@ -77,7 +77,7 @@ public record Reproduction(RunFolder folder, RunReport report, String story) {
         Files.writeString(folder.resolve("experiment.json"), EXPERIMENT);
 
         int exitCode =
-            new ProcessBuilder(LABRYS, "replay", folder.toString(), "--trust"%s)%s
+            new ProcessBuilder(LABRYS, "replay", folder.toString(), "--trust"%s)
                 .inheritIO()
                 .start()
                 .waitFor();
@@ -93,17 +93,7 @@ public record Reproduction(RunFolder folder, RunReport report, String story) {
             violation.title(),
             literal(Replay.launcher()),
             textBlock(Files.readString(folder.experiment())),
-            options,
-            workingDirectory(experiment));
-  }
-
-  /// Returns the call that lets the test find a system file that was given by a relative path.
-  private static String workingDirectory(Experiment experiment) {
-    Path system = Path.of(experiment.cluster().system());
-    return system.isAbsolute() || !Files.isRegularFile(system)
-        ? ""
-        : "\n            .directory(Path.of(%s).toFile())"
-            .formatted(literal(Path.of("").toAbsolutePath().toString()));
+            options);
   }
 
   private static String literal(String text) {

@@ -106,8 +106,7 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops)
           System.nanoTime() - start,
           0,
           retainedFolders.isEmpty() ? "" : relative(retainedFolders.getFirst()),
-          "%s hunt %s --nodes %d --seed %d"
-              .formatted(Replay.launcher(), cell.cluster().system(), cell.cluster().nodes(), seed));
+          Replay.hunt(cell.cluster(), seed));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");

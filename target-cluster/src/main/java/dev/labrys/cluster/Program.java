@@ -25,6 +25,20 @@ public interface Program {
   /// The name of the client port.
   String CLIENT_PORT = "client";
 
+  /// All capabilities that a program can [offer][#offers].
+  Set<Capability> OPTIONAL_CAPABILITIES =
+      Set.of(
+          Capability.STALL_TIMERS,
+          Capability.DRIFT_TIMERS,
+          Capability.TRANSFER_LEADERSHIP,
+          Capability.CHANGE_MEMBERS,
+          Capability.DAMAGE_FILES,
+          Capability.FILL_DISK,
+          Capability.STALL_DISK,
+          Capability.PROTECT_DISK,
+          Capability.FAIL_SYNCS,
+          Capability.DELAY_SYNCS);
+
   /// Returns the user-visible name of the system.
   String name();
 

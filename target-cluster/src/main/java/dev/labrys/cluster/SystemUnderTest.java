@@ -4,8 +4,10 @@ import dev.labrys.cluster.config.InvalidInputException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +21,11 @@ public interface SystemUnderTest {
 
   /// Returns the user-visible name of the system.
   String name();
+
+  /// Returns the text by which [#named] finds this system from any working directory.
+  default String reference() {
+    return name();
+  }
 
   /// Returns a one-line description of the system.
   default String description() {
@@ -122,6 +129,23 @@ public interface SystemUnderTest {
   /// @param settings the settings that the user has chosen
   default List<VariedSetting> variedSettings(SystemSettings settings) {
     return List.of();
+  }
+
+  /// Returns the description of each setting, by its default as `KEY=VALUE`. Empty by default.
+  default SequencedMap<String, String> settingDescriptions() {
+    return new LinkedHashMap<>();
+  }
+
+  /// Returns whether a setting from an untrusted source is safe to use. Settings can name a program
+  /// or be substituted into a command, so by default only the system's own values are: those of its
+  /// [#controls] and [#variedSettings].
+  ///
+  /// @param setting the setting, as `KEY=VALUE`
+  default boolean isTrusted(String setting, Deployment deployment) {
+    return controls().stream().anyMatch(control -> control.settings().contains(setting))
+        || variedSettings(SystemSettings.of(deployment)).stream()
+            .flatMap(varied -> varied.values().stream().map(value -> varied.name() + "=" + value))
+            .anyMatch(setting::equals);
   }
 
   /// Returns what the system tolerates with these settings, beyond what every Raft must. Empty by

@@ -37,12 +37,13 @@ final class ClusterOptions {
   @Option(
       names = "--system",
       paramLabel = "NAME",
-      defaultValue = SystemUnderTest.DEFAULT,
       completionCandidates = SystemNames.class,
       description =
           "System to test: one of ${COMPLETION-CANDIDATES}, or the path to a YAML system"
-              + " file (see docs/guide/test-your-raft.md). Default: ${DEFAULT-VALUE}.")
-  private String system = SystemUnderTest.DEFAULT;
+              + " file (see docs/guide/test-your-raft.md). Default: "
+              + SystemUnderTest.DEFAULT
+              + ".")
+  private @Nullable String system;
 
   @Option(
       names = "--deploy",
@@ -118,9 +119,9 @@ final class ClusterOptions {
   /// @throws InvalidInputException if the options are invalid
   Experiment.ClusterPlan plan(Terminal terminal) throws IOException {
     if (running == null) {
-      return plan(terminal, system, SystemUnderTest::defaultDeployment);
+      return plan(terminal, system(), SystemUnderTest::defaultDeployment);
     }
-    if (!system.equals(SystemUnderTest.DEFAULT)
+    if (system != null
         || deployment != null
         || nodes != null
         || !linkPlan().equals(LinkPlan.EMBEDDED)
@@ -132,7 +133,7 @@ final class ClusterOptions {
   }
 
   String system() {
-    return system;
+    return system == null ? SystemUnderTest.DEFAULT : system;
   }
 
   /// Returns the number of nodes if it was given.

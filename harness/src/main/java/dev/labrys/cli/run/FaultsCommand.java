@@ -9,7 +9,6 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.container.ContainerCapabilities;
 import dev.labrys.cluster.container.ContainersUnavailable;
@@ -40,7 +39,7 @@ import picocli.CommandLine.Option;
     description =
         "Probes this machine and prints one line per deployment and fault. The third"
             + " column shows whether the fault is supported and, if not, the reason or the"
-            + " missing requirement: a particular system or the option '--links kernel'.",
+            + " missing requirement: support from the system, or the option '--links kernel'.",
     optionListHeading = "%nOptions:%n",
     footerHeading = "%nExamples:%n",
     footer = {
@@ -126,23 +125,9 @@ public final class FaultsCommand implements Callable<Integer> {
   }
 
   private void showForMachine(Deployment target) throws IOException {
-    Program program =
-        SystemUnderTest.named(SystemUnderTest.DEFAULT).program(SystemSettings.of(target));
     switch (target) {
-      case PROCESSES ->
-          show(
-              target,
-              forAnySystem(ProcessCapabilities.probe()),
-              ProcessCapabilities.probe(program),
-              KernelLinks.probe());
-      case CONTAINERS -> {
-        Engine engine = Engine.find();
-        show(
-            target,
-            forAnySystem(ContainerCapabilities.probe(engine)),
-            ContainerCapabilities.probe(engine, program),
-            KernelLinks.probe());
-      }
+      case PROCESSES -> showForMachine(target, ProcessCapabilities.probe());
+      case CONTAINERS -> showForMachine(target, ContainerCapabilities.probe(Engine.find()));
       case SIMULATION, RUNNING ->
           show(
               target,
@@ -150,6 +135,14 @@ public final class FaultsCommand implements Callable<Integer> {
               SimCluster.capabilities(EnumSet.allOf(Feature.class)),
               Capabilities.none());
     }
+  }
+
+  private void showForMachine(Deployment target, Capabilities machine) {
+    show(
+        target,
+        forAnySystem(machine),
+        machine.with(Program.OPTIONAL_CAPABILITIES),
+        KernelLinks.probe());
   }
 
   /// Returns the capabilities that need no support from the system under test.
@@ -173,18 +166,18 @@ public final class FaultsCommand implements Callable<Integer> {
   }
 
   /// @param generic the capabilities with any system
-  /// @param builtIn the capabilities with labrys-raft
+  /// @param supported the capabilities with a system that supports all faults
   /// @param kernel the capabilities with `--links kernel`
   private void show(
-      Deployment target, Capabilities generic, Capabilities builtIn, Capabilities kernel) {
+      Deployment target, Capabilities generic, Capabilities supported, Capabilities kernel) {
     for (FaultKind kind : FaultKind.values()) {
       Optional<String> missing = missing(kind, generic);
       String possible = "no";
       String text = kind.description();
       if (missing.isEmpty()) {
         possible = "yes";
-      } else if (missing(kind, builtIn).isEmpty()) {
-        possible = SystemUnderTest.DEFAULT;
+      } else if (missing(kind, supported).isEmpty()) {
+        possible = "system support";
       } else if (missing(kind, kernel).isEmpty()) {
         possible = "--links kernel";
       } else {

@@ -1,10 +1,9 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.RandomFaults;
-import dev.labrys.raft.RaftOptions;
 import dev.labrys.workload.Workloads;
-import java.util.Iterator;
 import java.util.stream.Collectors;
 
 /// Formats the output of `labrys run --list`.
@@ -37,11 +36,12 @@ final class RunList {
         Every fault also accepts interval=1s..4s and duration=1s..5s. latency, unreliable and
         lose-packets accept links=n1>n2 instead of a target and a direction.
         """);
-    text.append("\nSettings of labrys-raft (--set), with their defaults:\n");
-    Iterator<String> defaults = RaftOptions.DEFAULTS.keyValues().iterator();
-    for (String description : RaftOptions.keys().values()) {
-      text.append("  %s%n      %s%n".formatted(defaults.next(), description));
-    }
+    SystemUnderTest system = SystemUnderTest.named(SystemUnderTest.DEFAULT);
+    text.append("\nSettings of %s (--set), with their defaults:\n".formatted(system.name()));
+    system
+        .settingDescriptions()
+        .forEach((setting, description) ->
+            text.append("  %s%n      %s%n".formatted(setting, description)));
     return text.toString();
   }
 }

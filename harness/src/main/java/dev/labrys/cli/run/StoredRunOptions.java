@@ -4,19 +4,16 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.cluster.SystemSettings;
-import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.experiment.spec.LinkPlan;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.store.UntrustedOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,6 +50,7 @@ final class StoredRunOptions {
   /// Returns the experiment to repeat, after the same checks as in `labrys run`.
   Experiment authorize(Experiment stored, Terminal terminal) throws IOException {
     ClusterPlan cluster = cluster(stored.cluster(), terminal);
+    requireTrust(UntrustedOptions.of(cluster));
     Experiment experiment = stored.toBuilder().cluster(cluster).build();
     try {
       Run.check(experiment);
@@ -71,13 +69,13 @@ final class StoredRunOptions {
               : "--cluster: " + run + " did not test an existing cluster");
     }
     if (clusterFile == null) {
-      requireTrust(untrusted(stored));
+
       return stored;
     }
     List<String> settings = new ArrayList<>(stored.settings());
     stored.running().orElseThrow().settings().forEach(settings::remove);
     ClusterFile file = ClusterCommand.read(terminal, clusterFile).running().orElseThrow();
-    requireTrust(untrusted(file.system(), settings));
+
     return ClusterPlan.of(file, settings);
   }
 
@@ -87,55 +85,5 @@ final class StoredRunOptions {
       untrusted.forEach(option -> message.append("  ").append(Printable.line(option)).append('\n'));
       throw CommandFailure.usage(message + "If you trust them, add --trust.");
     }
-  }
-
-  private static List<String> untrusted(ClusterPlan cluster) {
-    List<String> options = new ArrayList<>();
-    if (builtIn(cluster.system()).isEmpty()) {
-      options.add("--system " + cluster.system());
-    }
-    if (!cluster.image().isEmpty()) {
-      options.add("--image " + cluster.image());
-    }
-    switch (cluster.links()) {
-      case LinkPlan.Embedded _, LinkPlan.Kernel _ -> {}
-      case LinkPlan.Server _, LinkPlan.Contained _ ->
-          options.add("--toxiproxy " + cluster.links().text());
-    }
-    List<String> settings = new ArrayList<>(cluster.settings());
-    builtIn(cluster.system()).ifPresent(system -> settings.removeAll(varied(system, cluster)));
-    options.addAll(untrusted(cluster.system(), settings));
-    return options;
-  }
-
-  /// Returns the settings that a built-in system itself offers to hunts.
-  private static List<String> varied(SystemUnderTest system, ClusterPlan cluster) {
-    return system.variedSettings(SystemSettings.of(cluster.deployment())).stream()
-        .flatMap(varied -> varied.values().stream().map(value -> varied.name() + "=" + value))
-        .toList();
-  }
-
-  /// Settings can name a program or be substituted into a command. The exceptions are the settings
-  /// of labrys-raft and those that a built-in system defines for its control runs.
-  private static List<String> untrusted(String system, List<String> settings) {
-    if (system.equals(SystemUnderTest.DEFAULT)) {
-      return List.of();
-    }
-    List<String> predefined =
-        builtIn(system).stream()
-            .flatMap(found -> found.controls().stream())
-            .flatMap(control -> control.settings().stream())
-            .toList();
-    return settings.stream()
-        .filter(setting -> !predefined.contains(setting))
-        .map(setting -> "--set " + setting)
-        .toList();
-  }
-
-  /// Looks up an installed system without reading any file that `name` may refer to.
-  private static Optional<SystemUnderTest> builtIn(String name) {
-    return SystemUnderTest.all().stream()
-        .filter(system -> system.name().equals(name) && !name.endsWith(".yaml"))
-        .findFirst();
   }
 }

@@ -38,18 +38,23 @@ public final class RunChecker {
 
   private RunChecker() {}
 
-  /// Checks the run with the default budget.
+  /// Checks a run that this process has performed, with the default budget.
   ///
   /// @throws IOException if `folder` is not a run folder, or can't be read or written
   public static RunReport check(RunFolder folder) throws IOException {
-    return check(folder, DEFAULT_BUDGET);
+    return check(folder, DEFAULT_BUDGET, true);
   }
 
-  /// Checks the run, and writes the verdict into the folder.
+  /// Checks a run of any origin, and writes the verdict into the folder.
   ///
   /// @param budget the search budget for each part of the history
   /// @throws IOException if `folder` is not a run folder, or can't be read or written
   public static RunReport check(RunFolder folder, SearchBudget budget) throws IOException {
+    return check(folder, budget, false);
+  }
+
+  private static RunReport check(RunFolder folder, SearchBudget budget, boolean isOwnRun)
+      throws IOException {
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
     Experiment experiment = stored.experiment(folder.experiment());
     Workload workload = workload(experiment);
@@ -63,7 +68,7 @@ public final class RunChecker {
     List<RunReport.Finding> all = findings(read, budget, findings);
     RunReport report =
         new RunReport(
-            run(folder, experiment, stored.cluster().systemName(), events),
+            run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
             conclusion(all),
             all,
             read.whole(),
@@ -91,8 +96,9 @@ public final class RunChecker {
     }
   }
 
-  private static RunReport.Run run(
-      RunFolder folder, Experiment experiment, String system, RunEvents events) {
+  private static RunReport.Run run(Replay replay, String system, RunEvents events) {
+    Experiment experiment = replay.experiment();
+    RunFolder folder = replay.folder();
     return new RunReport.Run(
         folder.name(),
         Instant.ofEpochMilli(events.origin().wallMillis()),
@@ -108,9 +114,9 @@ public final class RunChecker {
         },
         Long.toString(experiment.seed()),
         events.endNanos(),
-        Replay.command(experiment, folder),
-        events.faults().isEmpty() ? "" : Replay.exactFaults(experiment, folder),
-        Replay.shrink(experiment, folder));
+        replay.command(),
+        events.faults().isEmpty() ? "" : replay.exactFaults(),
+        replay.shrink());
   }
 
   /// Returns all findings of a run: the violations by severity, and then the others.

@@ -34,7 +34,7 @@ public record ExperimentFile(
 
   /// The cluster of the run.
   ///
-  /// @param system the name or path that the user specified
+  /// @param system the name of a built-in system, or the absolute path of a system file
   /// @param systemName the name that the system reports
   /// @param clusterPath the path of the cluster file; empty unless the cluster was already running
   /// @param clusterFile the contents of that file
@@ -50,7 +50,7 @@ public record ExperimentFile(
       String clusterFile) {
     private static Cluster of(Experiment.ClusterPlan plan) {
       return new Cluster(
-          plan.system(),
+          plan.tested().reference(),
           plan.tested().name(),
           plan.deployment(),
           plan.nodes(),

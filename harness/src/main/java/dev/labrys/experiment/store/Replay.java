@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Formats the commands that repeat or shrink a run.
-public final class Replay {
-  private Replay() {}
+///
+/// @param isOwnRun whether this process has performed the run. Only then do the commands include
+///   `--trust`, if they need it.
+public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) {
 
   /// Returns the name by which Labrys was started, which the launcher passes as a system property.
   public static String launcher() {
@@ -15,18 +17,29 @@ public final class Replay {
   }
 
   /// Returns the command that repeats a run with the same fault plan.
-  public static String command(Experiment experiment, RunFolder folder) {
-    return command("replay", experiment, folder);
+  public String command() {
+    return command("replay");
   }
 
   /// Returns the command that repeats a run with exactly the faults that were injected.
-  public static String exactFaults(Experiment experiment, RunFolder folder) {
-    return command(experiment, folder) + " --exact-faults";
+  public String exactFaults() {
+    return command() + " --exact-faults";
   }
 
   /// Returns the command that shrinks a run.
-  public static String shrink(Experiment experiment, RunFolder folder) {
-    return command("shrink", experiment, folder);
+  public String shrink() {
+    return command("shrink");
+  }
+
+  /// Returns the command that repeats a hunt.
+  public static String hunt(Experiment.ClusterPlan cluster, long seed) {
+    List<String> words = new ArrayList<>(List.of(quote(launcher())));
+    add(words, "hunt", cluster.system());
+    add(words, "--deploy", cluster.deployment().toString());
+    add(words, "--nodes", Integer.toString(cluster.nodes()));
+    cluster.settings().forEach(setting -> add(words, "--set", setting));
+    add(words, "--seed", Long.toString(seed));
+    return String.join(" ", words);
   }
 
   /// Returns the options that name the cluster file of a run, if it has one.
@@ -38,9 +51,12 @@ public final class Replay {
         .orElse(List.of());
   }
 
-  private static String command(String name, Experiment experiment, RunFolder folder) {
+  private String command(String name) {
     List<String> words = new ArrayList<>(List.of(launcher(), name, folder.path().toString()));
     words.addAll(clusterOptions(experiment));
+    if (isOwnRun && !UntrustedOptions.of(experiment.cluster()).isEmpty()) {
+      words.add("--trust");
+    }
     return words.stream().map(Replay::quote).collect(Collectors.joining(" "));
   }
 

@@ -31,7 +31,7 @@ final class FaultsCommandTest {
       assertThat(typed.out())
           .contains("processes   %-15s yes             %s".formatted(kind, kind.description()));
     }
-    assertThat(typed.out()).contains("processes   stall-timers    labrys-raft     Prevents");
+    assertThat(typed.out()).contains("processes   stall-timers    system support  Prevents");
     assertThat(typed.out()).doesNotContain("clock-jump      yes");
   }
 
@@ -47,7 +47,7 @@ final class FaultsCommandTest {
         .contains(
             reason.isEmpty()
                 ? "processes   power-loss      yes "
-                : "processes   power-loss      labrys-raft ");
+                : "processes   power-loss      no ");
   }
 
   @Test

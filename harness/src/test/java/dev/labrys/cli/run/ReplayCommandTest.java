@@ -3,6 +3,7 @@ package dev.labrys.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.spec.Experiment;
@@ -11,11 +12,15 @@ import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.spec.LinkPlan;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.store.UntrustedOptions;
+import dev.labrys.hunt.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -75,6 +80,36 @@ final class ReplayCommandTest {
     assertThat(typed.exitCode()).isEqualTo(64);
     assertThat(typed.err()).contains(listed, "--trust");
     assertThat(folder.resolve("runs")).doesNotExist();
+  }
+
+  @Test
+  void onlyTheSettingsThatABuiltInSystemDeclaresAreTrusted() throws IOException {
+    ClusterPlan cluster = new ClusterPlan("etcd-raft", Deployment.SIMULATION, 3, List.of());
+    ClusterPlan drawn =
+        new Swarm(cluster, OptionalInt.empty(), Capabilities.all()).draw(1).cluster();
+    List<String> settings = new ArrayList<>(drawn.settings());
+    settings.add("pre-vote=$(evil)");
+    store(drawn.with(3, settings));
+
+    Typed typed = labrys("replay theirs");
+
+    assertThat(drawn.settings()).isNotEmpty();
+    assertThat(UntrustedOptions.of(drawn)).isEmpty();
+    assertThat(typed.exitCode()).isEqualTo(64);
+    assertThat(typed.err())
+        .endsWith("code:\n  --set pre-vote=$(evil)\nIf you trust them, add --trust.\n");
+  }
+
+  @Test
+  void aSystemFileIsStoredWithItsAbsolutePath() throws IOException {
+    Path system =
+        Files.writeString(
+            folder.resolve("mine.yaml"), "name: mine\nsimulate: node\nelection-timeout: 1s\n");
+    Path relative = Path.of("").toAbsolutePath().relativize(system);
+
+    Path file = store(new ClusterPlan(relative.toString(), Deployment.SIMULATION, 3, List.of()));
+
+    assertThat(ExperimentFile.read(file).cluster().system()).isEqualTo(system.toString());
   }
 
   @Test

@@ -51,6 +51,11 @@ record DescribedSystem(SystemFile file) implements SystemUnderTest {
   }
 
   @Override
+  public String reference() {
+    return ReadyMadeSystems.contains(file.file()) ? name() : file.file().toString();
+  }
+
+  @Override
   public String description() {
     return file.description();
   }

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -117,17 +116,7 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
 
   @Override
   public Set<Capability> offers() {
-    return EnumSet.of(
-        Capability.STALL_TIMERS,
-        Capability.DRIFT_TIMERS,
-        Capability.TRANSFER_LEADERSHIP,
-        Capability.CHANGE_MEMBERS,
-        Capability.DAMAGE_FILES,
-        Capability.FILL_DISK,
-        Capability.STALL_DISK,
-        Capability.PROTECT_DISK,
-        Capability.FAIL_SYNCS,
-        Capability.DELAY_SYNCS);
+    return OPTIONAL_CAPABILITIES;
   }
 
   @Override

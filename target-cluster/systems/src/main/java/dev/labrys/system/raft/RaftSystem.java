@@ -16,8 +16,11 @@ import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -109,6 +112,20 @@ public final class RaftSystem implements SystemUnderTest {
         timeouts.stream()
             .anyMatch(timeout -> settings.options().stream().anyMatch(timeout::isSetBy));
     return hasTimeout ? VARIED : Stream.concat(VARIED.stream(), timeouts.stream()).toList();
+  }
+
+  @Override
+  public SequencedMap<String, String> settingDescriptions() {
+    SequencedMap<String, String> descriptions = new LinkedHashMap<>();
+    Iterator<String> defaults = RaftOptions.DEFAULTS.keyValues().iterator();
+    RaftOptions.keys().values().forEach(text -> descriptions.put(defaults.next(), text));
+    return descriptions;
+  }
+
+  /// Returns true: all settings are parsed as numbers or keywords.
+  @Override
+  public boolean isTrusted(String setting, Deployment deployment) {
+    return true;
   }
 
   private static List<VariedSetting> timeouts(String heartbeat, String min, String max) {

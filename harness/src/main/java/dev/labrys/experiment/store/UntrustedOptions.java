@@ -1,0 +1,45 @@
+package dev.labrys.experiment.store;
+
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.LinkPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds the options of a stored run that can execute code, and therefore require `--trust`.
+public final class UntrustedOptions {
+
+  private UntrustedOptions() {}
+
+  /// Returns these options in command line syntax. Does not read any file that they refer to. The
+  /// contents of a cluster file are exempt, because the user must name that file again.
+  public static List<String> of(ClusterPlan cluster) {
+    List<String> options = new ArrayList<>();
+    Optional<SystemUnderTest> system = builtIn(cluster.system());
+    if (system.isEmpty() && cluster.running().isEmpty()) {
+      options.add("--system " + cluster.system());
+    }
+    if (!cluster.image().isEmpty()) {
+      options.add("--image " + cluster.image());
+    }
+    switch (cluster.links()) {
+      case LinkPlan.Embedded _, LinkPlan.Kernel _ -> {}
+      case LinkPlan.Server _, LinkPlan.Contained _ ->
+          options.add("--toxiproxy " + cluster.links().text());
+    }
+    List<String> settings = new ArrayList<>(cluster.settings());
+    cluster.running().ifPresent(file -> file.settings().forEach(settings::remove));
+    Deployment deployment = cluster.deployment();
+    system.ifPresent(found -> settings.removeIf(setting -> found.isTrusted(setting, deployment)));
+    settings.forEach(setting -> options.add("--set " + setting));
+    return options;
+  }
+
+  private static Optional<SystemUnderTest> builtIn(String name) {
+    return SystemUnderTest.all().stream()
+        .filter(system -> system.name().equals(name) && !name.endsWith(".yaml"))
+        .findFirst();
+  }
+}
