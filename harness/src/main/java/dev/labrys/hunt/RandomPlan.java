@@ -20,6 +20,7 @@ import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
@@ -183,8 +184,9 @@ final class RandomPlan {
         return fault;
       }
     }
-    throw new UnsupportedOperationException(
-        "no fault that %s tolerates is possible in this cluster".formatted(system.name()));
+    throw new InvalidInputException(
+        "no fault that %s tolerates is possible in this cluster: use more nodes, or remove an entry from 'does-not-tolerate'"
+            .formatted(system.name()));
   }
 
   private boolean isPossible(Fault fault) {

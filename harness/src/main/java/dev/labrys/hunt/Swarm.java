@@ -65,6 +65,13 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
 
   private static final double MIN_RECOVERY_ELECTIONS = 4;
 
+  /// Checks that runs can be drawn.
+  ///
+  /// @throws InvalidInputException if the system tolerates none of the possible faults
+  public void check() {
+    Experiment _ = draw(0);
+  }
+
   /// Returns the run with the given seed.
   public Experiment draw(long seed) {
     Seed root = new Seed(seed);

@@ -273,7 +273,9 @@ public record Suite(
         continue;
       }
       cell.cluster().check();
-      if (!cell.faults().equals(Cell.HUNT)) {
+      if (cell.faults().equals(Cell.HUNT)) {
+        cell.swarm().check();
+      } else {
         Run.check(cell.experiment(1, time));
       }
     }

@@ -210,6 +210,19 @@ final class SystemFileRunTest {
   }
 
   @Test
+  void aHuntWithoutAnyPossibleFaultIsAUsageError() throws IOException {
+    Files.writeString(
+        folder.resolve(FILE),
+        "name: a\nstart: b\nelection-timeout: 1s\ndoes-not-tolerate: [kill, pause, disk]");
+
+    Typed typed = Typed.in(folder, "hunt", FILE, "--nodes", "1");
+
+    assertThat(typed.exitCode()).isEqualTo(64);
+    assertThat(typed.out()).isEmpty();
+    assertThat(typed.err()).hasLineCount(1).contains("no fault that a tolerates", "more nodes");
+  }
+
+  @Test
   void aSystemIsNotOverwritten() {
     Typed typed = Typed.in(folder, "systems", "new", "mystore");
 

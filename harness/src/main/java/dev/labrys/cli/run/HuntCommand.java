@@ -137,6 +137,7 @@ public final class HuntCommand implements Callable<Integer> {
     long number = seed == null ? Seed.random().number() : seed;
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
     Swarm swarm = new Swarm(plan, cluster.chosenNodes(), Run.capabilities(plan));
+    swarm.check();
     Duration time = Objects.requireNonNullElse(limit, isSimulated ? SIMULATED_LIMIT : REAL_LIMIT);
     Duration cleanup =
         isSimulated
