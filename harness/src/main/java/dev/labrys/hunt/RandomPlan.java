@@ -27,6 +27,7 @@ import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;
+import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.TimeRange;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -212,7 +213,8 @@ final class RandomPlan {
     }
     return new Plan(
         phases,
-        new Plan.Ending(draw.nanos(count * elections), permanentFaults(allowsPermanentFault), 0));
+        new Plan.Ending(
+            draw.nanos(count * elections), permanentFaults(allowsPermanentFault, phases), 0));
   }
 
   /// Returns a plan of a single phase, with an additional fault that deposes the leader. Without
@@ -230,7 +232,7 @@ final class RandomPlan {
         FIRST_ELECTION + (isColdStart ? elections : draw.between(0, elections - MAX_FAILOVER));
     failover(failover).ifPresent(steps::add);
     long end = draw.nanos(FIRST_ELECTION + elections + (isColdStart ? MAX_FAILOVER : 0));
-    List<Fault> permanent = permanentFaults(allowsPermanentFault);
+    List<Fault> permanent = permanentFaults(allowsPermanentFault, steps);
     // A permanent fault may depose one leader after another, with service in between.
     boolean endsEarly = permanent.isEmpty() && draw.chance(EARLY_END_PERCENT);
     return new Plan(
@@ -286,8 +288,16 @@ final class RandomPlan {
         new Plan.Ending(draw.nanos(elections), List.of(), 0));
   }
 
-  private List<Fault> permanentFaults(boolean areAllowed) {
-    return areAllowed && nodes > 2 ? List.of(permanentFault()) : List.of();
+  /// Draws the faults that follow `steps`. There are none after a membership change, which may
+  /// still be in progress: a minority of all nodes could then be a majority of the members.
+  private List<Fault> permanentFaults(boolean areAllowed, List<Step> steps) {
+    if (!areAllowed || nodes <= 2) {
+      return List.of();
+    }
+    Set<Fault> earlier = new Plan(steps, new Plan.Ending(Schedule.NEVER, List.of(), 0)).faults();
+    return earlier.stream().anyMatch(Fault::changesMembers)
+        ? List.of()
+        : Stream.of(permanentFault()).filter(this::isPossible).toList();
   }
 
   /// Draws a fault of a minority, which the other nodes must tolerate indefinitely.

@@ -117,6 +117,26 @@ final class SwarmTest {
   }
 
   @Test
+  void noPermanentFaultFollowsAMembershipChange(@TempDir Path folder) throws IOException {
+    List<String> plans =
+        runs(swarm(folder, "tolerates: [membership-changes, partial-partitions]\n")).stream()
+            .map(run -> run.nemesis().faults().fileText().orElseThrow())
+            .toList();
+
+    assertThat(plans)
+        .anyMatch(plan -> plan.contains("remove:"))
+        .anyMatch(plan -> plan.contains("stays:"))
+        .noneMatch(plan -> plan.contains("remove:") && plan.contains("stays:"));
+  }
+
+  @Test
+  void aPermanentFaultMustBeTolerated(@TempDir Path folder) throws IOException {
+    Swarm swarm = swarm(folder, "tolerates: [partial-partitions]\ndoes-not-tolerate: [kill]\n");
+
+    assertThat(plans(swarm)).contains("stays:").doesNotContain("kill:");
+  }
+
+  @Test
   void nothingOptionalIsToleratedByDefault(@TempDir Path folder) throws IOException {
     Swarm swarm = swarm(folder, "");
 

@@ -161,7 +161,7 @@ public record Fault(FaultKind kind, Map<String, String> options) {
     return TargetResolver.needsLeader(this);
   }
 
-  boolean changesMembers() {
+  public boolean changesMembers() {
     return kind == FaultKind.REMOVE || kind == FaultKind.ADD;
   }
 
