@@ -214,7 +214,13 @@ final class RunPhases implements ClientPool.Listener {
 
   private void onPlanFinished() {
     isPlanFinished = true;
+    limitWaitForLeader();
     nemesis.whenSettled(this::startQuietPeriod);
+  }
+
+  /// Keeps a cluster that elects no leader from delaying the quiet period by minutes.
+  private void limitWaitForLeader() {
+    nemesis.setLeaderTimeout(experiment.nemesis().recovery().toNanos());
   }
 
   private void startQuietPeriod() {
@@ -229,6 +235,7 @@ final class RunPhases implements ClientPool.Listener {
   /// Heals all faults and waits for completion.
   void heal() throws IOException, InterruptedException {
     CompletableFuture<List<String>> healing = new CompletableFuture<>();
+    timeline.at(0, this::limitWaitForLeader);
     timeline.at(
         0,
         () ->

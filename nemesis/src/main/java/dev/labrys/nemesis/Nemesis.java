@@ -378,6 +378,12 @@ public final class Nemesis {
     return result;
   }
 
+  /// Makes membership changes fail once the cluster has had no leader for `nanos`, from now on.
+  /// Call this when no fault can explain a missing leader any longer.
+  public void setLeaderTimeout(long nanos) {
+    reconciler.setLeaderTimeout(nanos);
+  }
+
   /// Waits for all injections and healings that are currently in progress.
   ///
   /// @param onDone called when all of them have completed or failed

@@ -53,6 +53,12 @@ final class Reconciler {
   private boolean isChangingMembers;
   private long membersDeadline;
 
+  /// The time for which a membership change waits for a leader.
+  private long leaderTimeoutNanos = Long.MAX_VALUE;
+
+  /// The time from which the pending membership change has been waiting for a leader.
+  private long leaderlessSinceNanos;
+
   Reconciler(
       Cluster cluster,
       List<NodeId> nodes,
@@ -125,6 +131,12 @@ final class Reconciler {
     tally.close();
   }
 
+  /// Makes membership changes fail once the cluster has had no leader for `nanos`, from now on.
+  void setLeaderTimeout(long nanos) {
+    leaderTimeoutNanos = nanos;
+    leaderlessSinceNanos = timeline.nowNanos();
+  }
+
   /// Waits for all changes requested so far.
   ///
   /// @param onDone called when all of them have completed or failed
@@ -167,6 +179,7 @@ final class Reconciler {
     waiting.add(result);
     isMembershipDirty = true;
     membersDeadline = timeline.nowNanos() + TIMEOUT;
+    leaderlessSinceNanos = timeline.nowNanos();
     if (!isChangingMembers) {
       isChangingMembers = true;
       requestMembers();
@@ -176,12 +189,20 @@ final class Reconciler {
   private void requestMembers() {
     SortedSet<NodeId> members = desired.members();
     AtomicBoolean isConfirmed = new AtomicBoolean();
+    AtomicBoolean hasLeader = new AtomicBoolean();
     long fromNanos = timeline.nowNanos();
     timeline.perform(
         MEMBERS,
         TIMEOUT,
-        () -> isConfirmed.set(cluster.members(members)),
+        () -> {
+          hasLeader.set(cluster.leader().isPresent());
+          isConfirmed.set(cluster.members(members));
+        },
         failure -> {
+          if (hasLeader.get()) {
+            leaderlessSinceNanos = timeline.nowNanos();
+          }
+
           Optional<Exception> error =
               failure.isPresent() || isConfirmed.get()
                   ? failure
@@ -189,7 +210,8 @@ final class Reconciler {
           adminLog.completed(AdminAttempt.Kind.MEMBERSHIP_CHANGE, members, fromNanos, error);
           if (error.isEmpty() && members.equals(desired.members())) {
             notifyWaiting(Optional.empty());
-          } else if (timeline.nowNanos() >= membersDeadline) {
+          } else if (timeline.nowNanos() >= membersDeadline
+              || fromNanos - leaderlessSinceNanos > leaderTimeoutNanos) {
             notifyWaiting(
                 Optional.of(
                     failure.orElse(

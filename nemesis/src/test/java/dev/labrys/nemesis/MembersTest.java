@@ -175,6 +175,19 @@ final class MembersTest {
   }
 
   @Test
+  void aChangeFailsSoonerIfALeaderIsOverdue() {
+    play("5s..200s kill:target=all", "6s..190s remove:target=n1");
+    simulation.run(10 * SECOND);
+
+    nemesis.setLeaderTimeout(3 * SECOND);
+
+    simulation.run(2 * SECOND);
+    assertThat(phases()).doesNotContain(Phase.FAILED);
+    simulation.run(2 * SECOND);
+    assertThat(phases()).endsWith(Phase.FAILED);
+  }
+
+  @Test
   void aChangeTimesOutAfterAMinute() {
     play("5s..200s pause:target=n2+n3+n4", "6s..190s remove:target=n1");
     simulation.run(100 * SECOND);

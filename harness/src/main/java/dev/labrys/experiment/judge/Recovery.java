@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.nemesis.FaultKind;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.RunReport.Interval;
 import dev.labrys.report.Violation;
@@ -68,6 +69,7 @@ record Recovery(AvailabilityAnalysis service, RunEvents events, long boundNanos)
     Optional<RecordedFault> unhealed =
         events.failedFaults().stream()
             .filter(fault -> fault.healedNanos() > outages.getFirst().fromNanos())
+            .filter(fault -> fault.kind() != FaultKind.REMOVE || !isLeaderless(outages.getFirst()))
             .findFirst();
     if (unhealed.isPresent()) {
       return inconclusive(
@@ -103,6 +105,17 @@ record Recovery(AvailabilityAnalysis service, RunEvents events, long boundNanos)
                 monitoredUntil(first) < first.toNanos()
                     ? "the host was not monitored all that time"
                     : describeStall(lost, first)));
+  }
+
+  /// Returns whether nodes reported their status, and none was the leader during an outage. A
+  /// removal that could not be undone is then an effect of the outage, not its cause: the members
+  /// of any configuration must elect a leader.
+  private boolean isLeaderless(Interval outage) {
+    return !events.leaderTerms().isEmpty()
+        && events.leaderTerms().stream()
+            .map(RunReport.LeaderTerm::interval)
+            .noneMatch(
+                term -> term.fromNanos() < outage.toNanos() && term.toNanos() > outage.fromNanos());
   }
 
   /// Returns the time until which the host was monitored during an outage.

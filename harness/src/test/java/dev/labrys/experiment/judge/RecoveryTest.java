@@ -165,8 +165,28 @@ final class RecoveryTest {
     assertThat(recovery().status()).isEqualTo(status);
   }
 
+  @ParameterizedTest
+  @CsvSource({"LEADS, INCONCLUSIVE", "FOLLOWS, INVALID"})
+  void anUnhealedRemovalDoesNotExcuseAMissingLeader(Notes.ObservedState state, Status status) {
+    Notes.seen(recorder, "n2", new Notes.Note.Observed("n2", Notes.ObservedState.LEADS, 1, 0));
+    happened("remove", Incident.Phase.BEGINS, "");
+    happened("remove", Incident.Phase.IN_FORCE, "");
+    Notes.seen(recorder, "n2", new Notes.Note.Observed("n2", state, 2, 0));
+    happened("remove", Incident.Phase.HEALING, "");
+    happened("remove", Incident.Phase.FAILED, "timed out");
+    quiet();
+    asks();
+    clock.set(13 * SECOND);
+
+    assertThat(recovery().status()).isEqualTo(status);
+  }
+
   private void happened(Incident.Phase phase, String detail) {
-    new Incident(clock.get(), 1, phase, Fault.parse("power-loss:target=n1"), detail)
+    happened("power-loss", phase, detail);
+  }
+
+  private void happened(String kind, Incident.Phase phase, String detail) {
+    new Incident(clock.get(), 1, phase, Fault.parse(kind + ":target=n1"), detail)
         .record(recorder, Value.sequence(Value.of("n1")));
   }
 
