@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A suite file: combinations of systems, workloads and faults. The fields are documented in
@@ -287,11 +288,16 @@ public record Suite(
     ClusterPlan base = target.cluster();
     for (Control control : base.tested().controls()) {
       if (!control.isValid()) {
+        // Systems that differ only in the settings of the control share a canary.
+        Set<String> keys = control.settings().stream().map(Suite::key).collect(Collectors.toSet());
         List<String> settings =
-            Stream.concat(base.settings().stream(), control.settings().stream()).toList();
+            Stream.concat(
+                    base.settings().stream().filter(setting -> !keys.contains(key(setting))),
+                    control.settings().stream())
+                .toList();
         cells.add(
             new Cell(
-                String.join(" ", target.name(), String.join(" ", control.settings())).strip(),
+                String.join(" ", base.tested().name(), String.join(" ", settings)).strip(),
                 base.with(base.nodes(), settings),
                 control.workload().isEmpty() ? "register" : control.workload(),
                 control.faults().isEmpty() ? base.tested().defaultFaults() : control.faults(),
@@ -299,6 +305,10 @@ public record Suite(
       }
     }
     return cells;
+  }
+
+  private static String key(String setting) {
+    return setting.split("=", 2)[0];
   }
 
   private static KnownIssue known(Yaml yaml) {

@@ -30,6 +30,16 @@ final class SuiteTest {
   }
 
   @Test
+  void aSystemThatAlreadyHasTheSettingOfACanaryAddsNoSecondOne() {
+    Suite suite = Samples.suite(Samples.TEXT.replace(", expect: violation", ""));
+
+    assertThat(suite.cells())
+        .filteredOn(cell -> cell.expectation() == Cell.Expectation.CANARY)
+        .extracting(Cell::system)
+        .containsExactly("labrys-raft reads=local");
+  }
+
+  @Test
   void partsHaveEachCombinationOnce() {
     Suite suite = Samples.suite(Samples.TEXT);
 
