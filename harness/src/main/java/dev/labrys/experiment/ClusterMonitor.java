@@ -17,6 +17,7 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Incident;
+import dev.labrys.sim.api.Event;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +88,7 @@ final class ClusterMonitor implements AutoCloseable {
           // If this thread is late, the client threads are late too.
           long lateNanos = timeline.nowNanos() - dueNanos;
           HostMonitor.record(recorder, dueNanos, lateNanos, StallCause.RUNNER);
-          poll(node);
+          record(node, observe(node));
         },
         failure -> {
           long next = timeline.nowNanos() + INTERVAL_NANOS;
@@ -98,8 +99,24 @@ final class ClusterMonitor implements AutoCloseable {
         });
   }
 
-  private void poll(NodeId node) {
-    Notes.Note.Observed observation = observe(node);
+  /// Records a state that a simulated node reports, if it starts or ends a leader's term. Polling
+  /// would miss short terms, such as the one that ends the run with a violation.
+  void onStateChange(NodeId node, Event.State state) {
+    boolean isLeader = state.role() == Event.Role.LEADER;
+    Notes.Note.Observed previous = lastObserved.get(node);
+    boolean wasLeader = previous != null && previous.state() == Notes.ObservedState.LEADS;
+    if (!isClosed && (isLeader || wasLeader)) {
+      record(
+          node,
+          new Notes.Note.Observed(
+              node.name(),
+              isLeader ? Notes.ObservedState.LEADS : Notes.ObservedState.FOLLOWS,
+              state.term(),
+              state.commitIndex()));
+    }
+  }
+
+  private void record(NodeId node, Notes.Note.Observed observation) {
     Notes.Note.Observed previous = lastObserved.put(node, observation);
     boolean hasChanged =
         previous == null

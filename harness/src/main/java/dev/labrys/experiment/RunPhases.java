@@ -17,6 +17,7 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.sim.api.Event;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;
@@ -121,6 +122,11 @@ final class RunPhases implements ClientPool.Listener {
   public void completed(Action action, long timeNanos, Reply reply) {
     progress.count(reply.outcome());
     end.completed(action, timeNanos, reply);
+  }
+
+  /// Receives a state that a simulated node reports.
+  void onStateChange(NodeId node, Event.State state) {
+    monitor.onStateChange(node, state);
   }
 
   private void onIncident(Incident incident) {

@@ -12,18 +12,22 @@ import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Evidence;
 import dev.labrys.report.Violation;
+import dev.labrys.sim.Observer;
 import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
 import dev.labrys.sim.ViolationException;
 import dev.labrys.sim.api.AdapterException;
+import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Output;
 import dev.labrys.sim.invariant.Invariants;
 import dev.labrys.workload.ClientPool;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -41,6 +45,19 @@ final class SimulatedRun {
   private long originNanos;
 
   private Consumer<Simulation> atOrigin = _ -> {};
+  private BiConsumer<NodeId, Event.State> onStateChange = (_, _) -> {};
+
+  /// Forwards the states that nodes report.
+  private final class StateObserver implements Observer {
+    private final List<NodeId> nodes = experiment.cluster().nodeNames();
+
+    @Override
+    public void output(long nanos, int node, Output output) {
+      if (output instanceof Event.State state) {
+        onStateChange.accept(nodes.get(node - 1), state);
+      }
+    }
+  }
 
   /// Opens the recorder of a run.
   @FunctionalInterface
@@ -70,6 +87,8 @@ final class SimulatedRun {
     try (Simulation simulation = new Simulation(system, nodes, nodes, new Seed(experiment.seed()));
         Recorder recorder = recording.open(() -> simulation.nowNanos() - originNanos)) {
       setup.accept(simulation);
+      // This comes first, so that a state is recorded even if it violates an invariant.
+      simulation.observe(new StateObserver());
       Invariants invariants = new Invariants(simulation.features(), simulation.members(), nodes);
       simulation.observe(invariants);
       Notes.origin(recorder, new Notes.Note.Origin(0, 0));
@@ -115,6 +134,7 @@ final class SimulatedRun {
               context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
               simulation.run(nanos);
             });
+    onStateChange = course::onStateChange;
     try (ClientPool clients =
         ClientPool.simulated(clients(simulation), timeline, course.operations(), course)) {
       course.run(plan, clients);

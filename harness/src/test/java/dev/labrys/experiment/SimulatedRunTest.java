@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
+import dev.labrys.sim.Observer;
+import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Output;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,5 +171,31 @@ final class SimulatedRunTest {
   void aRunWithoutFaultsIsValidIfNoneWereAskedFor() throws IOException {
     assertThat(run(Samples.simulated("register", "", 61)).conclusion().status())
         .isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void everyLeaderIsRecordedHoweverShortItsTerm() throws IOException {
+    Set<String> elected = new TreeSet<>();
+    Observer oracle =
+        new Observer() {
+          @Override
+          public void output(long nanos, int node, Output output) {
+            if (output instanceof Event.State state && state.role() == Event.Role.LEADER) {
+              elected.add("n%d in %d".formatted(node, state.term()));
+            }
+          }
+        };
+    // The first leader crashes as soon as it sends its first entries.
+    Faults faults =
+        Faults.parse("0s..3s crash:target=all,after=append-request,chance=100%\n", Duration.ZERO);
+    Experiment experiment =
+        Samples.simulated("register", new Experiment.NemesisPlan(faults, Duration.ofSeconds(5)), 1);
+
+    Trial trial = Trial.observed(experiment, simulation -> simulation.observe(oracle));
+
+    assertThat(RunEvents.of(trial.history()).leaderTerms())
+        .extracting(term -> "%s in %d".formatted(term.node(), term.term()))
+        .hasSizeGreaterThan(1)
+        .hasSameElementsAs(elected);
   }
 }

@@ -1,6 +1,7 @@
 package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.Status;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.events.LivenessFailure;
 import dev.labrys.experiment.events.LivenessVerdict;
 import dev.labrys.experiment.events.Notes;
@@ -65,7 +66,12 @@ public final class Findings {
 
   List<RunReport.Finding> all() {
     List<RunReport.Finding> all = new ArrayList<>();
-    Stream.concat(events.broken().stream(), new StatusCheck(events).violations().stream())
+    // The simulator has already checked every state, of which the statuses are a subset.
+    List<Violation> ofStatuses =
+        experiment.cluster().deployment() == Deployment.SIMULATION
+            ? List.of()
+            : new StatusCheck(events).violations();
+    Stream.concat(events.broken().stream(), ofStatuses.stream())
         .forEach(violation ->
             all.add(
                 new RunReport.Finding.Violated(
