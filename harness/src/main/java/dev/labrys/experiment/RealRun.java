@@ -69,8 +69,8 @@ final class RealRun {
     progress.step(
         experiment.cluster().running().isPresent()
             ? "connecting to " + experiment.cluster().deploymentText()
-            : "starting %d nodes as %s"
-                .formatted(experiment.cluster().nodes(), experiment.cluster().deployment()));
+            : "starting %s as %s"
+                .formatted(experiment.cluster().nodesText(), experiment.cluster().deployment()));
     StartedCluster started = StartedCluster.open(experiment, folder, registry);
     openCluster.set(started);
     try (Closeable _ = this::cleanUp) {

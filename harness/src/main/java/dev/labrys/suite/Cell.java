@@ -29,10 +29,10 @@ public record Cell(
 
   /// Returns the ID under which results are compared across nights.
   public String id() {
-    return "%s, %d nodes, %s, %s%s"
+    return "%s, %s, %s, %s%s"
         .formatted(
             system,
-            cluster.nodes(),
+            cluster.nodesText(),
             workload,
             faults,
             expectation == Expectation.CANARY ? ", canary" : "");

@@ -310,7 +310,7 @@ public final class NightlyComparison {
     Map<List<String>, Map<String, Outcome>> rows = new LinkedHashMap<>();
     for (Outcome outcome : outcomes) {
       Cell cell = outcome.cell();
-      String system = "%s, %d nodes".formatted(cell.system(), cell.cluster().nodes());
+      String system = "%s, %s".formatted(cell.system(), cell.cluster().nodesText());
       rows.computeIfAbsent(List.of(system, cell.workload()), _ -> new LinkedHashMap<>())
           .put(column(cell), outcome);
     }

@@ -46,7 +46,7 @@ final class RunTables {
                   word,
                   Html.escape(DisplayText.sentence(reason(finding), REASON_LIMIT)),
                   cost(finding),
-                  duration(finding.nanos())));
+                  finding.nanos() == 0 ? "–" : duration(finding.nanos())));
     }
     return table(
         "findingtable",

@@ -40,11 +40,11 @@ public final class RunText {
   private void addConclusion() {
     RunReport.Run run = report.run();
     lines.add(
-        "%s  %s on %d nodes of %s %s, %s, seed %s"
+        "%s  %s on %s of %s %s, %s, seed %s"
             .formatted(
                 report.conclusion().status(),
                 run.workload(),
-                run.nodes(),
+                run.nodes() == 1 ? "1 node" : run.nodes() + " nodes",
                 run.system(),
                 place(run.deployment()),
                 seconds(run.durationNanos()),
@@ -95,12 +95,14 @@ public final class RunText {
             failed,
             unknown,
             ok / durationSeconds));
-    lines.add(
-        "  latency       "
-            + functions.stream()
-                .filter(stats -> stats.ok() > 0)
-                .map(RunText::latency)
-                .collect(Collectors.joining("\n                ")));
+    if (ok > 0) {
+      lines.add(
+          "  latency       "
+              + functions.stream()
+                  .filter(stats -> stats.ok() > 0)
+                  .map(RunText::latency)
+                  .collect(Collectors.joining("\n                ")));
+    }
     if (report.availability() instanceof RunReport.Availability.Measured measured) {
       lines.add(
           "  availability  "

@@ -100,7 +100,7 @@ public final class ClusterCommand implements Runnable {
       Experiment.ClusterPlan plan = read(terminal, name);
       ClusterFile file = plan.running().orElseThrow();
       terminal.print(
-          "%s: %d nodes of %s%n".formatted(file.name(), plan.nodes(), plan.tested().name()));
+          "%s: %s of %s%n".formatted(file.name(), plan.nodesText(), plan.tested().name()));
       boolean allReachable = nodes(file, plan);
       Capabilities capabilities = Run.capabilities(plan);
       for (Capability capability : LISTED) {

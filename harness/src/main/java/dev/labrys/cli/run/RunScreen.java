@@ -44,10 +44,10 @@ final class RunScreen {
       return run.perform();
     }
     terminal.warn(
-        "labrys: %s on %d nodes %s, seed %d; saving to %s%n"
+        "labrys: %s on %s %s, seed %d; saving to %s%n"
             .formatted(
                 experiment.load().workload(),
-                experiment.cluster().nodes(),
+                experiment.cluster().nodesText(),
                 RunText.place(experiment.cluster().deploymentText()),
                 experiment.seed(),
                 run.folder().path()));

@@ -142,6 +142,11 @@ public record Experiment(
           .orElseGet(() -> IntStream.rangeClosed(1, nodes).mapToObj(NodeId::numbered).toList());
     }
 
+    /// Returns the number of nodes with its noun.
+    public String nodesText() {
+      return nodes == 1 ? "1 node" : nodes + " nodes";
+    }
+
     /// Describes the deployment, including the name of an existing cluster.
     public String deploymentText() {
       return running

@@ -338,4 +338,16 @@ final class RunCommandTest {
   void theListShowsTheSettingsOfOurRaft() {
     assertThat(Typed.in(folder, "run", "--list").out()).contains("election-min=400ms");
   }
+
+  @Test
+  void theSummaryOfAnEmptyRunOnOneNodeIsWellFormed(@TempDir Path directory) throws IOException {
+    String command =
+        "run --deploy simulation -n 1 -w register -f none -t 1s --recovery 1s"
+            + " --set election-min=1000s --set election-max=2000s";
+    Typed typed = Typed.in(directory, command.split(" ", -1));
+    Path report = directory.resolve(typed.out().replaceFirst("(?s).*  report  (\\S+).*", "$1"));
+
+    assertThat(typed.out()).contains("on 1 node of", " 0 ok").doesNotContain("latency");
+    assertThat(Files.readString(report)).doesNotContain(">0 ns<");
+  }
 }
