@@ -39,11 +39,18 @@ public final class DeterminismCheck {
 
   /// Performs the check, up to the first failure.
   ///
+  /// @param progress receives a description of each step before it starts
   /// @param findings receives the result for each seed
   /// @throws IOException if the system can't be started
-  public static void perform(Experiment.ClusterPlan cluster, Consumer<SystemCheck.Finding> findings)
+  public static void perform(
+      Experiment.ClusterPlan cluster,
+      Consumer<String> progress,
+      Consumer<SystemCheck.Finding> findings)
       throws IOException {
     for (int seed = 1; seed <= SEEDS; seed++) {
+      progress.accept(
+          "%scomparing three runs of seed %d of %d"
+              .formatted(seed == 1 ? "building the system and " : "", seed, SEEDS));
       SystemCheck.Finding finding =
           check(
               Experiment.builder(cluster)

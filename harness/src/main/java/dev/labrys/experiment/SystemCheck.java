@@ -66,17 +66,23 @@ public final class SystemCheck {
   /// Starts a cluster and runs the checks.
   ///
   /// @param folder a folder for the logs of the nodes
+  /// @param progress receives a description of each long step before it starts
   /// @param listener receives each finding as soon as it is available
   /// @throws IOException if a node fails to start; the message includes the end of its log
   public static void perform(
-      Experiment.ClusterPlan plan, RunFolder folder, Path registry, Consumer<Finding> listener)
+      Experiment.ClusterPlan plan,
+      RunFolder folder,
+      Path registry,
+      Consumer<String> progress,
+      Consumer<Finding> listener)
       throws IOException {
+    progress.accept("starting " + plan.nodesText());
     try (StartedCluster started = StartedCluster.open(plan, folder, registry)) {
-      new SystemCheck(started, plan.electionTimeout().toNanos(), listener).perform();
+      new SystemCheck(started, plan.electionTimeout().toNanos(), listener).perform(progress);
     }
   }
 
-  private void perform() throws IOException {
+  private void perform(Consumer<String> progress) throws IOException {
     report(true, "the nodes start");
     if (!acceptsWrites("after the nodes have started")) {
       return;
@@ -90,8 +96,10 @@ public final class SystemCheck {
       started.cluster().act(NodeAction.START, node);
     }
     if (acceptsWrites("after all nodes were killed and restarted")) {
+      progress.accept("isolating, pausing and killing nodes while clients write");
       injectFaults();
       if (acceptsWrites("after all faults were healed")) {
+        progress.accept("reading the data back");
         verifyOutcomes();
       }
     }

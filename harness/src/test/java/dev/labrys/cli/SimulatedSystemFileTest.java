@@ -61,6 +61,7 @@ final class SimulatedSystemFileTest {
 
     assertThat(typed.out())
         .contains("not deterministic", "n1   set timer 0", "unseeded randomness");
+    assertThat(typed.err()).contains("comparing three runs of seed 1 of 3");
   }
 
   @Test

@@ -179,6 +179,7 @@ final class SystemFileRunTest {
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
     assertThat(typed.out()).contains("no acknowledged write was lost");
+    assertThat(typed.err()).contains("starting 3 nodes", "reading the data back");
     assertThat(folder.resolve("runs")).isEmptyDirectory();
   }
 

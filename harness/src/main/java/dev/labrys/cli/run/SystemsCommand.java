@@ -145,14 +145,14 @@ public final class SystemsCommand implements Callable<Integer> {
       Experiment.ClusterPlan plan = plan(name, deployment, settings);
       plan.check();
       if (deployment == Deployment.SIMULATION) {
-        DeterminismCheck.perform(plan, this::show);
+        DeterminismCheck.perform(plan, this::showStep, this::show);
         return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
       }
       RunFolder folder = RunFolder.create(terminal.folder(out), "check", Instant.now());
       CountDownLatch done = new CountDownLatch(1);
       terminal.onInterrupt(Thread.currentThread()::interrupt, done);
       try {
-        SystemCheck.perform(plan, folder, Registry.ofUser(), this::show);
+        SystemCheck.perform(plan, folder, Registry.ofUser(), this::showStep, this::show);
       } catch (UnsupportedOperationException e) {
         RunStore.delete(folder);
         throw CommandFailure.unavailable(Diagnosis.messageOf(e));
@@ -168,6 +168,10 @@ public final class SystemsCommand implements Callable<Integer> {
       }
       terminal.print("the node logs are in %s%n".formatted(terminal.displayPath(folder.nodes())));
       return ExitCode.VIOLATION.code();
+    }
+
+    private void showStep(String step) {
+      terminal.warn("labrys: %s%n".formatted(step));
     }
 
     private void show(SystemCheck.Finding finding) {

@@ -271,17 +271,22 @@ record SystemFile(
     settings.forEach((key, value) -> values.put(key, List.of(value)));
     for (String assignment : given) {
       int equals = assignment.indexOf('=');
-      if (equals < 0 || !settings.containsKey(assignment.substring(0, equals))) {
+      String key = equals < 0 ? assignment : assignment.substring(0, equals);
+      if (!settings.containsKey(key)) {
         throw new InvalidInputException(
             "%s has no setting '%s'; %s"
                 .formatted(
                     name,
-                    assignment,
+                    key,
                     settings.isEmpty()
                         ? "it takes no settings"
-                        : "available: " + String.join("=, ", settings.keySet()) + "="));
+                        : "expected one of " + String.join(", ", settings.keySet())));
       }
-      values.put(assignment.substring(0, equals), List.of(assignment.substring(equals + 1)));
+      if (equals < 0) {
+        throw new InvalidInputException(
+            "the setting '%s' needs a value: pass --set %s=...".formatted(key, key));
+      }
+      values.put(key, List.of(assignment.substring(equals + 1)));
     }
     values.forEach((key, value) -> {
       if (value.getFirst().isEmpty()) {

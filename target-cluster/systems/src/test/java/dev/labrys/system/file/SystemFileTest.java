@@ -101,7 +101,9 @@ final class SystemFileTest {
 
     assertThatThrownBy(() -> system.program(settings("read=local")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("mystore has no setting 'read=local'; available: reads=");
+        .hasMessage("mystore has no setting 'read'; expected one of reads");
+    assertThatThrownBy(() -> system.program(settings("reads")))
+        .hasMessageContaining("'reads' needs a value");
   }
 
   @Test
