@@ -26,6 +26,7 @@ simulate:
   - MicroRaftNode
   - "{library}"
 election-timeout: 200ms
+status: true
 settings:
   version: "0.7"
   # The absolute path of a working copy's classes, which take precedence over the release.
