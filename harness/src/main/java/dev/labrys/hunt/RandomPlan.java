@@ -58,6 +58,9 @@ final class RandomPlan {
   /// The percentage of simulated runs that end on recovery. The others can show a later outage.
   private static final int EARLY_END_PERCENT = 85;
 
+  /// The percentage of simulated runs in which an admin operation races with the failover.
+  private static final int ADMIN_OPERATION_PERCENT = 60;
+
   private static final int MAX_ATTEMPTS = 1_000;
 
   /// The faults that apply to a single-node cluster.
@@ -222,7 +225,8 @@ final class RandomPlan {
   ///
   /// @param elections the length of the phase, in election timeouts; more than [#MAX_FAILOVER]
   /// @param allowsPermanentFault whether a minority of the nodes may fail permanently
-  Plan withFailover(double elections, boolean allowsPermanentFault) {
+  /// @param admin the random stream for the admin operation that races with the failover
+  Plan withFailover(double elections, boolean allowsPermanentFault, Draw admin) {
     boolean isColdStart = draw.chance(COLD_START_PERCENT);
     long start = isColdStart ? 0 : draw.nanos(FIRST_ELECTION);
     List<Step> steps = new ArrayList<>();
@@ -231,6 +235,7 @@ final class RandomPlan {
     double failover =
         FIRST_ELECTION + (isColdStart ? elections : draw.between(0, elections - MAX_FAILOVER));
     failover(failover).ifPresent(steps::add);
+    adminOperation(admin, failover).ifPresent(steps::add);
     long end = draw.nanos(FIRST_ELECTION + elections + (isColdStart ? MAX_FAILOVER : 0));
     List<Fault> permanent = permanentFaults(allowsPermanentFault, steps);
     // A permanent fault may depose one leader after another, with service in between.
@@ -259,6 +264,18 @@ final class RandomPlan {
     // A leader that keeps running loses its role only if the others have time to elect a new one.
     double length = draw.between(restarts(fault) ? 0.1 : 2.5, MAX_FAILOVER);
     return Optional.of(inject(fault, draw.exactly(length)).at(draw.nanos(start)));
+  }
+
+  /// Draws an admin operation, or none, that races with the failover at the given time. Independent
+  /// faults rarely hit the short time in which a leader has lost its quorum but still leads.
+  private Optional<Step> adminOperation(Draw admin, double failover) {
+    List<Fault> operations =
+        List.of(fault(SNAPSHOT, "leader"), fault(SNAPSHOT, "all"), fault(TRANSFER, "one"));
+    Fault operation = operations.get(admin.random().nextInt(operations.size()));
+    long start = admin.nanos(failover + admin.between(-0.25, 0.75));
+    return admin.chance(ADMIN_OPERATION_PERCENT) && isPossible(operation)
+        ? Optional.of(begin(operation).at(start))
+        : Optional.empty();
   }
 
   private static boolean restarts(Fault fault) {

@@ -101,7 +101,8 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
       plan =
           plans.phases(timing.phases, timing.elections, allowsPermanentFault, STALE_LEADER_PERCENT);
     } else {
-      plan = plans.withFailover(timing.elections, allowsPermanentFault);
+      Draw admin = new Draw(root.stream("admin"), draw.electionNanos());
+      plan = plans.withFailover(timing.elections, allowsPermanentFault, admin);
     }
     Duration total = Duration.ofNanos(timing.total(plan.ending().atNanos()));
     return Experiment.builder(drawn)

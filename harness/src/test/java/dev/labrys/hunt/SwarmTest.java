@@ -6,14 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -64,6 +69,27 @@ final class SwarmTest {
         .contains("kill:", "power-loss:", "when: election")
         .containsPattern("duplicate=[1-9]");
     assertThat(swarm.exclusions()).isEmpty();
+  }
+
+  @Test
+  void simulatedRunsOftenHaveAnAdminOperationDuringTheFailover() throws IOException {
+    Experiment.ClusterPlan cluster =
+        new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of());
+    Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster));
+
+    assertThat(runs(swarm))
+        .filteredOn(SwarmTest::hasAdminOperationDuringFailover)
+        .hasSizeGreaterThan(30);
+  }
+
+  private static boolean hasAdminOperationDuringFailover(Experiment run) {
+    Plan plan = ((Faults.Planned) run.nemesis().faults()).plan();
+    List<Plan.Step> steps = ((Plan.Task.Batch) plan.steps().getFirst().task()).steps();
+    Plan.Step last = steps.getLast();
+    return last.task() instanceof Plan.Task.Inject(Fault fault, _, _)
+        && Set.of(FaultKind.SNAPSHOT, FaultKind.TRANSFER).contains(fault.kind())
+        && Math.abs(last.atNanos() - steps.get(steps.size() - 2).atNanos())
+            < run.cluster().electionTimeout().toNanos();
   }
 
   private static Swarm swarm(Path folder, String fields, String... settings) throws IOException {
