@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
@@ -209,6 +210,9 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
 
   @Override
   public void send(RaftEndpoint target, RaftMessage message) {
+    // A follower that completes a snapshot replies to its leader even if it knows none. A real
+    // transport would throw, and MicroRaft logs that.
+    Objects.requireNonNull(target, "target");
     out.accept(
         new Output.Send(Reporter.number(target), Codec.encode(message), Reporter.summary(message)));
   }
