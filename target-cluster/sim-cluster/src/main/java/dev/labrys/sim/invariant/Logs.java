@@ -168,8 +168,10 @@ final class Logs {
       throw new AdapterException(
           "%s reported a durable entry without the feature 'log'".formatted(node));
     }
-    // A write may complete after its entries were replaced in memory.
-    if (node.log.covers(end)) {
+    // A write may complete after its entries were replaced in memory, even by a snapshot.
+    Event.Entry agreed =
+        end.index() < node.log.snapshot().index() ? committed.entry(end.index()) : null;
+    if (node.log.covers(end) && (agreed == null || agreed.term() == end.term())) {
       node.durableIndex = Math.max(node.durableIndex, end.index());
     }
   }

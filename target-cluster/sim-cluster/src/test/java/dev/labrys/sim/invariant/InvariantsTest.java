@@ -169,6 +169,13 @@ final class InvariantsTest {
         Named.of(
             "losing a term and vote that were never sent",
             "2: follower 3 1 0; crash\n2: follower 0 0 0"),
+        Named.of(
+            "a late sync of entries that a snapshot has replaced",
+            REPLACED
+                + "3: entry 2 2 9; durable 2 2\n"
+                + "2: entry 1 2 8; entry 2 2 9; durable 2 2; ack 3 2 2\n3: leader 2 3 2\n"
+                + "1: follower 2 0 0; snapshot 2 2; durable 1 1; crash\n"
+                + "1: entry 1 1 7; follower 1 1 0"),
         Named.of("losing everything to a wipe", COMMITTED + "2: crash; wiped\n2: follower 0 0 0"),
         Named.of(
             "a repeated vote, and pre-votes for several candidates",
