@@ -141,6 +141,14 @@ func (e *Env) ReportState(term uint64, vote int, role string, commit uint64) {
 	e.out.begin("state").number(term).text(strconv.Itoa(vote)).text(role).number(commit)
 }
 
+// ReportRole is like ReportState, for a node whose vote and commit index can't be observed.
+func (e *Env) ReportRole(term uint64, role string) {
+	e.out.begin("state").number(term).text("-1").text(role).text("-1")
+}
+
+// ReportSource names the code that causes the outputs up to the next message, for findings.
+func (e *Env) ReportSource(source string) { e.out.begin("source").text(source) }
+
 // ReportEntry reports a new entry, durable or not, which replaces all entries from its index on
 // (feature "log").
 func (e *Env) ReportEntry(index, term, hash uint64) { e.out.begin("entry").number(index, term, hash) }

@@ -160,13 +160,24 @@ public final class Run {
 
   private void simulate(SimulatedRun.Recording recording) throws IOException {
     SimulatedRun run = new SimulatedRun(context);
-    if (!isTraced) {
-      run.perform(recording, _ -> {});
-      return;
+    PrintedLines printed = new PrintedLines();
+    if (isTraced) {
+      trace(run, recording, printed);
+    } else {
+      run.perform(recording, simulation -> simulation.observe(printed));
     }
+    printed.save(folder.nodes());
+  }
+
+  private void trace(SimulatedRun run, SimulatedRun.Recording recording, PrintedLines printed)
+      throws IOException {
     try (PrintWriter trace = new PrintWriter(Files.newBufferedWriter(folder.trace()))) {
       run.perform(
-          recording, simulation -> simulation.observe(new Trace(line -> trace.print(line + "\n"))));
+          recording,
+          simulation -> {
+            simulation.observe(printed);
+            simulation.observe(new Trace(line -> trace.print(line + "\n")));
+          });
       if (trace.checkError()) {
         throw new IOException("cannot write " + folder.trace());
       }

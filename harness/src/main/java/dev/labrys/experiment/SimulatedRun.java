@@ -20,6 +20,7 @@ import dev.labrys.sim.Simulation;
 import dev.labrys.sim.ViolationException;
 import dev.labrys.sim.api.AdapterException;
 import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Feature;
 import dev.labrys.sim.api.Output;
 import dev.labrys.sim.invariant.Invariants;
 import dev.labrys.workload.ClientPool;
@@ -104,6 +105,10 @@ final class SimulatedRun {
       } catch (AdapterException e) {
         Notes.deviation(recorder, "the adapter failed: " + e.getMessage());
         Notes.flag(recorder, Notes.Flag.ADAPTER_FAILED);
+      }
+      experiment.cluster().tested().exclusions().ifPresent(text -> Notes.remark(recorder, text));
+      if (simulation.features().contains(Feature.INEXACT)) {
+        Notes.remark(recorder, Feature.INEXACT_REPLAY);
       }
       invariants.describeCoverage().forEach(sentence -> Notes.remark(recorder, sentence));
       Notes.began(recorder, Notes.Phase.OVER);

@@ -189,12 +189,18 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
         : capabilities.without(Capability.CHANGE_MEMBERS, "the system does not tolerate it");
   }
 
+  private int size(Draw draw) {
+    List<Integer> sizes = cluster.tested().clusterSizes();
+    if (!sizes.isEmpty()) {
+      return sizes.get(draw.random().nextInt(sizes.size()));
+    }
+    return cluster.deployment() == Deployment.SIMULATION
+        ? (int) draw.any(3, 3, 3, 5, 5, 5, 4, 4, 2, 7, 1)
+        : (int) draw.any(3, 3, 3, 5);
+  }
+
   private ClusterPlan cluster(Draw draw) {
-    int size =
-        nodes.orElseGet(() ->
-            cluster.deployment() == Deployment.SIMULATION
-                ? (int) draw.any(3, 3, 3, 5, 5, 5, 4, 4, 2, 7, 1)
-                : (int) draw.any(3, 3, 3, 5));
+    int size = nodes.orElseGet(() -> size(draw));
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ClusterPlan drawn = cluster.with(size, settings(draw));
       try {

@@ -48,6 +48,11 @@ public interface SystemUnderTest {
     return text.equals(name()) ? Optional.of(this) : Optional.empty();
   }
 
+  /// Returns this system as it is with the given settings, if they change what it tolerates.
+  default SystemUnderTest with(List<String> settings) {
+    return this;
+  }
+
   /// Returns the program that its nodes run. Does not start it.
   ///
   /// @throws InvalidInputException if the system does not support the options
@@ -146,6 +151,11 @@ public interface SystemUnderTest {
         || variedSettings(SystemSettings.of(deployment)).stream()
             .flatMap(varied -> varied.values().stream().map(value -> varied.name() + "=" + value))
             .anyMatch(setting::equals);
+  }
+
+  /// Returns the numbers of nodes that hunts draw from; empty if any number is supported.
+  default List<Integer> clusterSizes() {
+    return List.of();
   }
 
   /// Returns what the system tolerates with these settings, beyond what every Raft must. Empty by

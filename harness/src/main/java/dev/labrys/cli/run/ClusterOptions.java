@@ -88,12 +88,12 @@ final class ClusterOptions {
   private @Nullable String command;
 
   @Option(
-      names = "--source",
-      paramLabel = "DIR",
+      names = "--through",
+      paramLabel = "PART",
       description =
-          "Directory that contains your solution to the MIT Raft labs. Shorthand for"
-              + " --set source=DIR.")
-  private @Nullable String source;
+          "Last part of the MIT Raft lab to test: 3A, 3B, 3C or 3D. Default: the last one that the"
+              + " source implements.")
+  private @Nullable String through;
 
   @Option(
       names = "--links",
@@ -153,8 +153,8 @@ final class ClusterOptions {
     if (command != null) {
       all.add("bin=" + command);
     }
-    if (source != null) {
-      all.add("source=" + source);
+    if (through != null) {
+      all.add("through=" + through);
     }
     return new Experiment.ClusterPlan(
             terminal.system(name),

@@ -16,6 +16,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
+import dev.labrys.sim.api.Feature;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,6 +60,9 @@ import picocli.CommandLine.Parameters;
       "  # Test the locally installed etcd",
       "  labrys hunt etcd --for 1h",
       "",
+      "  # Test your solution to the MIT Raft lab",
+      "  labrys hunt ~/6.5840",
+      "",
       "  # Test your own system",
       "  labrys hunt mystore.yaml --nodes 3 --for 10m"
     })
@@ -74,7 +78,7 @@ public final class HuntCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "SYSTEM",
-      description = "System name or system file. Default: labrys-raft.")
+      description = "System name, system file, or directory of the MIT labs. Default: labrys-raft.")
   private @Nullable String system;
 
   @Option(
@@ -168,6 +172,9 @@ public final class HuntCommand implements Callable<Integer> {
       Hunt.State state = new HuntScreen(terminal, hunt).watch(parallelism);
       terminal.print(HuntText.summary(state));
       swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
+      if (isSimulated && plan.simulated().orElseThrow().features().contains(Feature.INEXACT)) {
+        terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
+      }
       if (state.runs() == 0 && System.nanoTime() - deadlineNanos >= 0) {
         terminal.warn("labrys: no run finished within the time limit; increase --for\n");
       }

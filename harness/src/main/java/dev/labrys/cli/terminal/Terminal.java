@@ -1,5 +1,6 @@
 package dev.labrys.cli.terminal;
 
+import dev.labrys.cluster.SystemUnderTest;
 import java.io.BufferedOutputStream;
 import java.io.Console;
 import java.io.FileDescriptor;
@@ -98,7 +99,12 @@ public final class Terminal {
 
   /// Resolves `name` against the working directory if it names a system file.
   public String system(String name) {
-    return name.endsWith(".yaml") || name.endsWith(".yml") ? path(name).toString() : name;
+    boolean isPath =
+        name.endsWith(".yaml")
+            || name.endsWith(".yml")
+            || (Files.isDirectory(path(name))
+                && SystemUnderTest.all().stream().noneMatch(system -> system.name().equals(name)));
+    return isPath ? path(name).toString() : name;
   }
 
   /// Returns the path for display: relative to the working directory if it is inside it.

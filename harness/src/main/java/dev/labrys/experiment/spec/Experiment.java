@@ -178,7 +178,7 @@ public record Experiment(
     ///
     /// @throws InvalidInputException if the system is unknown
     public SystemUnderTest tested() {
-      return namedSystem.value();
+      return namedSystem.value().with(settings);
     }
 
     /// Returns the maximum election timeout of the system.

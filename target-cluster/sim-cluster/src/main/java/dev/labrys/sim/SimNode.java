@@ -41,6 +41,7 @@ public final class SimNode {
   private final Map<Integer, SimTimer> timers = new TreeMap<>();
   private final Map<Long, Consumer<Output.Reply>> callers = new HashMap<>();
   private ReportedState state;
+  private String source = "";
   private @Nullable CrashPoint crashPoint;
 
   /// Changes whenever the node's connections break.
@@ -225,6 +226,8 @@ public final class SimNode {
           }
         }
       }
+    } catch (ViolationException e) {
+      throw e.at(source);
     } finally {
       isWorking = false;
     }
@@ -232,6 +235,7 @@ public final class SimNode {
 
   private void beginStep(Queued next) {
     Output.Send message = next.message();
+    source = "";
     for (Observer observer : simulation.observers()) {
       if (message != null && next.input() instanceof Input.Message(int from, _)) {
         observer.received(simulation.nowNanos(), from, message);
@@ -252,7 +256,11 @@ public final class SimNode {
       observer.output(simulation.nowNanos(), number, output);
     }
     switch (output) {
-      case Output.Send send -> simulation.network().send(number, send);
+      case Output.Send send -> {
+        source = "";
+        simulation.network().send(number, send);
+      }
+      case Output.Source(String location) -> source = location;
       case Output.Reply reply -> reply(reply);
       case Output.SetTimer(int id, long delayNanos) ->
           timer(id).set(clock.nowNanos() + Math.clamp(delayNanos, 0, Long.MAX_VALUE / 4));

@@ -92,6 +92,7 @@ public record Trace(Consumer<String> lines) implements Observer {
       case Output.Sync(long id) -> "sync " + id;
       case Output.Fsync() -> "fsync";
       case Output.Print(String text) -> "print " + text;
+      case Output.Source(String location) -> "source " + location;
       case Output.Crash(String reason) -> "crash " + reason;
       case Event event -> event.toString();
     };

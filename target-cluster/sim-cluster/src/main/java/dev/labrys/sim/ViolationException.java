@@ -35,6 +35,13 @@ public final class ViolationException extends RuntimeException {
         NO_CRASH, List.of(node), "n%d crashed: %s".formatted(node, reason), true);
   }
 
+  /// Returns this violation with the code that has caused it.
+  ViolationException at(String source) {
+    return source.isEmpty()
+        ? this
+        : new ViolationException(property, nodes, evidence + "; sent by " + source, isCrash);
+  }
+
   public String property() {
     return property;
   }

@@ -12,9 +12,11 @@ public sealed interface Event extends Output {
   /// The term, vote, role or commit index has changed.
   ///
   /// @param vote the node that it voted for in this term, [#NO_VOTE] or [#UNKNOWN_VOTE]
+  /// @param commitIndex the commit index, or always [#UNKNOWN_COMMIT]
   record State(long term, int vote, Role role, long commitIndex) implements Event {
     public static final int NO_VOTE = 0;
     public static final int UNKNOWN_VOTE = -1;
+    public static final long UNKNOWN_COMMIT = -1;
   }
 
   /// The role of a node. Learners are followers.

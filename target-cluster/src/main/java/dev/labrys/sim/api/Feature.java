@@ -23,5 +23,12 @@ public enum Feature {
   CHECKSUMS,
   /// Commits with half of an even number of voters, as in Flexible Paxos. This is safe because
   /// elections still need a majority.
-  FLEXIBLE
+  FLEXIBLE,
+  /// Can't guarantee that a seed repeats a run.
+  INEXACT;
+
+  /// The warning about a system that declares [#INEXACT].
+  public static final String INEXACT_REPLAY =
+      "replay is by chance, because this system's runtime is not fully deterministic; 'labrys"
+          + " systems check' shows whether seeds repeat";
 }

@@ -18,6 +18,7 @@ public sealed interface Output
         Output.Sync,
         Output.Fsync,
         Output.Print,
+        Output.Source,
         Output.Crash {
   /// Sends a message to another node.
   record Send(int to, byte[] data, Summary summary) implements Output {
@@ -93,6 +94,10 @@ public sealed interface Output
 
   /// A line of the node's log.
   record Print(String text) implements Output {}
+
+  /// Names the code that causes the following outputs, up to the next [Send] or the end of the
+  /// step. A violation among them is reported with it.
+  record Source(String location) implements Output {}
 
   /// The node has panicked or failed an assertion.
   record Crash(String reason) implements Output {}

@@ -22,6 +22,8 @@ final class Commits {
   /// The last committed index at the time of each pending request.
   private final Map<Long, Long> requests = new HashMap<>();
 
+  private boolean isCommitUnknown;
+
   private record Observation(NodeView node, long hash) {}
 
   private record Command(long session, long sequence) {}
@@ -42,6 +44,10 @@ final class Commits {
   /// Checks the node's current state against the one before it.
   void state(NodeView node, Event.State before) {
     long index = node.state.commitIndex();
+    if (index == Event.State.UNKNOWN_COMMIT) {
+      isCommitUnknown = true;
+      return;
+    }
     boolean hasLog = features.contains(Feature.LOG);
     if (hasLog
         && node.isLeader()
@@ -145,6 +151,7 @@ final class Commits {
 
   private void requireCommitted(NodeView node, long index, String verb) {
     if (features.contains(Feature.STATE)
+        && !isCommitUnknown
         && elections.hasHadLeader()
         && index > committed.lastIndex()) {
       throw Invariant.STATE_MACHINE_SAFETY.violated(

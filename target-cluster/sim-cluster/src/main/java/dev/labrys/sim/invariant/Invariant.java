@@ -13,15 +13,15 @@ public enum Invariant {
   /// Logs that share an index and term are identical up to that entry.
   LOG_MATCHING("Log Matching", "§5.3", "entry"),
   /// A committed entry is in the log of every later leader.
-  LEADER_COMPLETENESS("Leader Completeness", "§5.4", "state", "entry"),
+  LEADER_COMPLETENESS("Leader Completeness", "§5.4", "commit index", "entry"),
   /// No two nodes apply different entries at the same index.
   STATE_MACHINE_SAFETY("State Machine Safety", "§5.4.3", "apply"),
   /// Only a leader commits an entry, and only after a majority has stored it.
-  COMMITMENT("Commitment", "§5.3", "state", "entry"),
+  COMMITMENT("Commitment", "§5.3", "commit index", "entry"),
   /// A leader counts replicas only for entries of its own term.
-  OWN_TERM_COMMITMENT("Own-Term Commitment", "§5.4.2, Figure 8", "state", "entry"),
+  OWN_TERM_COMMITMENT("Own-Term Commitment", "§5.4.2, Figure 8", "commit index", "entry"),
   /// The commit index of a running node never decreases.
-  MONOTONE_COMMIT_INDEX("Monotone Commit Index", "Figure 2", "state"),
+  MONOTONE_COMMIT_INDEX("Monotone Commit Index", "Figure 2", "commit index"),
   /// A node's term never decreases, even across a restart.
   MONOTONE_TERM("Monotone Term", "§5.1", "state"),
   /// A node votes for at most one candidate per term, even across a restart.
@@ -33,7 +33,7 @@ public enum Invariant {
   /// A node applies every entry once, in log order.
   APPLY_ORDER("Apply Order", "Figure 2", "apply"),
   /// A read reflects every entry that was committed before it was requested.
-  LINEARIZABLE_READS("Linearizable Reads", "§8", "state", "apply", "read"),
+  LINEARIZABLE_READS("Linearizable Reads", "§8", "commit index", "apply", "read"),
   /// A retried command is executed once.
   EXACTLY_ONCE("Exactly Once", "§8", "execute");
 

@@ -146,6 +146,9 @@ public final class Invariants implements Observer {
 
   private void state(NodeView node, Event.State state) {
     saw("state", Feature.STATE);
+    if (state.commitIndex() != Event.State.UNKNOWN_COMMIT) {
+      seen.add("commit index");
+    }
     Event.State before = node.state;
     if (node.isRecovering) {
       node.durableIndex = node.log.lastIndex();

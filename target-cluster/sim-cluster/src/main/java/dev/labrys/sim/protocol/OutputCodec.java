@@ -58,6 +58,7 @@ final class OutputCodec {
       case Output.Sync(long id) -> line.word("sync").number(id);
       case Output.Fsync() -> line.word("fsync");
       case Output.Print(String text) -> line.word("print").text(text);
+      case Output.Source(String location) -> line.word("source").text(location);
       case Output.Crash(String reason) -> line.word("crash").text(reason);
       case Event event -> writeEvent(event, line);
     };
@@ -79,6 +80,7 @@ final class OutputCodec {
       case "sync" -> new Output.Sync(line.number());
       case "fsync" -> new Output.Fsync();
       case "print" -> new Output.Print(line.text());
+      case "source" -> new Output.Source(line.text());
       case "crash" -> new Output.Crash(line.text());
       default -> readEvent(keyword, line);
     };

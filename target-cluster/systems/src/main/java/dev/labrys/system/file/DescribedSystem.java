@@ -17,11 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /// A system defined in a YAML file.
-record DescribedSystem(SystemFile file) implements SystemUnderTest {
+///
+/// @param lab the tree for which the file was generated, if any
+record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements SystemUnderTest {
 
   /// Reads a file.
   ///
@@ -39,7 +42,7 @@ record DescribedSystem(SystemFile file) implements SystemUnderTest {
   /// @throws InvalidInputException naming the line that is wrong
   static DescribedSystem parse(Path file, String text) {
     try {
-      return new DescribedSystem(SystemFile.parse(file, text));
+      return new DescribedSystem(SystemFile.parse(file, text), Optional.empty());
     } catch (IllegalArgumentException e) {
       throw InvalidInputException.in(file, e);
     }
@@ -52,7 +55,20 @@ record DescribedSystem(SystemFile file) implements SystemUnderTest {
 
   @Override
   public String reference() {
-    return ReadyMadeSystems.contains(file.file()) ? name() : file.file().toString();
+    return lab.map(tree -> tree.directory().toString())
+        .orElse(ReadyMadeSystems.contains(file.file()) ? name() : file.file().toString());
+  }
+
+  @Override
+  public SystemUnderTest with(List<String> settings) {
+    return lab.map(tree -> tree.system(settings)).orElse(this);
+  }
+
+  @Override
+  public Optional<String> exclusions() {
+    return lab.isPresent()
+        ? LabTree.describeUntested(Objects.requireNonNull(file.settings().get("through")))
+        : SystemUnderTest.super.exclusions();
   }
 
   @Override
@@ -88,6 +104,11 @@ record DescribedSystem(SystemFile file) implements SystemUnderTest {
   @Override
   public Set<Tolerance> tolerances(SystemSettings settings) {
     return file.hunts().tolerances(file.settings(), settings.options());
+  }
+
+  @Override
+  public List<Integer> clusterSizes() {
+    return file.hunts().sizes();
   }
 
   @Override

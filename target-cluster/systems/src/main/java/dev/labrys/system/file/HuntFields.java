@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The fields `vary` and `tolerates` of a system file.
-record HuntFields(List<VariedSetting> varied, List<Rule> rules) {
+/// The fields `vary`, `tolerates` and `cluster-sizes` of a system file.
+record HuntFields(List<VariedSetting> varied, List<Rule> rules, List<Integer> sizes) {
 
   /// Declares a tolerance.
   ///
@@ -27,7 +27,17 @@ record HuntFields(List<VariedSetting> varied, List<Rule> rules) {
     file.optional("vary", yaml -> settingFields(yaml, settings))
         .ifPresent(vary -> vary.fields().keySet().forEach(name -> varied.add(varied(vary, name))));
     return new HuntFields(
-        List.copyOf(varied), file.items("tolerates", yaml -> rule(yaml, settings)));
+        List.copyOf(varied),
+        file.items("tolerates", yaml -> rule(yaml, settings)),
+        file.items("cluster-sizes", HuntFields::size));
+  }
+
+  private static int size(Yaml yaml) {
+    String text = YamlFields.text(yaml);
+    if (!text.matches("[1-9]")) {
+      throw yaml.error("expected a number of nodes from 1 to 9");
+    }
+    return Integer.parseInt(text);
   }
 
   private static YamlFields settingFields(Yaml yaml, Set<String> settings) {

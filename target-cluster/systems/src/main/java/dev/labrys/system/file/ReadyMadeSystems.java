@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
@@ -74,6 +75,11 @@ final class ReadyMadeSystems {
         .map(file ->
             DescribedSystem.parse(file, new String(FILES.get(file), StandardCharsets.UTF_8)))
         .toList();
+  }
+
+  /// Returns the contents of a bundled file.
+  static String text(Path file) {
+    return new String(Objects.requireNonNull(FILES.get(file)), StandardCharsets.UTF_8);
   }
 
   /// Returns whether `file` belongs to a bundled system.

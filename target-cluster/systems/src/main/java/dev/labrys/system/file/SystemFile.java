@@ -111,6 +111,7 @@ record SystemFile(
           "does-not-tolerate",
           "vary",
           "tolerates",
+          "cluster-sizes",
           "status",
           "verify");
 

@@ -4,6 +4,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.config.InvalidInputException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,14 +32,26 @@ public final class SystemFiles implements SystemUnderTest {
     return members;
   }
 
-  /// Returns the system defined by the file at `text`, or empty if that is not a YAML file name.
+  /// Returns the system defined by the file at `text`, or the lab in the directory at `text`;
+  /// otherwise empty.
   ///
   /// @throws InvalidInputException if the file is unreadable or invalid
   @Override
   public Optional<SystemUnderTest> find(String text) {
-    return text.endsWith(".yaml") || text.endsWith(".yml")
-        ? Optional.of(DescribedSystem.read(Path.of(text).toAbsolutePath().normalize()))
-        : Optional.empty();
+    if (text.endsWith(".yaml") || text.endsWith(".yml")) {
+      return Optional.of(DescribedSystem.read(Path.of(text).toAbsolutePath().normalize()));
+    }
+    if (!text.contains("/") || !Files.isDirectory(Path.of(text))) {
+      return Optional.empty();
+    }
+    Path directory = Path.of(text).toAbsolutePath().normalize();
+    return Optional.of(
+        LabTree.find(directory)
+            .orElseThrow(() ->
+                new InvalidInputException(
+                    "%s is not a tree of the MIT labs: it has no raft/raft.go next to labrpc; for other systems, specify a YAML file"
+                        .formatted(directory)))
+            .system(List.of()));
   }
 
   @Override

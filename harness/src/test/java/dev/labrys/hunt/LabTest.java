@@ -1,0 +1,112 @@
+package dev.labrys.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.experiment.CpuBound;
+import dev.labrys.experiment.Run;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.sim.Trace;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests the Go driver and the lab adapter with a small Raft that has the interface of the MIT
+/// labs.
+@CpuBound
+final class LabTest {
+  @TempDir private Path tree;
+
+  private Experiment.ClusterPlan cluster(UnaryOperator<String> edit, String... settings)
+      throws IOException {
+    for (String name : List.of("raft/raft.go", "raft/persister.go", "labrpc/labrpc.go")) {
+      try (InputStream source = LabTest.class.getResourceAsStream("/lab/" + name)) {
+        Files.createDirectories(tree.resolve(name).getParent());
+        Files.writeString(
+            tree.resolve(name),
+            edit.apply(new String(source.readAllBytes(), StandardCharsets.UTF_8)));
+      }
+    }
+    return new Experiment.ClusterPlan(tree.toString(), Deployment.SIMULATION, 3, List.of(settings));
+  }
+
+  private static Experiment draw(Experiment.ClusterPlan cluster) throws IOException {
+    assumeTrue(
+        Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "go"))),
+        "Go is not installed");
+    return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster)).draw(1);
+  }
+
+  @Test
+  void aCorrectRaftPassesAndReplaysExactly() throws IOException {
+    Experiment experiment = draw(cluster(source -> source, "goroutine-delays=long"));
+    List<String> first = new ArrayList<>();
+    List<String> second = new ArrayList<>();
+
+    Trial trial = Trial.observed(experiment, run -> run.observe(new Trace(first::add)));
+    Trial.observed(experiment, run -> run.observe(new Trace(second::add)));
+
+    assertThat(trial.conclusion().status()).hasToString("VALID");
+    assertThat(first).anyMatch(line -> line.endsWith("print elected in term 1")).isEqualTo(second);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "late-save, Log Durability",
+    "deadlock, No Deadlock",
+    "panic, No Crash",
+    "busy-loop, No Busy Loop"
+  })
+  void aPlantedBugIsReportedWithItsLine(String bug, String property) throws IOException {
+    Experiment.ClusterPlan cluster =
+        cluster(source -> source.replace("\"none\"", "\"" + bug + "\""), "busy-loops=report");
+    long line =
+        1
+            + Files.readAllLines(tree.resolve("raft/raft.go")).stream()
+                .takeWhile(text -> !text.endsWith("// " + bug))
+                .count();
+
+    assertThat(Trial.of(draw(cluster)).violations())
+        .anySatisfy(violation -> {
+          assertThat(violation.property()).isEqualTo(property);
+          assertThat(violation.evidence()).contains("raft.go:" + line);
+        });
+  }
+
+  @Test
+  void aCompileErrorNamesTheOriginalFile() throws IOException {
+    Experiment.ClusterPlan cluster = cluster(source -> source.replace("r.lead()", "r.leed()"));
+
+    assertThatThrownBy(() -> Trial.of(draw(cluster)))
+        .hasMessageContaining(tree.toRealPath().resolve("raft/raft.go") + ":");
+  }
+
+  @Test
+  void aRaftWithoutPersistenceIsCrashedOnlyOnRequest() throws IOException {
+    UnaryOperator<String> edit =
+        source -> source.replace("r.persister.SaveRaftState", "// r.persister.SaveRaftState");
+    SystemUnderTest detected = cluster(edit).tested();
+
+    assertThat(detected.notTolerated()).contains(Hazard.KILL, Hazard.POWER_LOSS);
+    assertThat(detected.exclusions().orElseThrow()).contains("persistence (3C)");
+    assertThat(cluster(edit, "through=3C").tested().notTolerated()).doesNotContain(Hazard.KILL);
+  }
+}

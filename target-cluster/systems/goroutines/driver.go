@@ -1,0 +1,224 @@
+// This file runs a node that uses goroutines, timers and blocking calls. Each start of a node is a
+// separate process, so a crash ends all of its goroutines.
+
+package main
+
+import (
+	"bufio"
+	"encoding/binary"
+	"fmt"
+	"os"
+	"strings"
+	"sync"
+	"time"
+
+	"labrys/hook"
+)
+
+const (
+	// The node's own timers fire at their exact virtual times, but the simulator collects the
+	// resulting outputs only at ticks. To other nodes, this looks like network latency.
+	minTick, maxTick = 5 * time.Millisecond, 35 * time.Millisecond
+
+	// A call fails if it gets no response within a random time in this range.
+	minCallTimeout, maxCallTimeout = 500 * time.Millisecond, 3500 * time.Millisecond
+
+	// Beyond this rate, calls fail, as on an overloaded network.
+	maxCallsPerWindow, callWindow = 100, 100 * time.Millisecond
+
+	requestTag, responseTag = 0, 1
+	headerSize              = 9
+)
+
+// Service is a node that is driven by Process. Its methods may block, and each call has its own
+// goroutine.
+type Service interface {
+	// OnCall handles a call from another node, and ends by calling Process.Respond.
+	OnCall(call Call)
+	// OnRequest is as in Node.
+	OnRequest(id uint64, command string)
+}
+
+// Call is a remote procedure call that a node has received.
+type Call struct {
+	From uint64
+	Data []byte
+	id   uint64
+}
+
+// Process is the environment of a Service. Hold its lock while you use Env.
+type Process struct {
+	sync.Mutex
+	*Env
+
+	service Service
+	started chan struct{}
+	// origin is the time at which the simulator's clock for this node was zero.
+	origin time.Time
+
+	pending       map[uint64]chan []byte
+	windowStart   time.Time
+	callsInWindow int
+}
+
+// ServeProcess runs one node until it is stopped. The function start may block.
+func ServeProcess(features string, start func(*Process) Service) {
+	p := &Process{started: make(chan struct{}), pending: map[uint64]chan []byte{}}
+	if !hook.IsExact {
+		features += " inexact"
+	}
+	in := bufio.NewReaderSize(socket(0), 1<<14)
+	out := new(output).begin("labrys 1").text(features)
+	nodes := map[uint64]*Env{}
+	p.Lock()
+	for writeFrame(out) == nil {
+		line, err := in.ReadString('\n')
+		if err != nil {
+			break
+		}
+		step(strings.TrimSuffix(line, "\n"), nodes, func(env *Env) Node { return p.begin(env, start) }, out)
+		// The shortest sleep ends when all goroutines are blocked.
+		p.sleep(time.Nanosecond)
+	}
+	os.Exit(0)
+}
+
+// writeFrame sends the outputs of a step to the host. The frame has the layout of those in which the
+// runtime wraps standard output, so that both can share a socket and stay in order.
+func writeFrame(out *output) error {
+	frame := append(make([]byte, 16, 16+len(out.buffer)+1), out.buffer...)
+	copy(frame, "\x00\x00LB")
+	binary.BigEndian.PutUint32(frame[12:], uint32(len(out.buffer)+1))
+	out.buffer = out.buffer[:0]
+	return (&output{frame}).flush(socket(0))
+}
+
+func (p *Process) begin(env *Env, start func(*Process) Service) Node {
+	p.Env, p.origin = env, time.Now().Add(-env.Now)
+	hook.Reseed()
+	switch delays := env.Settings["goroutine-delays"]; delays {
+	case "none", "":
+	case "long":
+		hook.MaxLongDelay = 100 * time.Millisecond
+		fallthrough
+	case "short":
+		hook.MaxShortDelay = 500 * time.Microsecond
+	default:
+		fmt.Fprintf(os.Stderr, "goroutine-delays must be none, short or long, not %q\n", delays)
+		os.Exit(2)
+	}
+	if env.Settings["busy-loops"] == "report" {
+		hook.OnBusyLoop = func(position string) {
+			p.Do(func() {
+				p.ReportViolation("No Busy Loop", fmt.Sprintf("the loop at %s on n%d spins without waiting", position, p.ID))
+			})
+		}
+	}
+	go func() {
+		p.service = start(p)
+		close(p.started)
+	}()
+	p.tick()
+	return processNode{p}
+}
+
+// Do calls action with the lock held.
+func (p *Process) Do(action func()) {
+	p.Lock()
+	defer p.Unlock()
+	action()
+}
+
+// sleep releases the lock, and lets the node's goroutines run.
+func (p *Process) sleep(duration time.Duration) {
+	p.Unlock()
+	time.Sleep(duration)
+	p.Lock()
+}
+
+// catchUp advances virtual time to that of the current input.
+func (p *Process) catchUp() {
+	if behind := p.Now - time.Since(p.origin); behind > 0 {
+		p.sleep(behind)
+	}
+}
+
+func (p *Process) between(min, max time.Duration) time.Duration {
+	return min + time.Duration(p.Rand.Int63n(int64(max-min)))
+}
+
+func (p *Process) tick() { p.SetTimer(0, p.between(minTick, maxTick)) }
+
+// Call sends a request and waits for the response. It returns false if none arrives in time, whether
+// or not the request was handled. The function before runs with the lock held, just before the
+// request is sent; it may report events, and returns the summary of the request.
+func (p *Process) Call(to uint64, request []byte, before func() Summary) ([]byte, bool) {
+	p.Lock()
+	if time.Since(p.windowStart) > callWindow {
+		p.windowStart, p.callsInWindow = time.Now(), 0
+	}
+	if p.callsInWindow++; p.callsInWindow > maxCallsPerWindow {
+		p.Unlock()
+		time.Sleep(callWindow)
+		return nil, false
+	}
+	// A random ID keeps a response to an earlier process from matching.
+	id, response := p.Rand.Uint64(), make(chan []byte, 1)
+	p.pending[id] = response
+	p.Send(to, withHeader(requestTag, id, request), before())
+	timeout := time.NewTimer(p.between(minCallTimeout, maxCallTimeout))
+	p.Unlock()
+	defer timeout.Stop()
+	select {
+	case data := <-response:
+		return data, true
+	case <-timeout.C:
+		p.Do(func() { delete(p.pending, id) })
+		return nil, false
+	}
+}
+
+// Respond sends the response to a call. The caller must hold the lock.
+func (p *Process) Respond(call Call, response []byte, summary Summary) {
+	p.Send(call.From, withHeader(responseTag, call.id, response), summary)
+}
+
+func withHeader(tag byte, id uint64, data []byte) []byte {
+	message := append(make([]byte, headerSize, headerSize+len(data)), data...)
+	message[0] = tag
+	binary.BigEndian.PutUint64(message[1:], id)
+	return message
+}
+
+// processNode passes the simulator's inputs to a Service.
+type processNode struct{ *Process }
+
+func (n processNode) spawn(handle func()) {
+	n.catchUp()
+	go func() {
+		<-n.started
+		handle()
+	}()
+}
+
+func (n processNode) OnTimer(int) {
+	n.catchUp()
+	n.tick()
+}
+
+func (n processNode) OnMessage(from uint64, message []byte) {
+	id, data := binary.BigEndian.Uint64(message[1:]), message[headerSize:]
+	if message[0] == requestTag {
+		n.spawn(func() { n.service.OnCall(Call{from, data, id}) })
+		return
+	}
+	n.catchUp()
+	if response, isPending := n.pending[id]; isPending {
+		delete(n.pending, id)
+		response <- data
+	}
+}
+
+func (n processNode) OnRequest(id uint64, command string) {
+	n.spawn(func() { n.service.OnRequest(id, command) })
+}

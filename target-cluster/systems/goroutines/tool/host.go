@@ -1,0 +1,204 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+	"strings"
+	"syscall"
+)
+
+const (
+	frameHeaderSize = 16
+	maxFrameSize    = 64 << 20
+	// Further output of a step is discarded.
+	maxPrintedBytes = 256 << 10
+	maxStackFrames  = 5
+)
+
+var (
+	addresses  = regexp.MustCompile(`0x[0-9a-f]{6,}|goroutine \d+`)
+	panicLine  = regexp.MustCompile(`(?m)^(panic|fatal error): .*`)
+	stackFrame = regexp.MustCompile(`(?m)^(\S+)\(.*\)\n\t(\S+:\d+)`)
+)
+
+// process is a running node.
+type process struct {
+	pid    int
+	socket socket
+	in     *bufio.Reader
+	dir    string
+	// What the node has printed during the current step.
+	printed []byte
+}
+
+// host relays the simulator's inputs to one process per node. It turns their standard output and
+// standard error into "print" outputs, and their exits into crashes.
+func host(program string) {
+	runtime.GOMAXPROCS(1)
+	debug.SetGCPercent(800)
+	probe, hello := launch(program, 0)
+	if hello == nil {
+		fail("the node %s", probe.describeExit())
+	}
+	probe.stop()
+	simulator := must(connect(os.Getenv("LABRYS_SOCKET")))
+	in := bufio.NewReaderSize(simulator, 1<<16)
+	out := new(output).begin(string(bytes.TrimSpace(hello)))
+	processes := map[uint64]*process{}
+	for out.flush(simulator) == nil {
+		line, err := in.ReadString('\n')
+		if err != nil {
+			break
+		}
+		words := input{line[:len(line)-1]}
+		node, _, kind := words.number(), words.word(), words.word()
+		if kind == "start" {
+			processes[node], _ = launch(program, words.number())
+		}
+		if kind == "stop" {
+			processes[node].stop()
+			delete(processes, node)
+		} else {
+			processes[node].step(line, out)
+		}
+		out.begin("done")
+	}
+}
+
+// environment returns the variables of a process that runs in virtual time.
+func environment(program string, seed uint64) []string {
+	settings := string(must(os.ReadFile(filepath.Join(filepath.Dir(program), "godebug"))))
+	return append([]string{
+		fmt.Sprint("LABRYS_SEED=", seed),
+		"GOMAXPROCS=1",
+		"GOGC=off",
+		"GODEBUG=asyncpreemptoff=1,gcstoptheworld=1," + settings,
+	}, os.Environ()...)
+}
+
+// launch starts a node in an empty directory, and returns its first line; nil if it has exited.
+func launch(program string, seed uint64) (*process, []byte) {
+	pair := must(syscall.Socketpair(syscall.AF_UNIX, syscall.SOCK_STREAM, 0))
+	syscall.CloseOnExec(pair[0])
+	syscall.CloseOnExec(pair[1])
+	defer syscall.Close(pair[1])
+	p := &process{socket: socket(pair[0]), dir: must(os.MkdirTemp(filepath.Dir(program), "node"))}
+	p.in = bufio.NewReaderSize(p.socket, 1<<14)
+	theirs := uintptr(pair[1])
+	p.pid = must(syscall.ForkExec(program, []string{"node"}, &syscall.ProcAttr{
+		Dir: p.dir, Env: environment(program, seed), Files: []uintptr{theirs, theirs, theirs},
+	}))
+	return p, p.readOutputs()
+}
+
+func (p *process) step(line string, out *output) {
+	if p.pid == 0 {
+		return
+	}
+	// If the process has exited, reading says so.
+	_ = (&output{[]byte(line[:len(line)-1])}).flush(p.socket)
+	outputs := p.readOutputs()
+	if len(p.printed) > 0 {
+		for _, text := range strings.Split(strings.TrimSuffix(p.printedText(), "\n"), "\n") {
+			out.begin("print").text(text)
+		}
+	}
+	if outputs == nil {
+		out.begin("crash").text(p.describeExit())
+	} else if len(outputs) > 1 {
+		out.begin(string(outputs[:len(outputs)-1]))
+	}
+	p.printed = p.printed[:0]
+}
+
+// printedText returns what was printed, without anything that may differ in a replay.
+func (p *process) printedText() string {
+	if !bytes.Contains(p.printed, []byte("0x")) {
+		return string(p.printed)
+	}
+	return addresses.ReplaceAllStringFunc(string(p.printed), func(match string) string {
+		return strings.TrimRight(match, "0123456789abcdef") + "?"
+	})
+}
+
+// readOutputs returns the outputs of a step, or nil if the process has exited. Until then, it collects
+// the frames in which the runtime wraps whatever the process prints.
+func (p *process) readOutputs() []byte {
+	var header [frameHeaderSize]byte
+	for {
+		if _, err := io.ReadFull(p.in, header[:]); err != nil {
+			return nil
+		}
+		size := binary.BigEndian.Uint32(header[12:])
+		if header[0] != 0 || size > maxFrameSize {
+			fail("a node sent an invalid frame, which starts with %q", header)
+		}
+		data := make([]byte, size)
+		if _, err := io.ReadFull(p.in, data); err != nil {
+			return nil
+		}
+		if header[2] == 'L' {
+			return data
+		}
+		if len(p.printed) > maxPrintedBytes {
+			// Keep the end, which may be a panic.
+			p.printed = append(p.printed[:0], p.printed[len(p.printed)-maxPrintedBytes/2:]...)
+		}
+		p.printed = append(p.printed, data...)
+	}
+}
+
+// describeExit returns the panic and the top of its stack, or else the last line of output.
+func (p *process) describeExit() string {
+	status, text := p.wait(), strings.TrimSpace(p.printedText())
+	if status.Signaled() && status.Signal() == syscall.SIGKILL {
+		// The kernel ran out of memory, which is not a finding. The simulator knows this exit code.
+		os.Exit(128 + int(syscall.SIGKILL))
+	}
+	found := panicLine.FindStringIndex(text)
+	if found == nil {
+		return fmt.Sprintf("exited with code %d after printing: %s", status.ExitStatus(), text[strings.LastIndex(text, "\n")+1:])
+	}
+	// Later paragraphs describe other goroutines.
+	_, stack, _ := strings.Cut(text[found[1]:], "\n\n")
+	stack, _, _ = strings.Cut(stack, "\n\n")
+	description, count := text[found[0]:found[1]], 0
+	for _, frame := range stackFrame.FindAllStringSubmatch(stack, -1) {
+		file := frame[2]
+		if count < maxStackFrames && !strings.HasPrefix(file, "runtime/") && !strings.HasPrefix(file, "reflect/") {
+			description += fmt.Sprintf(" at %s(%s)", path.Base(frame[1]), path.Base(file))
+			count++
+		}
+	}
+	return description
+}
+
+func (p *process) wait() (status syscall.WaitStatus) {
+	for {
+		if _, err := syscall.Wait4(p.pid, &status, 0, nil); err != syscall.EINTR {
+			p.pid = 0
+			return status
+		}
+	}
+}
+
+func (p *process) stop() {
+	if p == nil {
+		return
+	}
+	if p.pid != 0 {
+		check(syscall.Kill(p.pid, syscall.SIGKILL))
+		p.wait()
+	}
+	check(syscall.Close(int(p.socket)))
+	check(os.RemoveAll(p.dir))
+}

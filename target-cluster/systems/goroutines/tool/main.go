@@ -1,0 +1,39 @@
+// This tool builds Go programs that run in deterministic virtual time, and hosts their processes for
+// the simulator. It works in the current directory, and never changes the original sources.
+package main
+
+import (
+	"fmt"
+	"os"
+)
+
+const usage = `usage:
+  tool lab DIR     build the lab's Raft package in DIR as ./node
+  tool host NODE   serve the simulator with processes of the program NODE`
+
+func main() {
+	switch args := os.Args[1:]; {
+	case len(args) == 2 && args[0] == "lab":
+		buildLab(args[1])
+	case len(args) == 2 && args[0] == "host":
+		host(args[1])
+	default:
+		fail(usage)
+	}
+}
+
+func fail(format string, args ...interface{}) {
+	fmt.Fprintf(os.Stderr, format+"\n", args...)
+	os.Exit(1)
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
+}
+
+func check(err error) {
+	if err != nil {
+		fail("%v", err)
+	}
+}

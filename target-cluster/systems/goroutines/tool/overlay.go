@@ -1,0 +1,102 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// The versions of Go for which the patches are known to give exact replay.
+const minExactVersion, maxExactVersion = 19, 26
+
+// patch replaces all matches of a pattern in a file of the runtime.
+type patch struct{ file, pattern, replacement string }
+
+// Only user goroutines draw from the seeded stream. The scheduler's draws depend on thread timing.
+const onUserGoroutine = "if gp := getg(); gp == gp.m.curg "
+
+var commonPatches = []patch{
+	// Never preempt a goroutine.
+	{"proc.go", `newm\(sysmon, nil, -1\)`, ""},
+	// The number of scheduling rounds depends on the garbage collector.
+	{"proc.go", `\w+\.schedtick%61 == 0`, "false"},
+	// Advance time without handing over to another thread. Like real timers, these fire late.
+	{"proc.go", `// We have nothing to do\.`, "if pollUntil > faketime && gcBlackenEnabled == 0 { faketime = pollUntil + 1; goto top }"},
+	// The scavenger's timer would affect the order of timers that expire together.
+	{"mgcscavenge.go", `func \(s \*scavengerState\) wake\(\) \{`, "$0 if true { return };"},
+	// Two readings of the wall clock always differ, because programs use them as seeds.
+	{"time_fake.go", `return faketime / 1e9, int32\(faketime % 1e9\), faketime`,
+		"labrysReadings++; wall := faketime + labrysReadings; return wall / 1e9, int32(wall % 1e9), faketime"},
+	{"select.go", `(fast|cheap)randn\(uint32\(norder \+ 1\)\)`, "uint32(labrysRandom() % uint64(norder+1))"},
+}
+
+var patchesSinceGo122 = []patch{
+	{"rand.go", `func rand\(\) uint64 \{`, "${0}" + onUserGoroutine + "{ return labrysRandom() };"},
+	{"rand.go", `mp\.cheaprand = rand\(\)`, "mp.cheaprand = seed[0]"},
+	{"alg.go", `bootstrapRand\(\)`, "labrysRandom()"},
+}
+
+var patchesBeforeGo122 = []patch{
+	{"stubs.go", `func fastrand\(\) uint32 \{`, "${0}" + onUserGoroutine + "{ return uint32(labrysRandom()) };"},
+	{"stubs.go", `func fastrand64\(\) uint64 \{`, "${0}" + onUserGoroutine + "{ return labrysRandom() };"},
+	{"alg.go", `getRandomData\((.*)\)`, "labrysFill($1)"},
+}
+
+const runtimeAddition = `package runtime
+
+var labrysState uint64
+var labrysReadings int64
+
+// LabrysSeed seeds the order of map iteration and of select, and the generators of math/rand.
+func LabrysSeed(seed uint64) { labrysState = seed }
+
+//go:nosplit
+func labrysRandom() uint64 {
+	labrysState += 0x9e3779b97f4a7c15
+	z := labrysState
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}
+
+func labrysFill(data []byte) {
+	for i := range data {
+		data[i] = byte(labrysRandom())
+	}
+}
+`
+
+// writeOverlay writes a build overlay that makes the runtime deterministic, and returns its path. It
+// returns false if this toolchain can't be patched.
+func (w *workspace) writeOverlay() (string, bool) {
+	// Go refuses overlays in the module cache, where downloaded toolchains are.
+	isDownloaded := strings.Contains(filepath.ToSlash(w.goroot), "/golang.org/toolchain@")
+	if w.minorVersion < minExactVersion || w.minorVersion > maxExactVersion || isDownloaded {
+		return "", false
+	}
+	patches := append(commonPatches, patchesSinceGo122...)
+	if w.minorVersion < 22 {
+		patches = append(commonPatches, patchesBeforeGo122...)
+	}
+	runtime := filepath.Join(w.goroot, "src", "runtime")
+	texts := map[string]string{"labrys.go": runtimeAddition}
+	for _, p := range patches {
+		if texts[p.file] == "" {
+			texts[p.file] = string(must(os.ReadFile(filepath.Join(runtime, p.file))))
+		}
+		pattern := regexp.MustCompile(p.pattern)
+		if !pattern.MatchString(texts[p.file]) {
+			return "", false
+		}
+		texts[p.file] = pattern.ReplaceAllString(texts[p.file], p.replacement)
+	}
+	replacements := map[string]string{}
+	for name, text := range texts {
+		w.write("labrys/overlay/"+name, text)
+		replacements[filepath.Join(runtime, name)] = filepath.Join(w.gopath, "src/labrys/overlay", name)
+	}
+	w.write("labrys/overlay.json", string(must(json.Marshal(map[string]interface{}{"Replace": replacements}))))
+	return filepath.Join(w.gopath, "src/labrys/overlay.json"), true
+}

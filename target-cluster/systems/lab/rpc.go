@@ -1,0 +1,114 @@
+package main
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"log"
+	"reflect"
+	"strings"
+	"time"
+)
+
+// handling is an RPC that this node is handling.
+type handling struct {
+	// The command of the last entry in an AppendEntries request, and its index.
+	command string
+	index   int
+}
+
+// call replaces labrpc's ClientEnd.Call.
+func (n *node) call(end interface{}, name string, args, reply interface{}) bool {
+	name = name[strings.LastIndex(name, ".")+1:]
+	summary := methodNamed(name).summarize(reflect.ValueOf(args))
+	n.Lock()
+	n.callsUnderWay++
+	source := describeCaller()
+	n.Unlock()
+	response, ok := n.Call(n.peers[end], encode(AppendRecord(nil, []byte(name)), args), func() Summary {
+		n.ReportSource(source)
+		return n.sending(summary)
+	})
+	n.Do(func() {
+		n.callsUnderWay--
+		n.lastCallEnded = time.Now()
+	})
+	if ok {
+		decode(response, reply)
+	}
+	return ok
+}
+
+// sending reports the role that a request reveals, and returns the summary to send.
+func (n *node) sending(request Summary) Summary {
+	switch term := int(request.Term); request.Kind {
+	case "vote-request":
+		n.observe(term, "candidate")
+	case "append-request", "snapshot-request":
+		if n.observe(term, "leader"); n.ledTerm != term {
+			// A slow goroutine has sent this in a later term. The node may have led unobserved.
+			return Summary{}
+		}
+	}
+	return request
+}
+
+func (n *node) OnCall(call Call) {
+	names, _ := SplitRecords(call.Data[:4+int(call.Data[3])])
+	m := methodNamed(string(names[0]))
+	args, reply := reflect.New(m.Type.In(1)), reflect.New(m.Type.In(2).Elem())
+	decode(call.Data[4+len(m.Name):], args.Interface())
+	request, h := m.summarize(args), new(handling)
+	if request.Kind == "append-request" {
+		h.command, h.index = m.lastEntry(args)
+		n.Do(func() { n.trackEntry(h) })
+	}
+	m.Func.Call([]reflect.Value{reflect.ValueOf(n.raft), args.Elem(), reply})
+
+	n.Lock()
+	defer n.Unlock()
+	n.ReportSource(m.source)
+	response := Summary{}
+	if request.Kind != "" && m.isAccepted(request, reply) {
+		response = Summary{Kind: strings.Replace(request.Kind, "request", "response", 1), Term: request.Term, OK: true}
+		if request.Kind == "append-request" {
+			n.leader = call.From
+			n.requireSaved(h)
+		}
+	} else if request.Kind != "" {
+		response.Kind = strings.Replace(request.Kind, "request", "response", 1)
+	}
+	delete(n.unsavedEntries, h)
+	n.Respond(call, encode(nil, reply.Interface()), response)
+}
+
+// trackEntry notes whether the last entry of a request has been saved by now.
+func (n *node) trackEntry(h *handling) {
+	if h.command == "" || bytes.Contains(n.persister.ReadRaftState(), []byte(h.command)) {
+		delete(n.unsavedEntries, h)
+	} else {
+		n.unsavedEntries[h] = true
+	}
+}
+
+// requireSaved checks an acknowledgment, once this Raft is known to save commands verbatim.
+func (n *node) requireSaved(h *handling) {
+	if n.unsavedEntries[h] && n.savesCommands && h.index > n.applied && h.index > snapshotIndex(n.persister.ReadSnapshot()) {
+		n.ReportViolation("Log Durability", fmt.Sprintf(
+			"n%d acknowledged entry %d, which is not in its persister (Raft paper, Figure 2)", n.ID, h.index))
+	}
+}
+
+func encode(prefix []byte, value interface{}) []byte {
+	buffer := bytes.NewBuffer(prefix)
+	if err := gob.NewEncoder(buffer).Encode(value); err != nil {
+		log.Panicf("cannot encode %T: %v", value, err)
+	}
+	return buffer.Bytes()
+}
+
+func decode(data []byte, value interface{}) {
+	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(value); err != nil {
+		log.Panicf("cannot decode %T: %v", value, err)
+	}
+}

@@ -1,0 +1,159 @@
+package dev.labrys.system.file;
+
+import dev.labrys.cluster.config.InvalidInputException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A directory with a Raft from the MIT 6.824 or 6.5840 labs.
+final class LabTree {
+  private static final Path TEMPLATE = Path.of("systems", "lab", "system.yaml");
+  private static final String SETTING = "through=";
+  private static final int MAX_DEPTH = 4;
+
+  /// The course's own files in the Raft package, which use every part.
+  private static final Set<String> COURSE_FILES =
+      Set.of("config.go", "persister.go", "server.go", "test.go", "proxy.go");
+
+  private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*[\\s\\S]*?\\*/");
+
+  private final Path directory;
+  private final Path raft;
+  private final Part implemented;
+  private final Map<Part, DescribedSystem> systems = new ConcurrentHashMap<>();
+
+  /// The parts of the lab. A part counts as implemented if the source attempts it, so that a broken
+  /// part is still tested.
+  enum Part {
+    A("leader election", ""),
+    B("log replication", "ApplyMsg\\s*\\{|\\bCommand(Index|Valid)\\s*=|\\b[aA]pply\\w*\\s*<-"),
+    C("persistence", "\\.Save(RaftState|StateAndSnapshot)?\\("),
+    D("snapshots", "\\) Snapshot\\(\\w+ int, \\w+ \\[\\]byte\\) \\{\\s*[^}\\s]");
+
+    private final String title;
+    private final Pattern evidence;
+
+    Part(String title, String evidence) {
+      this.title = title;
+      this.evidence = Pattern.compile(evidence);
+    }
+
+    /// Parses a name such as `3C`. The number of the lab depends on the year.
+    static Part parse(String name) {
+      if (!name.matches("(?i)[23]?[A-D]")) {
+        throw new InvalidInputException(
+            "unknown part '%s'; expected 3A, 3B, 3C or 3D".formatted(name));
+      }
+      return valueOf(name.substring(name.length() - 1).toUpperCase(Locale.ROOT));
+    }
+  }
+
+  private LabTree(Path directory, Path raft) throws IOException {
+    this.directory = directory;
+    this.raft = raft;
+    String source = source(raft);
+    this.implemented =
+        Stream.of(Part.values())
+            .filter(part -> part.evidence.matcher(source).find())
+            // Snapshots were not part of the Raft's interface before 2021.
+            .filter(part -> part != Part.D || source.contains("SnapshotValid"))
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+  }
+
+  /// Finds the Raft package in or below `directory`.
+  ///
+  /// @return empty if there is none
+  /// @throws InvalidInputException if there are several, or the tree can't be read
+  static Optional<LabTree> find(Path directory) {
+    try (Stream<Path> paths = Files.walk(directory.toRealPath(), MAX_DEPTH)) {
+      List<Path> packages =
+          paths
+              .filter(path -> isRaftPackage(path, path.getNameCount() == directory.getNameCount()))
+              .sorted()
+              .toList();
+      if (packages.size() > 1) {
+        throw new InvalidInputException(
+            "%s contains several Raft packages; specify one of %s".formatted(directory, packages));
+      }
+      return packages.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new LabTree(directory, packages.getFirst()));
+    } catch (IOException | UncheckedIOException e) {
+      throw new InvalidInputException("can't read %s: %s".formatted(directory, e), e);
+    }
+  }
+
+  private static boolean isRaftPackage(Path path, boolean isNamedByUser) {
+    return (isNamedByUser || path.endsWith("raft") || path.endsWith("raft1"))
+        && Files.isRegularFile(path.resolve("raft.go"))
+        && Files.isDirectory(path.resolveSibling("labrpc"));
+  }
+
+  /// Returns the student's code without comments.
+  private static String source(Path raft) throws IOException {
+    StringBuilder source = new StringBuilder();
+    try (Stream<Path> files = Files.list(raft)) {
+      for (Path file : files.toList()) {
+        String name = String.valueOf(file.getFileName());
+        if (name.endsWith(".go") && !name.endsWith("_test.go") && !COURSE_FILES.contains(name)) {
+          source.append(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        }
+      }
+    }
+    return COMMENT.matcher(source).replaceAll("");
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  /// Returns the system that tests the parts that `settings` select; by default, the implemented
+  /// ones.
+  DescribedSystem system(List<String> settings) {
+    Part last =
+        settings.reversed().stream()
+            .filter(setting -> setting.startsWith(SETTING))
+            .map(setting -> Part.parse(setting.substring(SETTING.length())))
+            .findFirst()
+            .orElse(implemented);
+    if (last == Part.D && implemented != Part.D) {
+      throw new InvalidInputException(
+          "%s has no implementation of Snapshot(index, snapshot); use --through 3C"
+              .formatted(raft));
+    }
+    return systems.computeIfAbsent(last, this::describe);
+  }
+
+  private DescribedSystem describe(Part last) {
+    String text =
+        ReadyMadeSystems.text(TEMPLATE)
+            .replace("@THROUGH@", last.name())
+            .replace("@CRASHES@", last.compareTo(Part.C) < 0 ? ", kill, power-loss" : "")
+            .replace("@DIRECTORY@", "'" + raft.toString().replace("'", "''") + "'");
+    return new DescribedSystem(SystemFile.parse(TEMPLATE, text), Optional.of(this));
+  }
+
+  /// Returns a sentence that names the parts after `last`; empty if there are none.
+  static Optional<String> describeUntested(String last) {
+    String parts =
+        Stream.of(Part.values())
+            .filter(part -> part.compareTo(Part.parse(last)) > 0)
+            .map(part -> "%s (3%s)".formatted(part.title, part))
+            .collect(Collectors.joining(", "));
+    return Optional.of("not tested: %s; see --through".formatted(parts))
+        .filter(_ -> !parts.isEmpty());
+  }
+}
