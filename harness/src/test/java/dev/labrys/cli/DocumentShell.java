@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,8 +25,29 @@ final class DocumentShell {
     this.directory = directory;
   }
 
+  /// The output and the exit code of a command.
+  record Result(String output, int exitCode) {}
+
+  /// Runs `command`, unless it is a hunt with a fixed seed that another document has already run.
+  /// Such a hunt is slow and has the same result, but its folder is then missing here.
+  ///
+  /// @param hunts the results of these hunts, by their arguments
+  String run(String command, Map<List<String>, Result> hunts) throws IOException {
+    List<String> arguments = words(command).stream().skip(1).toList();
+    if (arguments.indexOf("hunt") != 0 || !arguments.contains("--seed")) {
+      return run(command);
+    }
+    Result result = hunts.get(arguments);
+    if (result == null) {
+      result = new Result(run(command), lastExitCode);
+      hunts.put(arguments, result);
+    }
+    lastExitCode = result.exitCode();
+    return result.output();
+  }
+
   /// What `command` prints on a terminal: standard output and standard error as they come.
-  String run(String command) throws IOException {
+  private String run(String command) throws IOException {
     ByteArrayOutputStream shown = new ByteArrayOutputStream();
     String input = "";
     String[] stages = command.split(" \\| ", -1);

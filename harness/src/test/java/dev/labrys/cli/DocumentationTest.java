@@ -6,7 +6,9 @@ import dev.labrys.cli.terminal.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -23,6 +25,8 @@ final class DocumentationTest {
 
   /// What a test can't run without the network or a second build: shown, not run.
   private static final Set<String> NOT_RUN = Set.of("git", "mvn", "cd", "java", "sudo", "brew");
+
+  private final Map<List<String>, DocumentShell.Result> hunts = new HashMap<>();
 
   @TempDir private Path temporary = Path.of("");
 
@@ -46,14 +50,14 @@ final class DocumentationTest {
     }
   }
 
-  private static void run(Path document, DocumentShell shell) throws IOException {
+  private void run(Path document, DocumentShell shell) throws IOException {
     List<DocumentedCommand> commands = DocumentedCommand.in(document);
     for (int i = 0; i < commands.size(); i++) {
       DocumentedCommand shown = commands.get(i);
       if (NOT_RUN.contains(shown.command().split(" ", 2)[0])) {
         continue;
       }
-      String output = shell.run(shown.command());
+      String output = shell.run(shown.command(), hunts);
 
       assertThat(shown.promises(output))
           .withFailMessage(() -> "%s%nprints:%n%s".formatted(shown, output))

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The arrows of ARCHITECTURE.md, and what a module must not do even with the JDK alone.
 final class LayeringTest {
-  private static final JavaClasses CLASSES = new ClassFileImporter().importPackages("dev.labrys");
+  static final JavaClasses CLASSES = new ClassFileImporter().importPackages("dev.labrys");
 
   /// For each component, the components and libraries that it may use. A component is a package
   /// with those of its subpackages that are not listed here.

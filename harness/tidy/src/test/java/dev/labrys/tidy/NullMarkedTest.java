@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NullMarkedTest {
   @Test
   void everyPackageIsNullMarked() {
-    assertThat(unmarked(new ClassFileImporter().importPackages("dev.labrys"))).isEmpty();
+    assertThat(unmarked(LayeringTest.CLASSES)).isEmpty();
   }
 
   @Test
