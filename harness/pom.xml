@@ -167,5 +167,18 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- A source archive has no commit. -->
+      <id>source-archive</id>
+      <activation>
+        <file>
+          <missing>${basedir}/../.git</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+        <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
+      </properties>
+    </profile>
   </profiles>
 </project>
