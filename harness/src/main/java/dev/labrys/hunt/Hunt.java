@@ -172,11 +172,12 @@ public final class Hunt {
   /// verdict.
   private synchronized boolean add(long number, Experiment experiment, Trial trial) {
     List<Violation> violations = trial.violations();
+    boolean isLate = trials.isStopped() || shouldStop();
     // A hang usually outlasts the deadline, and must be reported even then.
     trial
         .adapterFailure()
         .ifPresent(failure -> problems.add("run %d: %s".formatted(number, failure)));
-    if ((trials.isStopped() || shouldStop()) && violations.isEmpty()) {
+    if (isLate && violations.isEmpty()) {
       return false;
     }
     Status status = trial.conclusion().status();

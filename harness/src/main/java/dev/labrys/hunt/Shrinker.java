@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,6 +52,7 @@ public final class Shrinker {
   private static final Duration TRUNCATION_MARGIN = Duration.ofMillis(500);
 
   private final Trials trials;
+  private volatile OptionalLong deadlineNanos = OptionalLong.empty();
   private final Violation.Id id;
   private final String name;
   private final int maxFaults;
@@ -97,8 +99,20 @@ public final class Shrinker {
     this.maxFaults = sample.injected().entries().size();
   }
 
-  /// Returns the smallest run found, or empty if the violation was not reproduced. If the trials
-  /// are stopped, returns the best result so far.
+  /// Limits the time for shrinking, from now.
+  public Shrinker within(Duration limit) {
+    deadlineNanos = OptionalLong.of(System.nanoTime() + limit.toNanos());
+    return this;
+  }
+
+  /// Returns whether the trials are stopped, or the time limit has passed.
+  public boolean isStopped() {
+    return trials.isStopped()
+        || (deadlineNanos.isPresent() && System.nanoTime() - deadlineNanos.getAsLong() >= 0);
+  }
+
+  /// Returns the smallest run found, or empty if the violation was not reproduced. If it is
+  /// stopped, returns the best result so far.
   ///
   /// @throws IOException if the violation was not reproduced and some runs failed to execute
   public Optional<Experiment> shrink() throws IOException {
@@ -110,7 +124,7 @@ public final class Shrinker {
       return Optional.empty();
     }
     boolean isSmaller = true;
-    while (isSmaller && !trials.isStopped()) {
+    while (isSmaller && !isStopped()) {
       // A real run ends at its first violation, which may precede the one that was reported.
       isSmaller = hasLongTail() && truncate();
       isSmaller |= removeFaults();
@@ -149,10 +163,7 @@ public final class Shrinker {
 
   /// Makes `candidate` the best run if it shows the violation, and returns whether it does.
   private boolean attempt(Experiment candidate) throws IOException {
-    return !trials.isStopped()
-        && !candidate.equals(best)
-        && isPossible(candidate)
-        && perform(candidate);
+    return !isStopped() && !candidate.equals(best) && isPossible(candidate) && perform(candidate);
   }
 
   private static boolean isPossible(Experiment candidate) throws IOException {
@@ -168,7 +179,7 @@ public final class Shrinker {
   /// the parallelism does not affect the outcome in simulation.
   private boolean perform(Experiment candidate) throws IOException {
     int attempts = attempts(candidate);
-    for (int from = 0; from < attempts && !trials.isStopped(); from += trials.parallel()) {
+    for (int from = 0; from < attempts && !isStopped(); from += trials.parallel()) {
       int failed = failures.size();
       List<Optional<Sample>> results =
           trials.inParallel(
@@ -218,7 +229,7 @@ public final class Shrinker {
       return Sample.of(experiment, trial, id)
           .filter(result -> result.injected().entries().size() <= maxFaults);
     } catch (IOException | RuntimeException e) {
-      if (!trials.isStopped()) {
+      if (!isStopped()) {
         failures.add(e);
       }
       return Optional.empty();

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +87,13 @@ final class SimulatedSystemFileTest {
     Typed replayed = Typed.in(elsewhere, Arrays.copyOfRange(printed, 1, printed.length));
 
     assertThat(replayed.exitCode()).as(replayed.err()).isEqualTo(1);
+    labrys(1, "replay " + printed[2] + " --trust --trace --out traced");
+    try (Stream<Path> files = Files.walk(folder.resolve("traced"))) {
+      assertThat(files.filter(file -> file.endsWith("trace.txt")))
+          .singleElement(InstanceOfAssertFactories.PATH)
+          .content()
+          .contains("n1 < start");
+    }
     // A folder from someone else must not suggest the option.
     assertThat(labrys(1, "check " + printed[2]).out())
         .contains("labrys replay")

@@ -67,6 +67,18 @@ final class ShrinkerTest {
   }
 
   @Test
+  void aTimeLimitStopsOnlyItsOwnShrinker() throws IOException {
+    Trials trials = trials(1);
+    Shrinker limited = shrinker(trials, Deployment.SIMULATION).within(Duration.ZERO);
+    Shrinker next = shrinker(trials, Deployment.SIMULATION);
+
+    limited.shrink();
+    next.shrink();
+
+    assertThat(limited.state().runs()).isLessThan(next.state().runs());
+  }
+
+  @Test
   void aRealRunIsFirstCutAtItsViolation() throws Exception {
     Trials trials = trials(1);
     Shrinker shrinker = shrinker(trials, Deployment.PROCESSES);

@@ -35,7 +35,7 @@ public final class OutputOptions {
       names = "--trace",
       description =
           "Write every message, timer and state change to trace.txt in the run"
-              + " folder. Requires --deploy simulation.")
+              + " folder. Simulation only.")
   private boolean trace;
 
   @Option(names = "--fail-fast", description = "Stop at the first violation.")

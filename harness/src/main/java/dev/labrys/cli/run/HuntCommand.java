@@ -14,6 +14,7 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
 import dev.labrys.sim.api.Feature;
@@ -175,11 +176,13 @@ public final class HuntCommand implements Callable<Integer> {
       if (isSimulated && plan.simulated().orElseThrow().features().contains(Feature.INEXACT)) {
         terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
       }
-      if (state.runs() == 0 && System.nanoTime() - deadlineNanos >= 0) {
+      if (state.runs() == 0
+          && state.problems().isEmpty()
+          && System.nanoTime() - deadlineNanos >= 0) {
         terminal.warn("labrys: no run finished within the time limit; increase --for\n");
       }
       terminal.print(HuntText.inconclusiveGroups(terminal, trials, state));
-      show(state, trials, isSimulated);
+      show(state, trials, isSimulated, deadlineNanos);
       return ExitCode.of(state.verdict()).code();
     } finally {
       done.countDown();
@@ -193,17 +196,20 @@ public final class HuntCommand implements Callable<Integer> {
     return plan;
   }
 
-  private void show(Hunt.State state, Trials trials, boolean isSimulated) throws IOException {
+  private void show(Hunt.State state, Trials trials, boolean isSimulated, long deadlineNanos)
+      throws IOException {
     List<Hunt.Found> found = state.found();
     for (int i = 0; i < found.size(); i++) {
       Hunt.Found finding = found.get(i);
       terminal.print(HuntText.heading(i + 1, finding));
       Experiment experiment = finding.experiment();
       if (isSimulated && i < MAX_FINDINGS_TO_SHRINK) {
-        experiment =
-            new Shrinking(terminal, trials)
-                .shrink(experiment, Trial.of(experiment), finding.violation())
-                .orElse(experiment);
+        // The findings share the remaining time, so that the first one can't take all of it.
+        long remaining = Math.min(found.size(), MAX_FINDINGS_TO_SHRINK) - i;
+        Shrinker shrinker =
+            new Shrinker(trials, experiment, Trial.of(experiment), finding.violation().id())
+                .within(Duration.ofNanos((deadlineNanos - System.nanoTime()) / remaining));
+        experiment = new Shrinking(terminal, trials).shrink(shrinker).orElse(experiment);
       }
       terminal.print(HuntText.of(terminal, trials, experiment, finding.violation()));
     }

@@ -38,7 +38,8 @@ final class HuntText {
           case VALID -> "NOTHING FOUND";
           case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT";
         };
-    lines.add("%s  in %s: %s".formatted(result, runs(state.runs()), counts));
+    lines.add(
+        "%s  in %s%s".formatted(result, runs(state.runs()), counts.isEmpty() ? "" : ": " + counts));
     if (state.verdict() != Status.VALID && state.found().isEmpty() && state.problems().isEmpty()) {
       lines.add("  a hunt passes only if at least half of its runs are valid");
     }

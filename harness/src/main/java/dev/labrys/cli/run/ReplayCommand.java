@@ -5,6 +5,7 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
@@ -45,6 +46,13 @@ public final class ReplayCommand implements Callable<Integer> {
   private boolean exactFaults;
 
   @Option(
+      names = "--trace",
+      description =
+          "Write every message, timer and state change to trace.txt in the new run's folder."
+              + " Simulation only.")
+  private boolean trace;
+
+  @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
       defaultValue = "runs",
@@ -62,8 +70,14 @@ public final class ReplayCommand implements Callable<Integer> {
     Experiment stored = file.experiment(source.experiment());
     Experiment experiment =
         original.authorize(exactFaults ? withRecordedFaults(stored, source) : stored, terminal);
+    if (trace && experiment.cluster().deployment() != Deployment.SIMULATION) {
+      throw CommandFailure.usage("--trace requires a simulated run");
+    }
     RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
-    Run run = Run.of(experiment, folder, Registry.ofUser()).endingAtViolation(file.failFast());
+    Run run =
+        Run.of(experiment, folder, Registry.ofUser())
+            .endingAtViolation(file.failFast())
+            .tracing(trace);
     CountDownLatch finished = new CountDownLatch(1);
     terminal.onInterrupt(run::stop, finished);
     try {

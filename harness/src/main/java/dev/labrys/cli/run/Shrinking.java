@@ -24,7 +24,10 @@ record Shrinking(Terminal terminal, Trials trials) {
   /// @param original the result of `failing`
   Optional<Experiment> shrink(Experiment failing, Trial original, Violation violation)
       throws IOException {
-    Shrinker shrinker = new Shrinker(trials, failing, original, violation.id());
+    return shrink(new Shrinker(trials, failing, original, violation.id()));
+  }
+
+  Optional<Experiment> shrink(Shrinker shrinker) throws IOException {
     Thread renderer = Thread.ofPlatform().daemon().name("screen").start(() -> render(shrinker));
     Optional<Experiment> smallest;
     try {
@@ -38,7 +41,10 @@ record Shrinking(Terminal terminal, Trials trials) {
         .forEach(reason -> terminal.warn("labrys: a candidate run failed: " + reason + "\n"));
     terminal.warn(
         "labrys: shrinking %s %s%n"
-            .formatted(trials.isStopped() ? "stopped early" : "finished", describe(state)));
+            .formatted(shrinker.isStopped() ? "stopped early" : "finished", describe(state)));
+    if (shrinker.isStopped()) {
+      terminal.warn("labrys: 'labrys shrink FOLDER' continues shrinking\n");
+    }
     return smallest;
   }
 

@@ -179,7 +179,10 @@ public final class Findings {
     long terms =
         events.leaderTerms().stream().mapToLong(RunReport.LeaderTerm::term).distinct().count();
     // If the system does not report its leader, there are no known terms.
-    if (terms == 1 && mayDeposeLeader() && !events.flags().contains(Notes.Flag.MANUAL_FAULTS)) {
+    if (terms == 1
+        && mayDeposeLeader()
+        && !isSingleNodeRestarted()
+        && !events.flags().contains(Notes.Flag.MANUAL_FAULTS)) {
       return stated(
           "coverage",
           Status.VACUOUS,
@@ -223,6 +226,15 @@ public final class Findings {
   private boolean mayDeposeLeader() {
     return events.faults().stream()
         .anyMatch(fault -> fault.wasStarted() && LEADER_CHANGING_FAULTS.contains(fault.kind()));
+  }
+
+  /// A single node has no failover to test. It may lead again after a restart without a new term.
+  private boolean isSingleNodeRestarted() {
+    return experiment.cluster().nodes() == 1
+        && events.faults().stream()
+            .anyMatch(fault ->
+                fault.wasStarted()
+                    && (fault.kind() == FaultKind.KILL || fault.kind() == FaultKind.POWER_LOSS));
   }
 
   /// Reports host stalls. A stall does not invalidate the history, so it does not affect the

@@ -139,7 +139,7 @@ public final class Invariants implements Observer {
   private void saw(String event, Feature feature) {
     if (seen.add(event) && !features.contains(feature)) {
       throw new AdapterException(
-          "a node reported '%s' without declaring the feature '%s'"
+          "a node reported '%s' without declaring the feature '%s'; add it to the adapter's features"
               .formatted(event, feature.name().toLowerCase(Locale.ROOT)));
     }
   }

@@ -35,6 +35,9 @@ final class Child implements Nodes {
   /// for example from the kernel when it runs out of memory.
   private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143);
 
+  private static final Map<Integer, String> SIGNALS =
+      Map.of(132, " (SIGILL)", 134, " (SIGABRT)", 136, " (SIGFPE)", 139, " (SIGSEGV)");
+
   private final ChildProcess process;
   private final Duration stepTimeout;
   private final Watchdog watchdog;
@@ -197,7 +200,10 @@ final class Child implements Nodes {
       throw fail("exited with code " + code);
     }
     close();
-    return new Output.Crash("the program exited with code " + code + process.describeOutput());
+    return new Output.Crash(
+        "the program exited with code %d%s while handling the input %s%s"
+            .formatted(
+                code, SIGNALS.getOrDefault(code, ""), out.quote(), process.describeOutput()));
   }
 
   private AdapterException fail(String problem) {
