@@ -366,7 +366,6 @@
                 junit.jupiter.execution.parallel.config.strategy=fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism=${test.classes-at-once}
                 junit.jupiter.execution.parallel.config.executor-service=WORKER_THREAD_POOL
-                junit.jupiter.testclass.order.default=org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               </configurationParameters>
             </properties>
           </configuration>

@@ -10,8 +10,8 @@
   <artifactId>labrys-harness</artifactId>
   <description>The command line, and all it does: runs and their verdicts, reports, hunts, the labs and the sleep stall.</description>
   <properties>
-    <!-- One class that is @CpuBound, and three that mostly wait for elections. -->
-    <test.classes-at-once>4</test.classes-at-once>
+    <!-- Most of the time of these tests is spent waiting for elections. -->
+    <test.classes-at-once>3</test.classes-at-once>
   </properties>
   <dependencies>
     <dependency>

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Every command that a document shows in a ` ```console ` block is run, in order, and prints what
 /// the document says it prints.
-@Order(1)
 final class DocumentationTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
@@ -31,6 +31,7 @@ final class DocumentationTest {
   @TempDir private Path temporary = Path.of("");
 
   @TestFactory
+  @Execution(ExecutionMode.CONCURRENT)
   List<DynamicTest> documentsKeepTheirPromises() throws IOException {
     // Documents show what `clean` says where killed runs of other builds have left nothing.
     Typed.in(temporary, "clean", "--deploy", "processes", "--registry", "notes");

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Sabotaged systems whose histories are linearizable, but that must not pass: their faults test
 /// nothing.
 @Timeout(300)
-@Order(2)
 final class FalsePassTest {
   private static final String FILE = "mystore/mystore.yaml";
 

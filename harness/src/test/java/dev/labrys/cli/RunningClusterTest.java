@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs against clusters that somebody else started, at hosts reached by SSH. Skipped, saying why,
 /// where such hosts can't be made. `-Dkills=100` kills a hundred runners and not two.
 @Timeout(1800)
-@Order(1)
 final class RunningClusterTest {
   private static final int KILLS = Integer.getInteger("kills", 2);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);

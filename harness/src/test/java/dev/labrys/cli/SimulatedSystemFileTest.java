@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests systems that `labrys systems new --simulated` creates.
-@Order(2)
 final class SimulatedSystemFileTest {
   private static final String FILE = "myraft/myraft.yaml";
 

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `labrys run` with a system that a file describes.
 @Timeout(300)
-@Order(1)
 final class SystemFileRunTest {
   private static final String FILE = "mystore/mystore.yaml";
 

@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -35,7 +34,6 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 /// A whole run in containers. Without an engine it is skipped, saying why, or fails with
 /// `-Dcontainers=required`.
 @Timeout(600)
-@Order(2)
 final class ContainerRunTest {
   @TempDir private Path folder;
 

@@ -19,14 +19,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Whole runs on the etcd of this machine. Skipped, saying why, where there is none.
 @Timeout(300)
-@Order(2)
 final class EtcdRunTest {
   private static final String SCHEDULE =
       """

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whole runs in simulation with what goes wrong in machines: clocks, disks and files.
-@CpuBound
 final class SimulatedMachinesTest {
   private static final String ALL = "timer-drift,damage,disk,power-loss,kill";
 

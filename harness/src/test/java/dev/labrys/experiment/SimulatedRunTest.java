@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whole runs in simulation: the same each time, valid for a good Raft, and invalid for one that
 /// answers from what it happens to know.
-@CpuBound
 final class SimulatedRunTest {
   private static final String FAULTS = "partition,kill,pause,latency,stall-timers";
 

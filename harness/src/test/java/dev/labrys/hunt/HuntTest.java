@@ -7,7 +7,6 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;
-import dev.labrys.experiment.CpuBound;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.Trial;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The `mutants` benchmark hunts for all planted mistakes; these are a few that are found at once.
-@CpuBound
 final class HuntTest {
   private static final boolean IS_NIGHT = System.getProperty("nightly") != null;
 

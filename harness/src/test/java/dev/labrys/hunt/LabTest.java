@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.SystemUnderTest;
-import dev.labrys.experiment.CpuBound;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -30,7 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the Go driver and the lab adapter with a small Raft that has the interface of the MIT
 /// labs.
-@CpuBound
 final class LabTest {
   @TempDir private Path tree;
 

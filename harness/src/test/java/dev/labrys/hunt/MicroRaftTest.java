@@ -3,7 +3,6 @@ package dev.labrys.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Deployment;
-import dev.labrys.experiment.CpuBound;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -15,7 +14,6 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /// Tests the adapter for MicroRaft, which runs as a Java child process.
-@CpuBound
 final class MicroRaftTest {
   private static Experiment draw(long seed, String reads) throws IOException {
     Experiment.ClusterPlan cluster =

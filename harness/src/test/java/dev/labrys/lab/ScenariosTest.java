@@ -2,7 +2,6 @@ package dev.labrys.lab;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.labrys.experiment.CpuBound;
 import dev.labrys.history.Seed;
 import dev.labrys.raft.ReplicaFactory;
 import java.util.List;
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// Raft passes every test of the labs: once, or with `-Dnightly=simulation` hundreds of times.
-@CpuBound
 final class ScenariosTest {
   private static final Seed ROOT = new Seed(20_260_101);
   private static final int RUNS = "simulation".equals(System.getProperty("nightly")) ? 300 : 1;

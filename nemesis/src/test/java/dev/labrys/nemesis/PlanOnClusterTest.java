@@ -20,11 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /// Plans played on simulated clusters of the real Raft, with clients.
-@Order(1)
 final class PlanOnClusterTest {
   private static final long SECOND = 1_000_000_000L;
 

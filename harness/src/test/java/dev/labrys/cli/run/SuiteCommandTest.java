@@ -3,7 +3,6 @@ package dev.labrys.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.Typed;
-import dev.labrys.experiment.CpuBound;
 import dev.labrys.suite.NightlyRun;
 import dev.labrys.suite.Suite;
 import java.io.IOException;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A suite as its users meet it, in simulation.
-@CpuBound
 final class SuiteCommandTest {
   private static final String SUITE =
       """

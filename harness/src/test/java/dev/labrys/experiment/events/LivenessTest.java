@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.CpuBound;
 import dev.labrys.experiment.Minority;
 import dev.labrys.experiment.Scene;
 import dev.labrys.raft.Effect;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each way in which a cluster does not get on is told by its name.
-@CpuBound
 final class LivenessTest {
   private static final int SEEDS = 20;
   private static final int OPERATIONS = 3;

@@ -32,14 +32,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Whole runs on real processes.
 @Timeout(300)
-@Order(1)
+@Execution(ExecutionMode.CONCURRENT)
 final class ProcessRunTest {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
@@ -210,7 +211,7 @@ final class ProcessRunTest {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
       LinkPlan.Server links = LinkPlan.Server.of(server.url());
-      Experiment experiment = experiment("register", Duration.ofSeconds(10), links);
+      Experiment experiment = experiment("register", Duration.ofSeconds(15), links);
       RunFolder made = make(experiment);
 
       RunReport report = Run.of(experiment, made, registry()).perform();

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// saying why, where there is no etcd or no engine; without an engine it fails with
 /// `-Dcontainers=required`.
 @Timeout(600)
-@Order(2)
 final class EtcdInContainersTest {
   @TempDir private Path folder;
 

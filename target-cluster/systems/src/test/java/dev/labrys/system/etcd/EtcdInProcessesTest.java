@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three real servers of etcd, with proxies between them. Skipped, saying why, where there is none.
 @Timeout(600)
-@Order(2)
 final class EtcdInProcessesTest {
 
   @TempDir private Path folder;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("places")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
-@OwnThread
-@Order(1)
 // The cluster is started before all tests.
 @SuppressWarnings("NullAway.Init")
 final class DiskFaultsTest {

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
-@OwnThread
 // The cluster is started before all tests.
 @SuppressWarnings("NullAway.Init")
 final class FileFaultsTest {

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -38,8 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(RealCluster.Deployment.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
-@OwnThread
-@Order(2)
 final class LimitFaultsTest {
   private static final Seed SEED = new Seed(20_267);
   private static final int LETTERS = 500_000;

@@ -45,16 +45,11 @@ final class RaftContainers {
       Engine engine, Path folder, Links links, Set<NodeProvision> provisions, List<String> options)
       throws IOException {
     List<String> defaults = List.of("--set", "snapshot-entries=20");
-    Image image = image(engine);
+    Image image = new ImageBuild(engine).ensure(RaftImage.on(ImageBuild.LOCAL_BASE));
     return ContainerCluster.start(
         engine,
         ContainerOptions.of(folder, 3, image).withSpares(1).withLinks(links).providing(provisions),
         RaftImage.program("test", RealCluster.with(defaults, options)));
-  }
-
-  /// Synchronized, so that concurrent test classes build the image only once.
-  private static synchronized Image image(Engine engine) throws IOException {
-    return new ImageBuild(engine).ensure(RaftImage.on(ImageBuild.LOCAL_BASE));
   }
 
   static RaftNodes over(ContainerCluster cluster) {

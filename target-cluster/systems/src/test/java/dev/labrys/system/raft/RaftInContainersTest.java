@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Without an engine the tests are skipped, saying why; with `-Dcontainers=required` they fail.
 @Tag("containers")
 @Timeout(600)
-@Order(2)
 final class RaftInContainersTest {
   private static final NodeId SPARE = NodeId.numbered(4);
 
