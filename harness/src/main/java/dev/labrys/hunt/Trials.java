@@ -155,6 +155,10 @@ public final class Trials {
   /// Schedules [#stop] for a deadline given as a value of [System#nanoTime]. Closing the result
   /// cancels it.
   public Closeable stopAt(long deadlineNanos) {
+    if (System.nanoTime() - deadlineNanos >= 0) {
+      stop();
+      return () -> {};
+    }
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("time limit").factory());
