@@ -42,11 +42,19 @@ type Service interface {
 	OnRequest(id uint64, command string)
 }
 
+// Inspector is an optional interface of a Service that reports estimates.
+type Inspector interface {
+	// Inspect reports what has changed. It is called with the lock held, and need not succeed.
+	Inspect() bool
+}
+
 // Call is a remote procedure call that a node has received.
 type Call struct {
 	From uint64
 	Data []byte
 	id   uint64
+	// Number is the argument for Attribute.
+	Number uint64
 }
 
 // Process is the environment of a Service. Hold its lock while you use Env.
@@ -59,7 +67,8 @@ type Process struct {
 	// origin is the time at which the simulator's clock for this node was zero.
 	origin time.Time
 
-	pending       map[uint64]chan []byte
+	pending       map[uint64]chan Call
+	inputs        uint64
 	windowStart   time.Time
 	callsInWindow int
 	// The number of inputs whose handlers have not returned.
@@ -68,7 +77,7 @@ type Process struct {
 
 // ServeProcess runs one node until it is stopped. The function start may block.
 func ServeProcess(features string, start func(*Process) Service) {
-	p := &Process{started: make(chan struct{}), pending: map[uint64]chan []byte{}}
+	p := &Process{started: make(chan struct{}), pending: map[uint64]chan Call{}}
 	if !hook.IsExact {
 		features += " inexact"
 	}
@@ -84,6 +93,9 @@ func ServeProcess(features string, start func(*Process) Service) {
 		step(strings.TrimSuffix(line, "\n"), nodes, func(env *Env) Node { return p.begin(env, start) }, out)
 		// The shortest sleep ends when all goroutines are blocked.
 		p.sleep(time.Nanosecond)
+		if inspector, ok := p.service.(Inspector); ok {
+			inspector.Inspect()
+		}
 		p.scheduleTick()
 	}
 	os.Exit(0)
@@ -174,18 +186,28 @@ func (p *Process) Call(to uint64, request []byte, before func() Summary) ([]byte
 		return nil, false
 	}
 	// A random ID keeps a response to an earlier process from matching.
-	id, response := p.Rand.Uint64(), make(chan []byte, 1)
+	id, response := p.Rand.Uint64(), make(chan Call, 1)
 	p.pending[id] = response
 	p.Send(to, withHeader(requestTag, id, request), before())
 	timeout := time.NewTimer(p.between(minCallTimeout, maxCallTimeout))
 	p.Unlock()
 	defer timeout.Stop()
 	select {
-	case data := <-response:
-		return data, true
+	case message := <-response:
+		p.Do(func() { p.Attribute(message.Number) })
+		return message.Data, true
 	case <-timeout.C:
 		p.Do(func() { delete(p.pending, id) })
 		return nil, false
+	}
+}
+
+// Attribute reports that the following changes are caused by an input, or by none if number is 0. The
+// caller must hold the lock.
+func (p *Process) Attribute(number uint64) {
+	if inspector, ok := p.service.(Inspector); ok {
+		inspector.Inspect()
+		p.ReportCause(number)
 	}
 }
 
@@ -217,20 +239,27 @@ func (n processNode) spawn(handle func()) {
 func (n processNode) OnTimer(int) { n.catchUp() }
 
 func (n processNode) OnMessage(from uint64, message []byte) {
-	id, data := binary.BigEndian.Uint64(message[1:]), message[headerSize:]
+	n.inputs++
+	call := Call{from, message[headerSize:], binary.BigEndian.Uint64(message[1:]), n.inputs}
 	if message[0] == requestTag {
-		n.spawn(func() { n.service.OnCall(Call{from, data, id}) })
+		n.spawn(func() { n.service.OnCall(call) })
 		return
 	}
 	n.catchUp()
-	if response, isPending := n.pending[id]; isPending {
-		delete(n.pending, id)
-		response <- data
+	if response, isPending := n.pending[call.id]; isPending {
+		delete(n.pending, call.id)
+		response <- call
 	}
 }
 
 func (n processNode) OnRequest(id uint64, command string) {
-	n.spawn(func() { n.service.OnRequest(id, command) })
+	n.inputs++
+	number := n.inputs
+	n.spawn(func() {
+		n.Do(func() { n.Attribute(number) })
+		n.service.OnRequest(id, command)
+		n.Do(func() { n.Attribute(0) })
+	})
 }
 
 func (n processNode) OnMembers(id uint64, voters []uint64) {

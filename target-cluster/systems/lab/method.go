@@ -20,6 +20,7 @@ var (
 	grantedField    = regexp.MustCompile(`(?i)grant|^(is)?(voted?|success|ok|accept(ed)?|agreed?)$`)
 	successField    = regexp.MustCompile(`(?i)succe|^(is)?(ok|accept(ed)?)$`)
 	priorIndexField = regexp.MustCompile(`(?i)^prev?(ious)?_?(log)?_?(index|idx)$`)
+	priorTermField  = regexp.MustCompile(`(?i)^prev?(ious)?_?(log)?_?term$`)
 	entriesField    = regexp.MustCompile(`(?i)entr|logs?$`)
 )
 
@@ -29,8 +30,10 @@ type method struct {
 	// The kind of its requests, as in Summary; empty if it is unknown.
 	kind, source                       string
 	term, preVote, priorIndex, entries int
-	replyTerm, accepted                int
+	priorTerm, replyTerm, accepted     int
 }
+
+const unknownIndex = ^uint64(0)
 
 var methods = findMethods()
 
@@ -61,7 +64,7 @@ func (m *method) identify() {
 	m.term, m.replyTerm = field(args, termField, isInteger), field(reply, termField, isInteger)
 	m.preVote = field(args, preVoteName, isBool)
 	m.priorIndex, m.entries = field(args, priorIndexField, isInteger), field(args, entriesField, isSlice)
-	m.accepted = field(reply, successField, isBool)
+	m.priorTerm, m.accepted = field(args, priorTermField, isInteger), field(reply, successField, isBool)
 	switch {
 	case m.term < 0 || preVoteName.MatchString(m.Name):
 	case voteMethod.MatchString(m.Name):
@@ -98,7 +101,11 @@ func (m *method) summarize(args reflect.Value) Summary {
 	if !term.IsValid() || intOf(term) < 0 {
 		return Summary{}
 	}
-	return Summary{Kind: m.kind, Term: uint64(intOf(term))}
+	summary := Summary{Kind: m.kind, Term: uint64(intOf(term)), Index: unknownIndex}
+	if m.kind == "append-request" && m.priorIndex >= 0 && m.priorTerm >= 0 && args.Type() == indirectType(m.Type.In(1)) {
+		summary.Index, summary.LogTerm = uint64(intAt(args, m.priorIndex)), uint64(intAt(args, m.priorTerm))
+	}
+	return summary
 }
 
 // isAccepted returns whether a reply grants the vote or accepts the entries. The sender ignores a reply
@@ -115,13 +122,18 @@ func (m *method) lastEntry(args reflect.Value) (command string, index int) {
 		return "", 0
 	}
 	entries := args.Field(m.entries)
-	last := indirect(entries.Index(entries.Len() - 1))
-	for i := 0; last.Kind() == reflect.Struct && i < last.NumField(); i++ {
-		if value := indirect(last.Field(i)); value.Kind() == reflect.String && strings.HasPrefix(value.String(), commandPrefix) {
-			command = value.String()
+	return commandOf(entries.Index(entries.Len() - 1)), intOf(args.Field(m.priorIndex)) + entries.Len()
+}
+
+// commandOf returns the client's command in an entry; "" if there is none.
+func commandOf(entry reflect.Value) string {
+	entry = indirect(entry)
+	for i := 0; entry.Kind() == reflect.Struct && i < entry.NumField(); i++ {
+		if value := indirect(entry.Field(i)); value.Kind() == reflect.String && strings.HasPrefix(value.String(), commandPrefix) {
+			return value.String()
 		}
 	}
-	return command, intOf(args.Field(m.priorIndex)) + entries.Len()
+	return ""
 }
 
 // field returns the position of the only field with such a name and type, or -1.

@@ -62,6 +62,8 @@ type node struct {
 	lastCallEnded  time.Time
 	savesCommands  bool
 	unsavedEntries map[*handling]bool
+	savedSnapshot  snapshotHeader
+	estimate       estimate
 
 	// The state machine.
 	store             Store
@@ -104,6 +106,7 @@ func start(p *Process) Service {
 		ends, reflect.ValueOf(int(p.ID) - 1), reflect.ValueOf(n.persister), applyCh,
 	})[0].Interface().(raft)
 	close(n.made)
+	n.Do(func() { n.Inspect() })
 	n.poll()
 	go func() {
 		for {
@@ -132,6 +135,7 @@ func (n *node) recoverPersister() {
 		persister.SaveRaftState(state)
 	}
 	if bytes.HasPrefix(snapshot, []byte(snapshotPrefix)) {
+		n.savedSnapshot = headerOf(snapshot)
 		n.Do(func() { n.restore(snapshot) })
 	}
 }
@@ -144,7 +148,7 @@ func (n *node) save() {
 	if n.through < persistencePart || bytes.Equal(data, n.saved) {
 		return
 	}
-	n.saved = data
+	n.saved, n.savedSnapshot = data, headerOf(n.persister.ReadSnapshot())
 	n.savesCommands = n.savesCommands || bytes.Contains(data, []byte(commandPrefix))
 	for h := range n.unsavedEntries {
 		n.trackEntry(h)
@@ -258,11 +262,13 @@ func (n *node) apply(index int, command interface{}) []byte {
 	}
 	// Anything but a string is a no-op of the Raft's own.
 	text, _ := command.(string)
+	n.Inspect()
 	n.ReportApply(uint64(index), Hash([]byte(text)))
 	n.applied = index
+	var id uint64
 	if strings.HasPrefix(text, commandPrefix) {
 		in := input{strings.TrimSuffix(text[len(commandPrefix):], ";")}
-		id := in.number()
+		id = in.number()
 		result := n.store.Apply(in.rest)
 		if n.waiting[id] {
 			delete(n.waiting, id)
@@ -272,9 +278,9 @@ func (n *node) apply(index int, command interface{}) []byte {
 	if n.through < snapshotPart || n.snapshotEntries == 0 || index%n.snapshotEntries != 0 {
 		return nil
 	}
-	header := append([]byte(snapshotPrefix), make([]byte, 8)...)
-	binary.BigEndian.PutUint64(header[len(snapshotPrefix):], uint64(index))
-	return append(header, n.store.Snapshot()...)
+	data := bytes.NewBufferString(snapshotPrefix)
+	binary.Write(data, binary.BigEndian, [3]uint64{uint64(index), uint64(n.estimate.termAt(index)), id})
+	return append(data.Bytes(), n.store.Snapshot()...)
 }
 
 func (n *node) install(message reflect.Value) {
@@ -289,24 +295,33 @@ func (n *node) install(message reflect.Value) {
 	}
 	n.Lock()
 	defer n.Unlock()
-	if snapshotIndex(snapshot) != index {
+	if headerOf(snapshot).index != index {
 		n.ReportViolation("Snapshot Integrity", fmt.Sprintf(
-			"n%d applied a snapshot with SnapshotIndex %d, but its data covers the entries up to %d", n.ID, index, snapshotIndex(snapshot)))
+			"n%d applied a snapshot with SnapshotIndex %d, but its data covers the entries up to %d", n.ID, index, headerOf(snapshot).index))
 		return
 	}
 	n.restore(snapshot)
 }
 
 func (n *node) restore(snapshot []byte) {
-	n.applied, n.restored = snapshotIndex(snapshot), snapshotIndex(snapshot)
-	n.store.Restore(snapshot[len(snapshotPrefix)+8:])
+	n.applied, n.restored = headerOf(snapshot).index, headerOf(snapshot).index
+	n.store.Restore(snapshot[snapshotHeaderSize:])
 	n.ReportRestore(uint64(n.applied))
 }
 
-// snapshotIndex returns the last entry that a snapshot covers; 0 if the data is not a snapshot.
-func snapshotIndex(snapshot []byte) int {
-	if !bytes.HasPrefix(snapshot, []byte(snapshotPrefix)) || len(snapshot) < len(snapshotPrefix)+8 {
-		return 0
+// snapshotHeader describes the last entry that a snapshot covers.
+type snapshotHeader struct {
+	index, term int
+	request     uint64
+}
+
+const snapshotHeaderSize = len(snapshotPrefix) + 3*8
+
+// headerOf returns zeros if the data is not a snapshot.
+func headerOf(snapshot []byte) snapshotHeader {
+	if !bytes.HasPrefix(snapshot, []byte(snapshotPrefix)) || len(snapshot) < snapshotHeaderSize {
+		return snapshotHeader{}
 	}
-	return int(binary.BigEndian.Uint64(snapshot[len(snapshotPrefix):]))
+	word := func(i int) uint64 { return binary.BigEndian.Uint64(snapshot[len(snapshotPrefix)+8*i:]) }
+	return snapshotHeader{int(word(0)), int(word(1)), word(2)}
 }

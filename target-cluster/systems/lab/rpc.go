@@ -24,8 +24,14 @@ func (n *node) call(end interface{}, name string, args, reply interface{}) bool 
 	source, request := describeCaller(), encode(AppendRecord(nil, []byte(name)), args)
 	n.Unlock()
 	response, ok := n.Call(n.peers[end], request, func() Summary {
+		summary = n.sending(summary)
+		if n.Inspect() && summary.Kind == "vote-request" && int(summary.Term) == n.estimate.term {
+			index, term := n.estimate.last()
+			summary.Index, summary.LogTerm = uint64(index), uint64(term)
+		}
 		n.ReportSource(source)
-		return n.sending(summary)
+		n.ReportFields(describeFields(reflect.ValueOf(args)))
+		return summary
 	})
 	n.Do(func() {
 		n.callsUnderWay--
@@ -57,20 +63,29 @@ func (n *node) OnCall(call Call) {
 	args, reply := reflect.New(m.Type.In(1)), reflect.New(m.Type.In(2).Elem())
 	n.Do(func() { decode(call.Data[4+len(m.Name):], args.Interface()) })
 	request, h := m.summarize(args), new(handling)
+	if request.Kind == "append-request" || request.Kind == "snapshot-request" {
+		n.Do(func() { n.estimate.follow(int(request.Term)) })
+	}
 	if request.Kind == "append-request" {
 		h.command, h.index = m.lastEntry(args)
 		n.Do(func() { n.trackEntry(h) })
 	}
+	n.Do(func() { n.Attribute(call.Number) })
 	m.Func.Call([]reflect.Value{reflect.ValueOf(n.raft), args.Elem(), reply})
 
 	n.Lock()
 	defer n.Unlock()
+	n.ReportCause(call.Number)
+	isInspected := n.Inspect()
 	n.ReportSource(m.source)
+	n.ReportFields(describeFields(reply))
 	response := Summary{}
 	if request.Kind != "" && m.isAccepted(request, reply) {
 		response = Summary{Kind: strings.Replace(request.Kind, "request", "response", 1), Term: request.Term, OK: true}
 		if request.Kind == "append-request" {
-			n.leader = call.From
+			if n.leader = call.From; isInspected && h.index > 0 {
+				response.Index = uint64(h.index + n.estimate.shift)
+			}
 			n.requireSaved(h)
 		}
 	} else if request.Kind != "" {
@@ -78,6 +93,7 @@ func (n *node) OnCall(call Call) {
 	}
 	delete(n.unsavedEntries, h)
 	n.Respond(call, encode(nil, reply.Interface()), response)
+	n.ReportCause(0)
 }
 
 // trackEntry notes whether the last entry of a request has been saved by now.
@@ -91,8 +107,8 @@ func (n *node) trackEntry(h *handling) {
 
 // requireSaved checks an acknowledgment, once this Raft is known to save commands verbatim.
 func (n *node) requireSaved(h *handling) {
-	if n.unsavedEntries[h] && n.savesCommands && h.index > n.applied && h.index > snapshotIndex(n.persister.ReadSnapshot()) {
+	if n.unsavedEntries[h] && n.savesCommands && h.index > n.applied && h.index > n.savedSnapshot.index {
 		n.ReportViolation("Log Durability", fmt.Sprintf(
-			"n%d acknowledged entry %d, which is not in its persister (Raft paper, Figure 2)", n.ID, h.index))
+			"n%d acknowledged entry %d, which is not in its persister", n.ID, h.index))
 	}
 }

@@ -149,6 +149,13 @@ func (e *Env) ReportRole(term uint64, role string) {
 // ReportSource names the code that causes the outputs up to the next message, for findings.
 func (e *Env) ReportSource(source string) { e.out.begin("source").text(source) }
 
+// ReportFields describes the payload of the next message, for reports.
+func (e *Env) ReportFields(fields string) { e.out.begin("fields").text(fields) }
+
+// ReportCause attributes the following outputs to the nth message or client request that the node has
+// received since it started, or to none if n is 0. It is only needed if handlers may run in a later step.
+func (e *Env) ReportCause(n uint64) { e.out.begin("cause").number(n) }
+
 // ReportEntry reports a new entry, durable or not, which replaces all entries from its index on
 // (feature "log").
 func (e *Env) ReportEntry(index, term, hash uint64) { e.out.begin("entry").number(index, term, hash) }

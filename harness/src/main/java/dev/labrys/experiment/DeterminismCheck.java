@@ -24,16 +24,16 @@ public final class DeterminismCheck {
 
   private DeterminismCheck() {}
 
-  private record TracedRun(Trial trial, List<String> trace) {
+  private record TracedRun(Trial trial, List<Trace.Line> trace) {
     static TracedRun of(Experiment experiment) throws IOException {
-      List<String> trace = new ArrayList<>();
+      List<Trace.Line> trace = new ArrayList<>();
       return new TracedRun(
           Trial.observed(experiment, simulation -> simulation.observe(new Trace(trace::add))),
           trace);
     }
 
     String event(int index) {
-      return index < trace.size() ? trace.get(index).strip() : "(the end of the run)";
+      return index < trace.size() ? trace.get(index).toString().strip() : "(the end of the run)";
     }
   }
 

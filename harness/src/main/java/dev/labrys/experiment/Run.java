@@ -10,15 +10,21 @@ import dev.labrys.experiment.store.NodeData;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunnerMarker;
+import dev.labrys.history.Event;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
+import dev.labrys.sim.api.Feature;
+import dev.labrys.sim.protocol.EventFile;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Performs an experiment.
 public final class Run {
@@ -26,7 +32,7 @@ public final class Run {
   private final RunFolder folder;
   private final Path registry;
   private boolean keepsData;
-  private boolean isTraced;
+  private Optional<Consumer<Trace.Line>> trace = Optional.empty();
   private boolean endsAtViolation;
 
   private Run(Experiment experiment, RunFolder folder, Path registry, Optional<ManualRun> manual) {
@@ -84,9 +90,9 @@ public final class Run {
     return this;
   }
 
-  /// Sets whether a simulated run writes its trace to [RunFolder#trace].
-  public Run tracing(boolean enabled) {
-    isTraced = enabled;
+  /// Passes the trace of a simulated run, and its faults, to `lines`.
+  public Run tracing(Consumer<Trace.Line> lines) {
+    trace = Optional.of(lines);
     return this;
   }
 
@@ -121,7 +127,7 @@ public final class Run {
       switch (experiment.cluster().deployment()) {
         case PROCESSES, CONTAINERS, RUNNING ->
             watchdog.perform(new RealRun(context, folder, registry, live));
-        case SIMULATION -> simulate(clock -> Recorder.toFile(folder.history(), clock, live));
+        case SIMULATION -> simulate(live);
       }
       if (context.manual().isPresent()) {
         // Store the injected faults as a schedule, so that the run can be replayed.
@@ -134,9 +140,12 @@ public final class Run {
         NodeData.delete(folder.nodes());
       }
       progress.step("judging");
-      return isSimulated
-          ? RunChecker.check(folder)
-          : watchdog.judge(() -> RunChecker.check(folder));
+      RunReport report =
+          isSimulated ? RunChecker.check(folder) : watchdog.judge(() -> RunChecker.check(folder));
+      if (report.violations().isEmpty()) {
+        Files.deleteIfExists(folder.events());
+      }
+      return report;
     } finally {
       progress.step("");
     }
@@ -158,29 +167,33 @@ public final class Run {
     }
   }
 
-  private void simulate(SimulatedRun.Recording recording) throws IOException {
-    SimulatedRun run = new SimulatedRun(context);
+  private void simulate(LiveCheck live) throws IOException {
     PrintedLines printed = new PrintedLines();
-    if (isTraced) {
-      trace(run, recording, printed);
-    } else {
-      run.perform(recording, simulation -> simulation.observe(printed));
+    Set<Feature> features = context.experiment().cluster().simulated().orElseThrow().features();
+    try (EventFile events = new EventFile(folder.events(), features)) {
+      new SimulatedRun(context)
+          .perform(
+              clock -> Recorder.toFile(folder.history(), clock, live.andThen(this::traceFault)),
+              simulation -> {
+                simulation.observe(printed);
+                simulation.observe(events);
+                trace.ifPresent(lines -> simulation.observe(new Trace(lines)));
+              });
     }
     printed.save(folder.nodes());
   }
 
-  private void trace(SimulatedRun run, SimulatedRun.Recording recording, PrintedLines printed)
-      throws IOException {
-    try (PrintWriter trace = new PrintWriter(Files.newBufferedWriter(folder.trace()))) {
-      run.perform(
-          recording,
-          simulation -> {
-            simulation.observe(printed);
-            simulation.observe(new Trace(line -> trace.print(line + "\n")));
-          });
-      if (trace.checkError()) {
-        throw new IOException("cannot write " + folder.trace());
-      }
+  private void traceFault(Event event) {
+    if (event instanceof Event.FaultStarted fault) {
+      traceFault(fault.time(), "fault", fault.id(), fault.fault() + " " + fault.targets());
+    } else if (event instanceof Event.FaultHealed fault) {
+      traceFault(fault.time(), "heal", fault.id(), "");
     }
+  }
+
+  private void traceFault(long nanos, String type, long id, String text) {
+    trace.ifPresent(lines ->
+        lines.accept(
+            new Trace.Line(nanos, 0, type, new TreeMap<>(Map.of("id", id, "text", text)))));
   }
 }

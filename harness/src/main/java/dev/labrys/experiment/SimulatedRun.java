@@ -45,7 +45,6 @@ final class SimulatedRun {
   /// The virtual time at which the workload was prepared, and the history starts.
   private long originNanos;
 
-  private Consumer<Simulation> atOrigin = _ -> {};
   private BiConsumer<NodeId, Event.State> onStateChange = (_, _) -> {};
 
   /// Forwards the states that nodes report.
@@ -71,12 +70,6 @@ final class SimulatedRun {
     this.context = context;
     this.experiment = context.experiment();
     this.system = experiment.cluster().simulated().orElseThrow();
-  }
-
-  /// Makes the run's random choices diverge at a time of its history; see [Simulation#diverge].
-  SimulatedRun diverging(long nanos, int branch) {
-    atOrigin = simulation -> simulation.after(nanos, () -> simulation.diverge(branch));
-    return this;
   }
 
   /// Performs the run.
@@ -127,7 +120,9 @@ final class SimulatedRun {
     AsyncClient first = new SimClient(simulation, system, 1, false, PREPARATION_TIMEOUT_NANOS);
     RunPhases.prepare(context, action -> invoke(simulation, first, action));
     originNanos = simulation.nowNanos();
-    atOrigin.accept(simulation);
+    if (originNanos > 0) {
+      Notes.origin(recorder, new Notes.Note.Origin(originNanos, 0));
+    }
     SimTimeline timeline = new SimTimeline(simulation, originNanos);
     RunPhases course =
         new RunPhases(

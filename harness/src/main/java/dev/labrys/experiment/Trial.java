@@ -91,13 +91,10 @@ public record Trial(
   public static Trial observed(Experiment experiment, Consumer<Simulation> setup)
       throws IOException {
     RunContext context = new RunContext(experiment);
-    return of(context, new SimulatedRun(context), setup);
-  }
 
-  private static Trial of(RunContext context, SimulatedRun run, Consumer<Simulation> setup)
-      throws IOException {
     RunHistory.Reading reading = new RunHistory.Reading(context.workload(), "");
-    run.perform(clock -> Recorder.to(event -> reading.add(event, 0), clock), setup);
+    new SimulatedRun(context)
+        .perform(clock -> Recorder.to(event -> reading.add(event, 0), clock), setup);
     return of(context.experiment(), reading.done());
   }
 
@@ -119,14 +116,5 @@ public record Trial(
         findings,
         read.whole(),
         RunReport.LeaderTerm.changes(events.leaderTerms()));
-  }
-
-  /// Performs and judges a run of `experiment` whose random choices diverge after `nanos`.
-  ///
-  /// @param branch selects the alternative sequence of choices, starting at 1
-  /// @throws IOException if the cluster could not be prepared for the workload
-  public static Trial diverging(Experiment experiment, long nanos, int branch) throws IOException {
-    RunContext context = new RunContext(experiment);
-    return of(context, new SimulatedRun(context).diverging(nanos, branch), _ -> {});
   }
 }

@@ -1,6 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.Status;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -9,7 +10,6 @@ import dev.labrys.history.Seed;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Violation;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -17,7 +17,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the random runs of a [Swarm] in parallel, and collects the violations.
@@ -26,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Hunt {
   private static final int MAX_PROBLEMS = 5;
   private static final int MAX_REAL_CLUSTERS = 8;
+  private static final long POLL_MILLIS = 20;
 
   private final Swarm swarm;
   private final Trials trials;
@@ -38,7 +45,12 @@ public final class Hunt {
   private final Map<Violation.Id, Found> found = new LinkedHashMap<>();
   private final List<String> problems = new ArrayList<>();
 
-  private long reserveNanos;
+  /// Workers hold the read lock during a run, so that the write lock pauses the hunt.
+  private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
+
+  /// The violations that have not been passed to the listener.
+  private final BlockingQueue<Violation.Id> unreported = new LinkedBlockingQueue<>();
+
   private final Map<InconclusiveGroup.Id, InconclusiveGroup> inconclusiveGroups =
       new LinkedHashMap<>();
   private int consecutiveFailures;
@@ -130,32 +142,54 @@ public final class Hunt {
     };
   }
 
-  /// Reserves `time` before the deadline for shrinking, if a violation is found.
-  public synchronized Hunt reserving(Duration time) {
-    reserveNanos = time.toNanos();
-    return this;
+  /// Receives each kind of violation when it is first found.
+  @FunctionalInterface
+  public interface Listener {
+    void found(Found finding) throws IOException;
   }
 
   /// Executes the runs on `parallel` threads, and returns when the hunt has finished.
-  public State perform(int parallel) throws InterruptedException {
+  ///
+  /// @param listener is called on this thread. A simulated hunt pauses meanwhile, because it would
+  ///   compete for the processors
+  public State perform(int parallel, Listener listener) throws IOException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int number = 0; number < parallel; number++) {
       threads.add(Thread.ofPlatform().name("hunt-" + number).start(this::work));
     }
     try {
-      for (Thread thread : threads) {
-        thread.join();
+      while (threads.stream().anyMatch(Thread::isAlive) || !unreported.isEmpty()) {
+        Violation.Id id = unreported.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (id != null) {
+          report(id, listener);
+        }
       }
-    } catch (InterruptedException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       trials.stop();
       throw e;
     }
     return state();
   }
 
+  private void report(Violation.Id id, Listener listener) throws IOException {
+    Lock lock =
+        swarm.cluster().deployment() == Deployment.SIMULATION
+            ? pause.writeLock()
+            : pause.readLock();
+    lock.lock();
+    try {
+      listener.found(
+          state().found().stream()
+              .filter(each -> each.violation().id().equals(id))
+              .findFirst()
+              .orElseThrow());
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private synchronized boolean isOver() {
-    long endNanos = deadlineNanos - (found.isEmpty() ? 0 : reserveNanos);
-    return trials.isStopped() || System.nanoTime() - endNanos >= 0 || shouldStop();
+    return trials.isStopped() || System.nanoTime() - deadlineNanos >= 0 || shouldStop();
   }
 
   private synchronized boolean shouldStop() {
@@ -170,6 +204,7 @@ public final class Hunt {
       if (number > maxRuns) {
         return;
       }
+      pause.readLock().lock();
       try {
         Experiment experiment = experiment(number);
         trials.perform(experiment, trial -> add(number, experiment, trial));
@@ -177,6 +212,8 @@ public final class Hunt {
         addFailure(e);
       } catch (RuntimeException | Error e) {
         add(number, e);
+      } finally {
+        pause.readLock().unlock();
       }
     }
   }
@@ -205,6 +242,9 @@ public final class Hunt {
     consecutiveFailures = 0;
 
     for (Violation violation : violations) {
+      if (!found.containsKey(violation.id())) {
+        unreported.add(violation.id());
+      }
       found.merge(violation.id(), new Found(violation, number, experiment, 1), Hunt::merge);
     }
     if (failFast && !violations.isEmpty()) {

@@ -1,11 +1,12 @@
 package dev.labrys.hunt;
 
 import dev.labrys.experiment.judge.RunChecker;
-import dev.labrys.experiment.judge.ViolationTimeline;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
+import dev.labrys.report.StoryText;
 import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,34 +19,19 @@ import java.util.stream.Collectors;
 /// @param story a summary of the events that led to the violation
 public record Reproduction(RunFolder folder, RunReport report, String story) {
   /// Writes the story and the test of a run with a violation into its folder.
-  ///
-  /// @param isMinimal whether shrinking has finished. Only then is the run's [Likelihood]
-  ///   estimated, which takes 80 more runs
-  public static Reproduction write(
-      Trials trials, Experiment experiment, Violation violation, boolean isMinimal)
+
+  public static Reproduction write(Trials trials, Experiment experiment, Violation violation)
       throws IOException {
     RunFolder folder = trials.folder(experiment);
     RunReport report = RunChecker.check(folder);
-    if (isMinimal && experiment.cluster().isDeterministic()) {
-      Files.writeString(
-          folder.likelihood(),
-          new Likelihood(trials, experiment, violation).describe(report.run().durationNanos()));
-      report = RunChecker.check(folder);
-    }
-    String story = ViolationTimeline.of(report, matching(violation, report), folder);
+    // The violation's times and values differ after shrinking, and on a real cluster it may not
+    // recur.
+    String story = StoryText.of(report.story(violation.id()).orElseGet(() -> Story.of(violation)));
     Path path = folder.path();
     Files.writeString(path.resolve("story.txt"), story);
     Files.writeString(
         path.resolve("ViolationTest.java"), test(folder, report, experiment, violation));
     return new Reproduction(folder, report, story);
-  }
-
-  /// Returns the matching violation of this run, whose times and values differ after shrinking.
-  private static Violation matching(Violation violation, RunReport report) {
-    return report.violations().stream()
-        .filter(candidate -> candidate.id().equals(violation.id()))
-        .findFirst()
-        .orElse(violation);
   }
 
   /// Returns the source code of a test that does not depend on the run folder.

@@ -2,6 +2,7 @@ package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
 import dev.labrys.report.NightReport;
+import dev.labrys.report.StoryText;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -22,13 +23,12 @@ public final class NightText {
     report.coverage().forEach(line -> text.append("  %s\n".formatted(line)));
     for (NightReport.Finding finding : report.findings()) {
       text.append(
-          "\n%s: %s: %s\n  %s\n%s  %s\n"
+          "\n%s: %s: %s\n%s  %s\n"
               .formatted(
                   finding.novelty(),
                   finding.system(),
                   finding.property(),
-                  finding.sentence(),
-                  finding.story().indent(2),
+                  StoryText.of(finding.story()).indent(2),
                   finding.details()));
       finding.commands().forEach(command -> text.append("  %s\n".formatted(command)));
     }

@@ -7,6 +7,7 @@ import dev.labrys.experiment.store.UntrustedOptions;
 import dev.labrys.report.NightPage;
 import dev.labrys.report.NightReport;
 import dev.labrys.report.NightReport.Novelty;
+import dev.labrys.report.Story;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -145,9 +146,7 @@ public final class NightlyComparison {
         id,
         novelty,
         first.system(),
-        found.violation().title(),
-        found.violation().describe(),
-        isCurrent ? found.story() : "",
+        isCurrent ? found.story() : Story.of(found.violation()),
         details.toString(),
         isCurrent ? found.folder() : "",
         isCurrent ? commands(id, first.cell(), found) : List.of());

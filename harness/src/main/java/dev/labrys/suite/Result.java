@@ -3,6 +3,7 @@ package dev.labrys.suite;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,8 +57,12 @@ public record Result(
   /// @param runs the number of runs that showed it
   /// @param folder the folder of that run, relative to the night's folder; empty if it was removed
   /// @param replay the command that repeats that run
-  /// @param story the events that led to the violation, one per line
-  public record Found(Violation violation, long runs, String folder, String replay, String story) {}
+
+  public record Found(Story story, long runs, String folder, String replay) {
+    public Violation violation() {
+      return story.violation();
+    }
+  }
 
   /// Returns the result of a run that could not be performed.
   ///
@@ -107,11 +112,10 @@ public record Result(
         violations.stream()
             .map(item ->
                 new Found(
-                    item.violation(),
+                    item.story(),
                     item.runs(),
                     folders.apply(item.folder()),
-                    commands.apply(item.replay()),
-                    item.story()))
+                    commands.apply(item.replay())))
             .toList(),
         runs,
         operations,

@@ -6,7 +6,6 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.judge.RunChecker;
-import dev.labrys.experiment.judge.ViolationTimeline;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.store.Replay;
@@ -16,6 +15,7 @@ import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
 import java.io.Closeable;
 import java.io.IOException;
@@ -87,7 +87,7 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     Runnable stop = trials::stop;
     stops.add(stop);
     try {
-      Hunt.State state = hunt.perform(1);
+      Hunt.State state = hunt.perform(1, _ -> {});
       List<Result.Found> found = new ArrayList<>();
       List<RunFolder> retainedFolders = new ArrayList<>();
       for (Hunt.Found finding : state.found()) {
@@ -233,11 +233,13 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
   private static Result.Found found(
       Violation violation, long runs, RunFolder folder, RunReport report) {
     return new Result.Found(
-        violation,
+        report
+            .story(violation.id())
+            .map(Story::withoutContext)
+            .orElseGet(() -> Story.of(violation)),
         runs,
         relative(folder),
-        report.run().replay(),
-        ViolationTimeline.of(report, violation));
+        report.run().replay());
   }
 
   private static String relative(RunFolder folder) {

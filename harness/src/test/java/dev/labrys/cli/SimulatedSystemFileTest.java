@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.stream.Stream;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,25 +71,25 @@ final class SimulatedSystemFileTest {
 
     Typed typed = labrys(1, "systems check " + FILE);
 
-    assertThat(typed.out()).contains("differ at event 2", "print 1", "state that survives 'stop'");
+    assertThat(typed.out())
+        .contains("differ at event 2", "print text=1", "state that survives 'stop'");
   }
 
   @Test
   void theCommandThatAHuntPrintsWorksInAnyDirectory(@TempDir Path elsewhere) throws IOException {
     createWith("pass" + CRASH_EARLY);
     String hunt = labrys(1, "hunt " + FILE + " --runs 1 --nodes 1 --parallel 1 --seed 1").out();
-    String[] printed = hunt.substring(hunt.lastIndexOf("labrys replay")).strip().split(" ", -1);
+    String[] printed =
+        hunt.substring(hunt.lastIndexOf("labrys replay"))
+            .lines()
+            .findFirst()
+            .orElseThrow()
+            .split(" ", -1);
 
     Typed replayed = Typed.in(elsewhere, Arrays.copyOfRange(printed, 1, printed.length));
 
     assertThat(replayed.exitCode()).as(replayed.err()).isEqualTo(1);
-    labrys(1, "replay " + printed[2] + " --trust --trace --out traced");
-    try (Stream<Path> files = Files.walk(folder.resolve("traced"))) {
-      assertThat(files.filter(file -> file.endsWith("trace.txt")))
-          .singleElement(InstanceOfAssertFactories.PATH)
-          .content()
-          .contains("n1 < start");
-    }
+    assertThat(labrys(1, "replay " + printed[2] + " --trust --trace").out()).contains("n1 start");
     // A folder from someone else must not suggest the option.
     assertThat(labrys(1, "check " + printed[2]).out())
         .contains("labrys replay")

@@ -36,13 +36,15 @@ final class HashicorpRaftTest {
         new Experiment.ClusterPlan("hashicorp-raft", Deployment.SIMULATION, 3, settings);
     Experiment experiment =
         new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster)).draw(1);
-    List<String> first = new ArrayList<>();
-    List<String> second = new ArrayList<>();
+    List<Trace.Line> first = new ArrayList<>();
+    List<Trace.Line> second = new ArrayList<>();
 
     Trial trial = Trial.observed(experiment, run -> run.observe(new Trace(first::add)));
     Trial.observed(experiment, run -> run.observe(new Trace(second::add)));
 
     assertThat(trial.conclusion().status()).hasToString("VALID");
-    assertThat(first).anyMatch(line -> line.contains("snapshot complete")).isEqualTo(second);
+    assertThat(first)
+        .anyMatch(line -> line.toString().contains("snapshot complete"))
+        .isEqualTo(second);
   }
 }

@@ -9,16 +9,13 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.Run;
-import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
-import dev.labrys.history.Operation;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Schedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -48,10 +45,10 @@ final class HuntTest {
   }
 
   private Hunt.State hunt(Swarm swarm, int runs, int parallel, boolean endsAtViolation)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
     return new Hunt(swarm, trials(), new Seed(1), runs, deadline, endsAtViolation)
-        .perform(parallel);
+        .perform(parallel, _ -> {});
   }
 
   @ParameterizedTest
@@ -125,27 +122,6 @@ final class HuntTest {
   }
 
   @Test
-  void otherFuturesHaveTheSamePast() throws Exception {
-    Experiment experiment =
-        Samples.simulated("register", "kill", 1).toBuilder().time(Duration.ofSeconds(4)).build();
-    long moment = TimeUnit.SECONDS.toNanos(1);
-
-    List<Long> defaults = returns(Trial.of(experiment));
-    List<Long> other = returns(Trial.diverging(experiment, moment, 1));
-
-    assertThat(other)
-        .isNotEqualTo(defaults)
-        .isNotEqualTo(returns(Trial.diverging(experiment, moment, 2)));
-    assertThat(other.stream().filter(time -> time < moment))
-        .isNotEmpty()
-        .isEqualTo(defaults.stream().filter(time -> time < moment).toList());
-  }
-
-  private static List<Long> returns(Trial trial) {
-    return trial.history().operations().stream().map(Operation::returnTime).toList();
-  }
-
-  @Test
   void aViolationIsShrunkToAStory() throws Exception {
     Hunt.Found found = hunt(swarm("mutant=never-syncs"), 500, 1, true).found().getFirst();
     Trials trials = trials();
@@ -155,13 +131,13 @@ final class HuntTest {
                 trials, found.experiment(), Trial.of(found.experiment()), found.violation().id())
             .shrink()
             .orElseThrow();
-    Reproduction kept = Reproduction.write(trials, smallest, found.violation(), true);
+    Reproduction kept = Reproduction.write(trials, smallest, found.violation());
 
     assertThat(Schedule.parse(smallest.nemesis().faults().fileText().orElse("")).entries())
         .hasSizeLessThan(4);
     assertThat(Trial.of(kept.folder()).conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(kept.story()).contains("loses power", found.violation().property());
-    assertThat(kept.folder().report()).content().contains("of 10 runs with different timing");
+
     assertThat(kept.folder().path().resolve("ViolationTest.java"))
         .content()
         .contains("\"replay\"", "\"deployment\" : \"simulation\"", "power-loss")

@@ -9,7 +9,10 @@ import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.history.Seed;
+import dev.labrys.report.Story;
 import dev.labrys.sim.Trace;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,14 +60,16 @@ final class LabTest {
   @Test
   void aCorrectRaftPassesAndReplaysExactly() throws IOException {
     Experiment experiment = draw(cluster(source -> source, "goroutine-delays=long"));
-    List<String> first = new ArrayList<>();
-    List<String> second = new ArrayList<>();
+    List<Trace.Line> first = new ArrayList<>();
+    List<Trace.Line> second = new ArrayList<>();
 
     Trial trial = Trial.observed(experiment, run -> run.observe(new Trace(first::add)));
     Trial.observed(experiment, run -> run.observe(new Trace(second::add)));
 
     assertThat(trial.conclusion().status()).hasToString("VALID");
-    assertThat(first).anyMatch(line -> line.endsWith("print elected in term 1")).isEqualTo(second);
+    assertThat(first)
+        .anyMatch(line -> line.toString().endsWith("print text=elected in term 1"))
+        .isEqualTo(second);
   }
 
   @ParameterizedTest
@@ -86,6 +92,38 @@ final class LabTest {
         .anySatisfy(violation -> {
           assertThat(violation.property()).isEqualTo(property);
           assertThat(violation.evidence()).contains("raft.go:" + line);
+        });
+  }
+
+  @Test
+  void aStoryShowsTheStepAtWhichTheLogsDiverged(@TempDir Path runs) throws Exception {
+    Experiment.ClusterPlan cluster =
+        cluster(
+            source -> source.replace(" || r.Log[args.PrevLogIndex].Term != args.PrevLogTerm", ""));
+    Experiment _ = draw(cluster);
+    Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster));
+    Trials trials = new Trials(runs, runs);
+    Hunt.Found found =
+        new Hunt(
+                swarm,
+                trials,
+                new Seed(2),
+                100,
+                System.nanoTime() + TimeUnit.HOURS.toNanos(1),
+                true)
+            .perform(1, _ -> {})
+            .found()
+            .getFirst();
+
+    Story story = RunChecker.check(trials.folder(found.experiment())).stories().getFirst();
+
+    assertThat(story.steps())
+        .filteredOn(step -> step.kind() == Story.Kind.CAUSE)
+        .singleElement()
+        .satisfies(step -> {
+          assertThat(step.text()).contains("receives AppendEntries");
+          assertThat(String.join(" ", step.details()))
+              .contains("PrevLogTerm:", "the handler AppendEntries (raft.go:");
         });
   }
 

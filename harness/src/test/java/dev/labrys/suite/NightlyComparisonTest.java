@@ -9,6 +9,7 @@ import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.NightReport;
 import dev.labrys.report.NightReport.Novelty;
+import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -243,16 +244,16 @@ final class NightlyComparisonTest {
             false,
             List.of(
                 new Result.Found(
-                    new Violation(
-                        "p",
-                        Violation.Kind.CRASH,
-                        List.of(),
-                        0,
-                        "<img src=x onerror=alert(1)> [a](http://b)"),
+                    Story.of(
+                        new Violation(
+                            "p",
+                            Violation.Kind.CRASH,
+                            List.of(),
+                            0,
+                            "<img src=x onerror=alert(1)> [a](http://b)")),
                     1,
                     "",
-                    "r",
-                    "<img src=x onerror=alert(1)>")),
+                    "r")),
             1,
             1,
             1,
@@ -321,7 +322,7 @@ final class NightlyComparisonTest {
     assertThat(result.violations())
         .hasSizeGreaterThan(1)
         .allSatisfy(found -> {
-          assertThat(found.story()).contains(found.violation().describe());
+          assertThat(found.story().steps()).isNotEmpty();
           assertThat(Trial.of(new RunFolder(folder.resolve(found.folder()))).violations())
               .contains(found.violation());
         });

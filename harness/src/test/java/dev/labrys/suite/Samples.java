@@ -1,6 +1,7 @@
 package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
+import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,11 +59,10 @@ final class Samples {
         status == Status.INVALID
             ? List.of(
                 new Result.Found(
-                    new Violation(property, kind, List.of(), 0, "key 1"),
+                    Story.of(new Violation(property, kind, List.of(), 0, "key 1")),
                     1,
                     "",
-                    "./labrys run",
-                    ""))
+                    "./labrys run"))
             : List.of(),
         1,
         1_000,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
+import dev.labrys.sim.Envelope;
 import dev.labrys.sim.Observer;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
@@ -31,8 +32,8 @@ final class LinkFaultsTest {
 
   private final class LinkObserver implements Observer {
     @Override
-    public void received(long nanos, int from, Output.Send message) {
-      arrived.add("n" + from + ">n" + message.to());
+    public void received(long nanos, Envelope envelope) {
+      arrived.add("n" + envelope.from() + ">n" + envelope.message().to());
     }
 
     @Override

@@ -52,7 +52,7 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
       long start = System.nanoTime();
       Hunt.State state =
           new Hunt(swarm, trials, new Seed(number), Long.MAX_VALUE, start + time.toNanos(), true)
-              .perform(isSimulated ? 1 : Hunt.defaultParallel(mutated));
+              .perform(isSimulated ? 1 : Hunt.defaultParallel(mutated), _ -> {});
       if (!state.problems().isEmpty()) {
         throw new IOException(mutant.name() + ": " + state.problems().getFirst());
       }

@@ -4,6 +4,7 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// Formats values, operations and quantities as short, sanitized text.
 ///
@@ -11,6 +12,8 @@ import java.util.Locale;
 /// escaped.
 final class DisplayText {
   private static final String ELLIPSIS = "...";
+
+  private static final Pattern NODE_NAME = Pattern.compile("n\\d");
 
   private DisplayText() {}
 
@@ -42,8 +45,17 @@ final class DisplayText {
       return result;
     }
     int first = result.offsetByCodePoints(0, 1);
-    String end = Character.isLetterOrDigit(result.codePointBefore(result.length())) ? "." : "";
-    return result.substring(0, first).toUpperCase(Locale.ROOT) + result.substring(first) + end;
+    String end =
+        Character.isLetterOrDigit(result.codePointBefore(result.length()))
+                || result.endsWith(")")
+                || result.endsWith("]")
+            ? "."
+            : "";
+    boolean startsWithName = NODE_NAME.matcher(result).lookingAt();
+    return (startsWithName
+            ? result
+            : result.substring(0, first).toUpperCase(Locale.ROOT) + result.substring(first))
+        + end;
   }
 
   private static boolean isSafe(int codePoint) {

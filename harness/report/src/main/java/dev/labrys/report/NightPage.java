@@ -10,15 +10,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// The report of a nightly run, as a self-contained [HtmlFile] without scripts. It shows a
-/// headline, the coverage, the violations, and then the detailed results.
+/// The report of a nightly run, as a self-contained [HtmlFile]. It shows a headline, the coverage,
+/// the violations, and then the detailed results.
 public final class NightPage {
   private static final int LIMIT = 1_000;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final HtmlFile FILE =
-      new HtmlFile("night.html", List.of("page.css", "run.css", "night.css"), List.of());
+      new HtmlFile(
+          "night.html",
+          List.of("page.css", "run.css", "night.css", "story-view.css"),
+          Stream.of(
+                  List.of("element.js", "timeline-model.js"),
+                  StoryData.SCRIPTS,
+                  List.of("night.js"))
+              .flatMap(List::stream)
+              .toList());
 
   private NightPage() {}
 
@@ -56,13 +66,15 @@ public final class NightPage {
             .collect(Collectors.joining("", "<ul class=\"" + kind + "\">\n", "</ul>\n"));
   }
 
-  private static String findings(List<NightReport.Finding> findings) {
-    return findings.isEmpty()
-        ? "<p>No violation was found.</p>\n"
-        : findings.stream().map(NightPage::finding).collect(Collectors.joining());
+  private static String findings(List<NightReport.Finding> findings) throws IOException {
+    StringBuilder html = new StringBuilder();
+    for (int i = 0; i < findings.size(); i++) {
+      html.append(finding("story" + i, findings.get(i)));
+    }
+    return findings.isEmpty() ? "<p>No violation was found.</p>\n" : html.toString();
   }
 
-  private static String finding(NightReport.Finding finding) {
+  private static String finding(String id, NightReport.Finding finding) throws IOException {
     boolean isQuiet =
         finding.novelty() == Novelty.KNOWN || finding.novelty() == Novelty.NOT_REPRODUCED;
     String report =
@@ -83,15 +95,10 @@ public final class NightPage {
             escape(finding.system()),
             escape(finding.property()),
             escape(finding.sentence()),
-            finding.story().isEmpty()
+            finding.story().steps().isEmpty()
                 ? ""
-                : "<pre>%s</pre>\n"
-                    .formatted(
-                        finding
-                            .story()
-                            .lines()
-                            .map(NightPage::escape)
-                            .collect(Collectors.joining("\n"))),
+                : "<p class=\"rule\"><b>Rule:</b> %s</p>\n%s"
+                    .formatted(escape(finding.story().rule()), StoryData.html(id, finding.story())),
             escape(finding.details()),
             report,
             finding.commands().stream()
@@ -111,17 +118,22 @@ public final class NightPage {
                     .formatted(
                         escape(row.system()),
                         escape(row.workload()),
-                        row.cells().stream().map(NightPage::cell).collect(Collectors.joining())))
+                        IntStream.range(0, row.cells().size())
+                            .mapToObj(i -> cell(report.columns().get(i), row.cells().get(i)))
+                            .collect(Collectors.joining())))
             .collect(Collectors.joining());
     return table("<th scope=\"col\">System</th><th scope=\"col\">Workload</th>" + headers, rows);
   }
 
-  private static String cell(NightReport.Cell cell) {
+  private static String cell(String faults, NightReport.Cell cell) {
     return cell.word().isEmpty()
         ? "<td></td>"
-        : "<td><span class=\"pill %s\">%s</span><br><small>%s</small></td>"
+        : "<td data-faults=\"%s\"><span class=\"pill %s\">%s</span><br><small>%s</small></td>"
             .formatted(
-                cell.isGood() ? "valid" : "invalid", escape(cell.word()), escape(cell.details()));
+                escape(faults),
+                cell.isGood() ? "valid" : "invalid",
+                escape(cell.word()),
+                escape(cell.details()));
   }
 
   private static String histories(List<NightReport.History> histories) {

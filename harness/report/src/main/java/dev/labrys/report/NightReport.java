@@ -68,9 +68,7 @@ public record NightReport(
   ///
   /// @param id the identifier to use in commands
   /// @param system the system and its settings
-  /// @param property a short name for the violated guarantee
-  /// @param sentence a description of what happened
-  /// @param story the events that led to it, one per line; empty if unknown
+  /// @param story the events that led to it; without steps if it was not seen in this night
   /// @param details how often and since when it has been seen, and whether it is known
   /// @param run the folder of a run that shows it, relative to the page; empty if there is none
   /// @param commands suggested next commands
@@ -78,14 +76,22 @@ public record NightReport(
       String id,
       Novelty novelty,
       String system,
-      String property,
-      String sentence,
-      String story,
+      Story story,
       String details,
       String run,
       List<String> commands) {
     public Finding {
       commands = List.copyOf(commands);
+    }
+
+    /// Returns a short name for the violated guarantee.
+    public String property() {
+      return story.violation().title();
+    }
+
+    /// Returns a description of what happened.
+    public String sentence() {
+      return story.violation().describe();
     }
   }
 

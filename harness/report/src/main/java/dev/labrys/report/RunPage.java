@@ -21,9 +21,10 @@ public final class RunPage {
   private static final HtmlFile FILE =
       new HtmlFile(
           "run.html",
-          List.of("page.css", "run.css", "log.css"),
+          List.of("page.css", "run.css", "log.css", "story-view.css"),
           Stream.of(
                   VerdictPage.TIMELINE,
+                  StoryData.SCRIPTS,
                   List.of(
                       "run-model.js",
                       "marks.js",
@@ -43,9 +44,8 @@ public final class RunPage {
   private RunPage() {}
 
   /// Writes the page as UTF-8, without closing `out`.
-  ///
-  /// @param story the events that led to the violation, one per line; empty if there is none
-  public static void write(RunReport report, String story, OutputStream out) throws IOException {
+
+  public static void write(RunReport report, OutputStream out) throws IOException {
     RunSummary summary = new RunSummary(report);
     RunTables tables = new RunTables(report);
     Map<String, String> slots = new HashMap<>();
@@ -53,12 +53,13 @@ public final class RunPage {
         "title", Html.escape(word(report) + ": " + DisplayText.text(report.run().name(), 200)));
     slots.put("kind", word(report));
     slots.put("header", summary.header());
-    slots.put("story", story.isEmpty() ? "" : summary.story(story));
+    slots.put(
+        "story", report.stories().isEmpty() ? "" : summary.story(report.stories().getFirst()));
     slots.put("findings", tables.findings());
     slots.put("availability", tables.availability());
     slots.put("faults", tables.faults());
     slots.put("latencies", tables.latencies());
-    slots.put("setup", summary.setup(story.isEmpty()));
+    slots.put("setup", summary.setup(report.stories().isEmpty()));
     slots.put("run", HtmlFile.data("run", json -> RunData.write(json, report)));
     timeline(report, slots);
     FILE.write(slots, out);

@@ -27,6 +27,7 @@ import java.util.Set;
 /// @param availability the availability of the cluster as a whole
 /// @param stalls the stalls of the host machine
 /// @param setup the configuration and software versions
+/// @param stories the story of each of the [#violations], in the same order
 public record RunReport(
     Run run,
     Conclusion conclusion,
@@ -37,7 +38,8 @@ public record RunReport(
     List<LeaderTerm> leaderTerms,
     Availability availability,
     Stalls stalls,
-    Setup setup) {
+    Setup setup,
+    List<Story> stories) {
 
   /// The time of an event that never happened, such as the healing of a missed fault.
   public static final long NEVER = Operation.NEVER_TIME;
@@ -47,6 +49,27 @@ public record RunReport(
     faults = List.copyOf(faults);
     nodes = List.copyOf(nodes);
     leaderTerms = List.copyOf(leaderTerms);
+    stories = List.copyOf(stories);
+  }
+
+  public RunReport withStories(List<Story> all) {
+    return new RunReport(
+        run,
+        conclusion,
+        findings,
+        history,
+        faults,
+        nodes,
+        leaderTerms,
+        availability,
+        stalls,
+        setup,
+        all);
+  }
+
+  /// Returns the story of a violation, if this run has that violation.
+  public Optional<Story> story(Violation.Id id) {
+    return stories.stream().filter(story -> story.violation().id().equals(id)).findFirst();
   }
 
   public Latencies latencies() {
@@ -125,6 +148,11 @@ public record RunReport(
     /// Returns the violation, which is present exactly when the status is invalid.
     Optional<Violation> violation();
 
+    /// Returns the client operations that prove the violation, if there are any.
+    default List<Operation> operations() {
+      return List.of();
+    }
+
     /// Returns a label for grouping findings that have the same cause.
     default String cause() {
       return checker();
@@ -174,13 +202,27 @@ public record RunReport(
       }
 
       @Override
+      public List<Operation> operations() {
+        return checkResult.verdict() instanceof Verdict.Invalid invalid
+            ? invalid.counterexample().minimal().stream()
+                .map(Verdict.Contribution::operation)
+                .toList()
+            : List.of();
+      }
+
+      @Override
       public long nanos() {
         return checkResult.verdict().effort().nanos();
       }
     }
 
     /// A violation that was found without a search.
-    record Violated(String checker, Violation proven) implements Finding {
+    record Violated(String checker, Violation proven, List<Operation> operations)
+        implements Finding {
+      public Violated(String checker, Violation proven) {
+        this(checker, proven, List.of());
+      }
+
       @Override
       public Status status() {
         return Status.INVALID;

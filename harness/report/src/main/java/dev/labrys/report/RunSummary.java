@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
 import dev.labrys.report.RunReport.Run;
 import dev.labrys.report.RunReport.Setting;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -40,7 +41,7 @@ final class RunSummary {
     <p class="origin"><span class="brand">Labrys</span> <b>%s</b> <span>%s</span></p>
     <h1><span class="mark" aria-hidden="true">%s</span> %s</h1>
     <p class="reason">%s</p>
-    %s<dl class="facts">
+    %s%s<dl class="facts">
     %s</dl>
     """
         .formatted(
@@ -52,6 +53,10 @@ final class RunSummary {
             mark(report.conclusion().status()),
             word(report.conclusion().status()),
             Html.escape(DisplayText.sentence(first, REASON_LIMIT)),
+            report.stories().isEmpty()
+                ? ""
+                : "<p class=\"rule\"><b>Rule:</b> %s</p>\n"
+                    .formatted(escape(report.stories().getFirst().rule())),
             otherReasons(reasons),
             facts());
   }
@@ -166,18 +171,20 @@ final class RunSummary {
             part);
   }
 
-  /// Returns the events that led to the violation, and the suggested next commands.
-  String story(String text) {
+  /// Returns the story of the violation, and the suggested next commands.
+  String story(Story story) throws IOException {
     return """
-    <section class="card columns" aria-label="Explanation">
+    <section class="card" aria-label="Events leading to the violation">
+    %s</section>
+    <section class="card columns" aria-label="Commands">
     <div>
     %s</div>
     <div>
-    %s%s</div>
+    %s</div>
     </section>
     """
         .formatted(
-            command(2, "story", "Events leading to the violation", text),
+            StoryData.html("story", story),
             command(2, "shrink", "Shrink the run", report.run().shrink()),
             replay(2));
   }

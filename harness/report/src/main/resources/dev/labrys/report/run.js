@@ -57,6 +57,7 @@ async function openTimeline() {
 
 async function open() {
   try {
+    await openStories();
     const board = openBoard(new RunModel(await readData("run")));
     const page = await openTimeline();
     new Theme(() => {

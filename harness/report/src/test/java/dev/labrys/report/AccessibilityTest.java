@@ -43,7 +43,7 @@ final class AccessibilityTest {
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
   void runs(String scheme) throws IOException {
-    check(scheme, out -> RunPage.write(RunReports.invalid(), "0.100 s  n1 leads term 1.", out));
+    check(scheme, out -> RunPage.write(RunReports.withStory("text"), out));
   }
 
   @ParameterizedTest

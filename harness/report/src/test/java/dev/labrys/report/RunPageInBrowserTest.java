@@ -27,8 +27,6 @@ final class RunPageInBrowserTest {
     browser = driver.browser();
   }
 
-  private static final String STORY = "0.100 s  n1 leads term 1.\n0.200 s  n1 is paused.";
-
   @AfterAll
   static void closeBrowser() {
     if (driver != null) {
@@ -212,9 +210,9 @@ final class RunPageInBrowserTest {
 
   @Test
   void copiesACommandOrAtLeastSelectsIt() throws IOException {
-    visit(RunReports.invalid(), STORY);
+    visit(RunReports.withStory(""));
 
-    for (String command : List.of("story", "shrink", "replay", "refault")) {
+    for (String command : List.of("shrink", "replay", "refault")) {
       String button = "document.querySelector('#%s + .copy')".formatted(command);
       browser.evaluate(button + ".click()");
 
@@ -272,11 +270,8 @@ final class RunPageInBrowserTest {
   }
 
   private static void visit(RunReport report) throws IOException {
-    visit(report, "");
-  }
 
-  private static void visit(RunReport report, String story) throws IOException {
-    assertThat(driver.open(out -> RunPage.write(report, story, out)))
+    assertThat(driver.open(out -> RunPage.write(report, out)))
         .satisfies(page -> assertThat(Files.size(page)).isLessThan(8_000_000));
     // Board coordinates are only valid after the first paint, which sets its size.
     browser.awaitTrue("document.getElementById('boardcanvas').style.height !== ''");

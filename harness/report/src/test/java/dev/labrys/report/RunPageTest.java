@@ -31,7 +31,7 @@ final class RunPageTest {
   void isSelfContained() throws IOException {
     String page = page(RunReports.invalid());
 
-    assertThat(page)
+    assertThat(page.replace("\"http://www.w3.org/2000/svg\"", ""))
         .doesNotContainPattern("https?://|//[a-z]+\\.|@import|\\burl\\(|\\bfetch\\(|XMLHttp")
         .doesNotContainPattern("\\ssrc\\s*=|\\son[a-z]+=|\\sstyle=")
         .contains("default-src 'none'");
@@ -78,7 +78,8 @@ final class RunPageTest {
             some.leaderTerms(),
             some.availability(),
             some.stalls(),
-            some.setup());
+            some.setup(),
+            List.of());
 
     String word = RunPage.word(status);
     assertThat(page(report))
@@ -133,7 +134,8 @@ final class RunPageTest {
             Collections.nCopies(20_000, some.leaderTerms().getFirst()),
             some.availability(),
             some.stalls(),
-            some.setup());
+            some.setup(),
+            List.of());
 
     String page = page(report);
 
@@ -168,7 +170,7 @@ final class RunPageTest {
 
   static String page(RunReport report) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    RunPage.write(report, report.run().name(), out);
+    RunPage.write(report, out);
     return out.toString(StandardCharsets.UTF_8);
   }
 

@@ -107,7 +107,8 @@ final class RunReports {
         List.of(),
         new Availability.Unmeasured("there was no operation"),
         Stalls.none(),
-        new Setup(List.of(), List.of(), List.of()));
+        new Setup(List.of(), List.of(), List.of()),
+        List.of());
   }
 
   /// A run with many operations and as many log lines.
@@ -145,7 +146,8 @@ final class RunReports {
         new Availability.Measured(
             List.of(new Interval(100, 200)), List.of(new Recovery(0, 100)), 1_000),
         new Stalls(5, List.of(new Interval(300, 500))),
-        new Setup(List.of(setting), List.of(setting), List.of(text)));
+        new Setup(List.of(setting), List.of(setting), List.of(text)),
+        List.of());
   }
 
   static RunReport with(RunReport report, List<Node> nodes) {
@@ -159,7 +161,8 @@ final class RunReports {
         report.leaderTerms(),
         report.availability(),
         report.stalls(),
-        report.setup());
+        report.setup(),
+        List.of());
   }
 
   static RunReport withoutFaults(RunReport report) {
@@ -173,7 +176,8 @@ final class RunReports {
         report.leaderTerms(),
         new Availability.Measured(List.of(), List.of(), 10 * SECOND),
         Stalls.none(),
-        report.setup());
+        report.setup(),
+        List.of());
   }
 
   private static Recipe recipe(int operations) {
@@ -280,7 +284,8 @@ final class RunReports {
                 new Setting("raft.election-timeout", "150ms..300ms"),
                 new Setting("raft.snapshot-after", "10000 entries")),
             List.of(new Setting("labrys", "0.1.0"), new Setting("java", "25.0.3")),
-            List.of("clocks of nodes were not compared; all run on one machine")));
+            List.of("clocks of nodes were not compared; all run on one machine")),
+        List.of());
   }
 
   private static List<Fault> faults() {
@@ -413,5 +418,44 @@ final class RunReports {
                     found.culprit().returnTime(),
                     found.reason()))
             : Optional.empty());
+  }
+
+  /// Returns an invalid run with a story, in which a node has printed `nodeText`.
+  static RunReport withStory(String nodeText) {
+    RunReport report = invalid();
+    Story.Replica empty =
+        new Story.Replica("follower", 1, 1, 0, 0, -1, 0, "", List.of(Story.Replica.ABSENT));
+    Story.Replica leader = new Story.Replica("leader", 1, 1, 0, 0, -1, 1, "", List.of(1L));
+    Story.Replica follower = new Story.Replica("follower", 1, 1, 1, 0, -1, 1, "", List.of(1L));
+    List<Story.Replica> before = List.of(leader, empty);
+    List<Story.Step> steps =
+        List.of(
+            new Story.Step(1, 2, 1, Story.Kind.EVENT, "n1 appends entry 1.", List.of(), 0, before),
+            new Story.Step(2, 3, 2, Story.Kind.OUTPUT, nodeText, List.of(), 0, before),
+            new Story.Step(
+                3, 4, 2, Story.Kind.CONTEXT, "n2 sends a message.", List.of(), 0, before),
+            new Story.Step(
+                4,
+                6,
+                2,
+                Story.Kind.VIOLATION,
+                "n2 commits entry 1. " + nodeText,
+                List.of(nodeText),
+                0,
+                List.of(leader, follower)));
+    List<Story.Message> messages =
+        List.of(
+            new Story.Message(
+                1, 2, 2, 6, "AppendEntries", List.of("{PrevLogIndex:0}", nodeText), false),
+            new Story.Message(2, 1, 4, Story.Message.LOST, "message", List.of("lost"), true));
+    return report.withStories(
+        List.of(
+            new Story(
+                report.violations().getFirst(),
+                "A rule.",
+                List.of(1L),
+                steps,
+                messages,
+                List.of(nodeText))));
   }
 }

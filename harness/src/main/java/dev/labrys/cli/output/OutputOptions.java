@@ -31,13 +31,6 @@ public final class OutputOptions {
       description = "Keep the nodes' data directories. By default, only their logs are kept.")
   private boolean keep;
 
-  @Option(
-      names = "--trace",
-      description =
-          "Write every message, timer and state change to trace.txt in the run"
-              + " folder. Simulation only.")
-  private boolean trace;
-
   @Option(names = "--fail-fast", description = "Stop at the first violation.")
   private boolean failFast;
 
@@ -78,10 +71,6 @@ public final class OutputOptions {
 
   public boolean isQuiet() {
     return quiet || json;
-  }
-
-  public boolean isTraced() {
-    return trace;
   }
 
   public boolean isJson() {

@@ -1,9 +1,9 @@
 package dev.labrys.cli.output;
 
 import dev.labrys.checker.Status;
-import dev.labrys.experiment.judge.ViolationTimeline;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.StoryText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,11 +49,9 @@ public final class RunText {
                 place(run.deployment()),
                 seconds(run.durationNanos()),
                 run.seed()));
-    if (!report.violations().isEmpty()) {
-      ViolationTimeline.of(report, report.violations().getFirst())
-          .lines()
-          .forEach(sentence -> lines.add("  " + sentence));
-    }
+    report.stories().stream()
+        .findFirst()
+        .ifPresent(story -> lines.add("\n" + StoryText.of(story).stripTrailing()));
     lines.add("");
   }
 

@@ -17,12 +17,16 @@ import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
+import dev.labrys.report.Violation;
 import dev.labrys.sim.api.Feature;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -38,11 +42,10 @@ import picocli.CommandLine.Parameters;
     header = "Search for violations with many randomized runs.",
     descriptionHeading = "%n",
     description = {
-      "Each run uses a different random configuration: cluster size, workload, system"
-          + " options, and the kinds and timing of faults. Only faults that a correct Raft"
-          + " implementation"
-          + " must tolerate are injected. Each kind of violation is reported once, with the"
-          + " number of runs in which it occurred.",
+      "Each run uses a different random configuration: cluster size, workload, system options, and"
+          + " the kinds and timing of faults. Only faults that a correct Raft implementation must"
+          + " tolerate are injected. Each kind of violation is printed when it is first found; the"
+          + " summary says how many runs showed it.",
       "",
       "Simulated systems run in virtual time, and their violations are automatically shrunk"
           + " to a minimal reproduction. Other systems run in real time; use"
@@ -71,19 +74,23 @@ import picocli.CommandLine.Parameters;
       "  labrys hunt mystore.yaml --nodes 3 --for 10m"
     })
 public final class HuntCommand implements Callable<Integer> {
-  private static final long MAX_FINDINGS_TO_SHRINK = 5;
+
   private static final int INEXACT_REPEATS = 10;
 
   private static final Duration SIMULATED_LIMIT = Duration.ofMinutes(1);
   private static final Duration REAL_LIMIT = Duration.ofMinutes(5);
   private static final Duration MAX_CLEANUP_RESERVE = Duration.ofSeconds(10);
-  private static final Duration MAX_SHRINKING_RESERVE = Duration.ofMinutes(2);
+  private static final Duration MAX_SHRINKING_TIME = Duration.ofMinutes(2);
 
-  /// A finding is shrunk for at most as long as the search took, or for this time if that is
-  /// longer.
+  /// A finding is shrunk for as long as the hunt has taken so far, but at least for this time.
   private static final Duration SHRINKING_TIME = Duration.ofSeconds(20);
 
   private final Terminal terminal;
+
+  /// The folders of the findings that have been printed.
+  private final Map<Violation.Id, Path> saved = new HashMap<>();
+
+  private int findings;
 
   @Parameters(
       arity = "0..1",
@@ -163,9 +170,7 @@ public final class HuntCommand implements Callable<Integer> {
             runs == null ? Long.MAX_VALUE : runs,
             deadlineNanos,
             failFast);
-    if (isSimulated) {
-      hunt.reserving(Collections.min(List.of(time.dividedBy(2), MAX_SHRINKING_RESERVE)));
-    }
+
     CountDownLatch done = new CountDownLatch(1);
     terminal.onInterrupt(trials::stop, done);
     try (Closeable _ = trials.stopAt(deadlineNanos)) {
@@ -177,9 +182,10 @@ public final class HuntCommand implements Callable<Integer> {
                   HuntText.seconds(time),
                   number));
       long startNanos = System.nanoTime();
-      Hunt.State state = new HuntScreen(terminal, hunt).watch(parallelism);
-      long shrinkingNanos = Math.max(System.nanoTime() - startNanos, SHRINKING_TIME.toNanos());
-      terminal.print(HuntText.summary(state));
+      Hunt.State state =
+          new HuntScreen(terminal, hunt)
+              .watch(parallelism, finding -> show(finding, trials, startNanos, deadlineNanos));
+      terminal.print(HuntText.summary(state, saved));
       swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
       if (isSimulated && !plan.isDeterministic()) {
         terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
@@ -190,7 +196,7 @@ public final class HuntCommand implements Callable<Integer> {
         terminal.warn("labrys: no run finished within the time limit; increase --for\n");
       }
       terminal.print(HuntText.inconclusiveGroups(terminal, trials, state));
-      show(state, trials, isSimulated ? shrinkingNanos : 0, deadlineNanos);
+
       return ExitCode.of(state.verdict()).code();
     } finally {
       done.countDown();
@@ -204,37 +210,32 @@ public final class HuntCommand implements Callable<Integer> {
     return plan;
   }
 
-  /// @param shrinkingNanos the maximum time to shrink each finding; 0 to shrink none
-  private void show(Hunt.State state, Trials trials, long shrinkingNanos, long deadlineNanos)
+  private void show(Hunt.Found finding, Trials trials, long startNanos, long deadlineNanos)
       throws IOException {
-    List<Hunt.Found> found = state.found();
-    for (int i = 0; i < found.size(); i++) {
-      Hunt.Found finding = found.get(i);
-      terminal.print(HuntText.heading(i + 1, finding));
-      Experiment experiment = finding.experiment();
-      boolean isMinimal = false;
-      if (shrinkingNanos > 0 && !experiment.cluster().isDeterministic()) {
-        int count = trials.repeat(experiment, finding.violation().id(), INEXACT_REPEATS);
-        terminal.print(
-            "   its seed repeated it in %d of %d runs%n".formatted(count, INEXACT_REPEATS));
-        if (count == 0) {
-          terminal.print("   " + finding.violation().evidence() + "\n");
-          continue;
-        }
-      } else if (shrinkingNanos > 0 && i < MAX_FINDINGS_TO_SHRINK) {
-        // The findings share the remaining time, so that the first one can't take all of it.
-        long remaining = Math.min(found.size(), MAX_FINDINGS_TO_SHRINK) - i;
-        Shrinker shrinker =
-            new Shrinker(trials, experiment, Trial.of(experiment), finding.violation().id())
-                .within(
-                    Duration.ofNanos(
-                        Math.min(shrinkingNanos, (deadlineNanos - System.nanoTime()) / remaining)));
-        experiment = new Shrinking(terminal, trials).shrink(shrinker).orElse(experiment);
-        isMinimal = !shrinker.isStopped();
-      }
+    long now = System.nanoTime();
+    Experiment experiment = finding.experiment();
+    Violation.Id id = finding.violation().id();
+    terminal.print(HuntText.heading(++findings, finding, Duration.ofNanos(now - startNanos)));
+    if (experiment.cluster().isDeterministic()) {
+      long wanted =
+          Math.clamp(now - startNanos, SHRINKING_TIME.toNanos(), MAX_SHRINKING_TIME.toNanos());
+      // Half of the remaining time is left for other findings.
+      long available = (deadlineNanos - now) / (failFast ? 1 : 2);
+      Shrinker shrinker =
+          new Shrinker(trials, experiment, Trial.of(experiment), id)
+              .within(Duration.ofNanos(Math.min(wanted, available)));
+      experiment = new Shrinking(terminal, trials).shrink(shrinker).orElse(experiment);
+    } else if (experiment.cluster().deployment() == Deployment.SIMULATION) {
+      int count = trials.repeat(experiment, id, INEXACT_REPEATS);
       terminal.print(
-          HuntText.of(
-              terminal, Reproduction.write(trials, experiment, finding.violation(), isMinimal)));
+          "   its seed repeated it in %d of %d runs%n".formatted(count, INEXACT_REPEATS));
+      if (count == 0) {
+        terminal.print("   " + finding.violation().evidence() + "\n");
+        return;
+      }
     }
+    Reproduction reproduction = Reproduction.write(trials, experiment, finding.violation());
+    saved.put(id, terminal.displayPath(reproduction.folder().path()));
+    terminal.print(HuntText.of(terminal, reproduction) + "\n");
   }
 }

@@ -8,10 +8,12 @@ import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
 import dev.labrys.report.Violation;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Formats the results of a hunt.
@@ -23,7 +25,7 @@ final class HuntText {
     return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1e3);
   }
 
-  static String summary(Hunt.State state) {
+  static String summary(Hunt.State state, Map<Violation.Id, Path> folders) {
     List<String> lines = new ArrayList<>();
     String counts =
         state.counts().entrySet().stream()
@@ -45,14 +47,21 @@ final class HuntText {
     state
         .found()
         .forEach(found ->
-            lines.add("  %s in %s".formatted(title(found.violation()), runs(found.times()))));
+            lines.add(
+                "  %s in %s%s"
+                    .formatted(
+                        title(found.violation()),
+                        runs(found.times()),
+                        folders.containsKey(found.violation().id())
+                            ? ": " + folders.get(found.violation().id())
+                            : "")));
     state.problems().forEach(problem -> lines.add("  failed: " + problem));
     return String.join("\n", lines) + "\n";
   }
 
-  static String heading(int number, Hunt.Found found) {
-    return "%n%d. %s%n   in %s, first in run %d%n"
-        .formatted(number, title(found.violation()), runs(found.times()), found.run());
+  static String heading(int number, Hunt.Found found, Duration elapsed) {
+    return "%d. %s, in run %d after %s%n"
+        .formatted(number, title(found.violation()), found.run(), seconds(elapsed));
   }
 
   private static String title(Violation violation) {
@@ -91,7 +100,7 @@ final class HuntText {
 
   /// Returns the summary of a failing run, and the paths of its files.
   static String of(Terminal terminal, Reproduction saved) {
-    return "%n%s%n   folder  %s%n   report  %s%n   replay  %s%n"
+    return "%n%s%n%n   folder  %s%n   report  %s%n   replay  %s%n"
         .formatted(
             saved.story().indent(2).stripTrailing(),
             terminal.displayPath(saved.folder().path()),

@@ -1,5 +1,7 @@
 package dev.labrys.cli.run;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
@@ -13,10 +15,12 @@ import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
+import dev.labrys.sim.Trace;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,9 +35,16 @@ import picocli.CommandLine.Option;
             + " produces an identical history; on a real cluster, timing varies. The original"
             + " folder is not modified.",
     optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExample:%n",
-    footer = "  labrys replay runs/20261121T101500-mixed")
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  labrys replay runs/20261121T101500-mixed",
+      "",
+      "  # Show what n2 did with votes",
+      "  labrys replay runs/20261121T101500-hunt --trace | grep 'n2 .*vote'"
+    })
 public final class ReplayCommand implements Callable<Integer> {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
   private final Terminal terminal;
 
   @Mixin private StoredRunOptions original = new StoredRunOptions();
@@ -48,9 +59,12 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--trace",
       description =
-          "Write every message, timer and state change to trace.txt in the new run's folder."
-              + " Simulation only.")
+          "Print every message, timer, write, state change and fault, one per line. The verdict"
+              + " goes to standard error. Simulation only.")
   private boolean trace;
+
+  @Option(names = "--json", description = "Like --trace, with one JSON object per line.")
+  private boolean json;
 
   @Option(
       names = {"-o", "--out"},
@@ -70,25 +84,41 @@ public final class ReplayCommand implements Callable<Integer> {
     Experiment stored = file.experiment(source.experiment());
     Experiment experiment =
         original.authorize(exactFaults ? withRecordedFaults(stored, source) : stored, terminal);
-    if (trace && experiment.cluster().deployment() != Deployment.SIMULATION) {
-      throw CommandFailure.usage("--trace requires a simulated run");
+    boolean isTraced = trace || json;
+    if (isTraced && experiment.cluster().deployment() != Deployment.SIMULATION) {
+      throw CommandFailure.usage("--trace and --json require a simulated run");
     }
     RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
-    Run run =
-        Run.of(experiment, folder, Registry.ofUser())
-            .endingAtViolation(file.failFast())
-            .tracing(trace);
+    Run run = Run.of(experiment, folder, Registry.ofUser()).endingAtViolation(file.failFast());
+    if (isTraced) {
+      run.tracing(this::print);
+    }
     CountDownLatch finished = new CountDownLatch(1);
     terminal.onInterrupt(run::stop, finished);
     try {
-      RunReport report = new RunScreen(terminal, experiment, false).watch(run);
-      terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
+      RunReport report = new RunScreen(terminal, experiment, isTraced).watch(run);
+      Consumer<String> verdict = isTraced ? terminal::warn : terminal::print;
+      verdict.accept(RunText.of(report, terminal.displayPath(folder.path())));
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
     } finally {
       finished.countDown();
     }
+  }
+
+  private void print(Trace.Line line) {
+    if (!json) {
+      terminal.print(line + "\n");
+      return;
+    }
+    ObjectNode object =
+        JSON.createObjectNode()
+            .put("nanos", line.nanos())
+            .put("node", line.node())
+            .put("type", line.type());
+    line.fields().forEach((name, value) -> object.set(name, JSON.valueToTree(value)));
+    terminal.print(object + "\n");
   }
 
   private static Experiment withRecordedFaults(Experiment stored, RunFolder source)

@@ -6,7 +6,6 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
@@ -95,14 +94,11 @@ public final class RunCommand implements Callable<Integer> {
     }
     Path parent = terminal.folder(output.out());
     Experiment experiment = experiment();
-    if (output.isTraced() && experiment.cluster().deployment() != Deployment.SIMULATION) {
-      throw CommandFailure.usage("--trace requires --deploy simulation");
-    }
+
     RunFolder folder = RunFolder.create(parent, experiment.name(), Instant.now());
     Run run =
         Run.of(experiment, folder, Registry.ofUser())
             .keepingData(output.keepsData())
-            .tracing(output.isTraced())
             .endingAtViolation(output.endsAtViolation());
     CountDownLatch done = new CountDownLatch(1);
     // An interrupted run still prints a verdict for the partial history.

@@ -113,9 +113,7 @@ public final class ShrinkCommand implements Callable<Integer> {
       return ExitCode.INCONCLUSIVE;
     }
     trials.deleteAllBut(List.of(trials.folder(smallest.get())));
-    terminal.print(
-        HuntText.of(
-            terminal, Reproduction.write(trials, smallest.get(), violation, !trials.isStopped())));
+    terminal.print(HuntText.of(terminal, Reproduction.write(trials, smallest.get(), violation)));
     return ExitCode.SUCCESS;
   }
 }

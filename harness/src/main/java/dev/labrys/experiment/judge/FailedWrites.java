@@ -4,6 +4,7 @@ import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.report.RunReport;
 import dev.labrys.report.Violation;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
   /// Returns the first read that returned one of these values.
   ///
   /// @param reasons the error messages of failed operations, by operation index
-  Optional<Violation> firstRead(String property, Map<Integer, String> reasons) {
+  Optional<RunReport.Finding> firstRead(String property, Map<Integer, String> reasons) {
     if (writes.isEmpty()) {
       return Optional.empty();
     }
@@ -48,12 +49,15 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
         if (write != null) {
           String reason = reasons.getOrDefault(write.index(), "no reason given");
           return Optional.of(
-              new Violation(
-                  property,
-                  Violation.Kind.ABORTED_READ,
-                  List.of(),
-                  read.returnTime(),
-                  describe(value, read, write, reason)));
+              new RunReport.Finding.Violated(
+                  "refusals",
+                  new Violation(
+                      property,
+                      Violation.Kind.ABORTED_READ,
+                      List.of(),
+                      read.returnTime(),
+                      describe(value, read, write, reason)),
+                  List.of(write, read)));
         }
       }
     }

@@ -18,8 +18,10 @@ import dev.labrys.experiment.store.NodeLogs;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.ResultsFile;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.story.Stories;
 import dev.labrys.report.RunPage;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
 import dev.labrys.workload.Workload;
 import java.io.IOException;
@@ -66,7 +68,7 @@ public final class RunChecker {
     RunEvents events = RunEvents.of(read.whole());
     Findings findings = new Findings(experiment, read.whole(), events);
     List<RunReport.Finding> all = findings(read, budget, findings);
-    RunReport report =
+    RunReport judged =
         new RunReport(
             run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
             conclusion(all),
@@ -77,13 +79,16 @@ public final class RunChecker {
             events.leaderTerms(),
             findings.availability(),
             events.reportedStalls(),
-            stored.setup(findings.remarks()));
+            stored.setup(findings.remarks()),
+            List.of());
+    List<Story> stories = new ArrayList<>();
+    for (Violation violation : judged.violations()) {
+      stories.add(Stories.of(judged, violation, folder, read.errors()));
+    }
+    RunReport report = judged.withStories(stories);
     JsonFiles.write(folder.results(), ResultsFile.of(report, fingerprint, stamp));
-    String timeline =
-        report.violations().isEmpty()
-            ? ""
-            : ViolationTimeline.of(report, report.violations().getFirst(), folder);
-    AtomicFile.write(folder.report(), out -> RunPage.write(report, timeline, out));
+
+    AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
     return report;
   }
 

@@ -139,7 +139,7 @@ public record RunHistory(
       Checker checker = Checkers.named(judge.checker(), Models.named(judge.model()), budget);
       FailedWrites.of(judge.model(), part)
           .firstRead(checker.name(), errors)
-          .ifPresent(read -> findings.add(new RunReport.Finding.Violated("refusals", read)));
+          .ifPresent(findings::add);
       CheckResult judgement =
           new CheckResult(judge.model(), checker.name(), part, checker.check(part));
       switch (judgement.verdict()) {
@@ -222,7 +222,9 @@ public record RunHistory(
     LostWrite first = lost.getFirst();
     return List.of(
         new RunReport.Finding.Violated(
-            property, violation(property, first, first.read().returnTime())),
+            property,
+            violation(property, first, first.read().returnTime()),
+            List.of(first.write(), first.read())),
         judged);
   }
 

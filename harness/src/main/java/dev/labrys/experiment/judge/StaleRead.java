@@ -37,7 +37,8 @@ record StaleRead(Operation read, Operation newer) {
   }
 
   private static boolean isRead(Operation operation) {
-    return operation.function().equals("read");
+    // A read with an argument, such as an offset, does not return the latest value.
+    return operation.function().equals("read") && operation.input().isNil();
   }
 
   private static boolean isReadOrWrite(Operation operation) {

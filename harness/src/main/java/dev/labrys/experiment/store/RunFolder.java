@@ -111,9 +111,9 @@ public record RunFolder(Path path) {
     return path.resolve("schedule.txt");
   }
 
-  /// The likelihood analysis of a shrunk run, which shows when its violation became likely.
-  public Path likelihood() {
-    return path.resolve("likelihood.txt");
+  /// The events of the nodes, if the run has a violation and the nodes report any.
+  public Path events() {
+    return path.resolve("events.gz");
   }
 
   /// The logs and data of the nodes.
@@ -124,11 +124,6 @@ public record RunFolder(Path path) {
   /// The stacks of the runner's threads, if the run missed its deadline.
   public Path threadDump() {
     return path.resolve("threads.txt");
-  }
-
-  /// The trace of all messages and state changes of a simulated run, if it was requested.
-  public Path trace() {
-    return path.resolve("trace.txt");
   }
 
   /// The machine-readable results.

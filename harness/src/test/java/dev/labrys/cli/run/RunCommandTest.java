@@ -6,7 +6,6 @@ import dev.labrys.cli.terminal.Typed;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.experiment.store.RunFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -313,25 +312,22 @@ final class RunCommandTest {
 
   @Test
   void aTraceListsMessagesAndDoesNotChangeTheRun() throws IOException {
-    String command = "run --deploy simulation -w register -f none -t 1s -r 20 --seed 1 -q";
-    Typed.in(folder, (command + " --trace").split(" ", -1));
-    Path traced = Files.move(kept(), folder.resolve("traced"));
-    Typed.in(folder, command.split(" ", -1));
+    Typed.in(
+        folder,
+        "run --deploy simulation -w register -f kill -t 10s -r 20 --seed 1 -q".split(" ", -1));
+    Path original = Files.move(kept(), folder.resolve("original"));
 
-    assertThat(traced.resolve("trace.txt"))
-        .content(StandardCharsets.UTF_8)
-        .contains("n1 < start", "append-request", "Apply[");
-    assertThat(kept().resolve("trace.txt")).doesNotExist();
-    assertThat(traced.resolve("history.jsonl"))
-        .hasSameBinaryContentAs(kept().resolve("history.jsonl"));
-  }
+    Typed text = Typed.in(folder, "replay", "original", "--trace");
+    assertThat(kept().resolve("history.jsonl"))
+        .hasSameBinaryContentAs(original.resolve("history.jsonl"));
+    Typed json = Typed.in(folder, "replay", "original", "--json");
 
-  @Test
-  void aTraceRequiresSimulation() {
-    Typed typed = Typed.in(folder, "run", "--trace", "--faults", "none");
-
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("--trace requires --deploy simulation");
+    assertThat(text.out()).contains("n1 start", "kind=append-request", "apply index=1", "-- fault");
+    assertThat(text.err()).contains("report");
+    assertThat(json.out().lines())
+        .hasSameSizeAs(text.out().lines().toList())
+        .allMatch(line -> line.startsWith("{\"nanos\":"))
+        .anyMatch(line -> line.contains("\"type\":\"apply\",\"index\":1,"));
   }
 
   @Test

@@ -44,7 +44,7 @@ final class LayeringTest {
               may("checker", "history"),
               may("cluster", "history", "sim.api", "org.snakeyaml.engine.v2.."),
               may("sim.api"),
-              may("sim.protocol", "cluster", "sim.api"),
+              may("sim.protocol", "cluster", "sim", "sim.api"),
               may(
                   "raft.sim",
                   "sim.protocol",
@@ -139,6 +139,7 @@ final class LayeringTest {
                   "cluster",
                   "sim",
                   "sim.api",
+                  "sim.protocol",
                   "nemesis.links",
                   "cluster.machine",
                   "cluster.process",

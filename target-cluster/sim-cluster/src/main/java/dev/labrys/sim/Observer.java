@@ -10,7 +10,7 @@ public interface Observer {
   default void input(long nanos, int node, Input input) {}
 
   /// A node is about to handle a message. This precedes the corresponding [#input].
-  default void received(long nanos, int from, Output.Send message) {}
+  default void received(long nanos, Envelope envelope) {}
 
   /// An output of a node is being performed.
   default void output(long nanos, int node, Output output) {}
@@ -19,7 +19,10 @@ public interface Observer {
   default void stepped(long nanos, int node) {}
 
   /// The network has dropped a message.
-  default void dropped(long nanos, int from, Output.Send message) {}
+  default void dropped(long nanos, Envelope envelope) {}
+
+  /// A client has finished a call. This is reported for each attempt that reached a node.
+  default void completed(long nanos, int node, long request) {}
 
   /// A node has stopped and lost its memory.
   default void crashed(long nanos, int node) {}

@@ -10,6 +10,8 @@ import dev.labrys.sim.api.Input;
 import dev.labrys.sim.api.Output;
 import dev.labrys.sim.time.SimClock;
 import dev.labrys.sim.time.SimTimer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ public final class SimClient implements AsyncClient {
   /// The node that was last tried in turn. Removed nodes may redirect to each other forever.
   private int turn;
 
+  private record Attempt(int node, long id) {}
+
   /// A request and its attempts.
   private static final class Call {
     private final RequestKind kind;
@@ -41,6 +45,7 @@ public final class SimClient implements AsyncClient {
     private final Consumer<Response> done;
     private int target;
     private int attempts;
+    private final List<Attempt> arrived = new ArrayList<>(1);
     private boolean mayHaveTakenEffect;
     private boolean isBackingOff;
 
@@ -105,7 +110,15 @@ public final class SimClient implements AsyncClient {
     network.transmit(
         SimNetwork.CLIENTS,
         node,
-        () -> simulation.node(node).call(id -> new Input.Request(id, current.request), caller));
+        () ->
+            simulation
+                .node(node)
+                .call(
+                    id -> {
+                      current.arrived.add(new Attempt(node, id));
+                      return new Input.Request(id, current.request);
+                    },
+                    caller));
   }
 
   private void timerExpired() {
@@ -124,6 +137,7 @@ public final class SimClient implements AsyncClient {
     }
     if (reply.result() == Output.Result.OK) {
       current.target = node;
+
       finish(current, reply);
     } else if (attempt == current.attempts && !current.isBackingOff) {
       int hint = reply.leader();
@@ -165,6 +179,12 @@ public final class SimClient implements AsyncClient {
     call = null;
     if (readNode.isEmpty() || current.kind != RequestKind.READ) {
       leader = current.target;
+    }
+    for (Attempt attempt : current.arrived) {
+      simulation
+          .observers()
+          .forEach(
+              observer -> observer.completed(simulation.nowNanos(), attempt.node(), attempt.id()));
     }
     current.done.accept(new Response(reply, current.mayHaveTakenEffect));
   }

@@ -27,6 +27,7 @@ final class SimNetwork {
 
   private final Simulation simulation;
   private final Link[][] links;
+  private long messages;
 
   SimNetwork(Simulation simulation, int nodes) {
     this.simulation = simulation;
@@ -67,12 +68,13 @@ final class SimNetwork {
           "n%d sent a message to node %d, but the nodes are 1 to %d"
               .formatted(from, to, links.length - 1));
     }
+    Envelope envelope = new Envelope(++messages, from, message);
     links[from][to].transmit(
-        () -> simulation.node(to).receive(from, message),
+        () -> simulation.node(to).receive(envelope),
         () ->
             simulation
                 .observers()
-                .forEach(observer -> observer.dropped(simulation.nowNanos(), from, message)));
+                .forEach(observer -> observer.dropped(simulation.nowNanos(), envelope)));
   }
 
   /// Sends a client's request or its reply. These are never duplicated.

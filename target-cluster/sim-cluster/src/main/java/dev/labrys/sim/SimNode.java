@@ -40,7 +40,7 @@ public final class SimNode {
   private final Consumer<Output> collector = outputs::add;
   private final Map<Integer, SimTimer> timers = new TreeMap<>();
   private final Map<Long, Consumer<Output.Reply>> callers = new HashMap<>();
-  private ReportedState state;
+  private ReplicaState state = ReplicaState.INITIAL;
   private String source = "";
   private @Nullable CrashPoint crashPoint;
 
@@ -56,8 +56,8 @@ public final class SimNode {
 
   /// An input that waits for the node.
   ///
-  /// @param message the output that caused it, if it is a message
-  private record Queued(Input input, Output.@Nullable Send message) {}
+  /// @param envelope null unless it is a message
+  private record Queued(Input input, @Nullable Envelope envelope) {}
 
   /// Crashes a node right after one of its outputs, and restarts it immediately.
   ///
@@ -75,7 +75,6 @@ public final class SimNode {
             simulation.queue(),
             Randoms.below(random, MAX_CLOCK_OFFSET_NANOS),
             () -> timers.values().forEach(SimTimer::schedule));
-    this.state = new ReportedState(simulation.features());
   }
 
   public int number() {
@@ -101,7 +100,7 @@ public final class SimNode {
 
   /// Returns the status that the node has reported; empty if it is not running or reports none.
   public Optional<NodeStatus> status() {
-    return isUp && !isPaused ? state.status() : Optional.empty();
+    return isUp && !isPaused ? state.status(simulation.features()) : Optional.empty();
   }
 
   /// Starts a stopped node with the contents of its disk.
@@ -110,7 +109,7 @@ public final class SimNode {
       throw new IllegalStateException("n%d is already running".formatted(number));
     }
     isUp = true;
-    state = new ReportedState(simulation.features());
+    state = ReplicaState.INITIAL;
     long seed = random.nextLong() >>> 1;
     enqueue(
         new Input.Start(number, seed, simulation.members(), simulation.settings(), disk.open()));
@@ -196,9 +195,10 @@ public final class SimNode {
     return isUp ? epoch : -1;
   }
 
-  void receive(int from, Output.Send message) {
+  void receive(Envelope envelope) {
     if (inputs.size() < MAX_BACKLOG) {
-      inputs.add(new Queued(new Input.Message(from, message.data()), message));
+      inputs.add(
+          new Queued(new Input.Message(envelope.from(), envelope.message().data()), envelope));
       work();
     }
   }
@@ -234,11 +234,11 @@ public final class SimNode {
   }
 
   private void beginStep(Queued next) {
-    Output.Send message = next.message();
+    Envelope envelope = next.envelope();
     source = "";
     for (Observer observer : simulation.observers()) {
-      if (message != null && next.input() instanceof Input.Message(int from, _)) {
-        observer.received(simulation.nowNanos(), from, message);
+      if (envelope != null) {
+        observer.received(simulation.nowNanos(), envelope);
       }
       observer.input(simulation.nowNanos(), number, next.input());
     }
@@ -277,8 +277,8 @@ public final class SimNode {
       }
       case Event.Violation(String property, String evidence) ->
           throw new ViolationException(property, List.of(number), evidence);
-      case Event event -> state.update(event);
-      case Output.Print _ -> {}
+      case Event event -> state = state.after(event);
+      case Output.Print _, Output.Fields _, Output.Cause _, Output.Estimate _ -> {}
     }
     CrashPoint point = crashPoint;
     if (point != null && point.after().test(output)) {

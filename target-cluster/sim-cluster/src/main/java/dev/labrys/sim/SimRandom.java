@@ -22,11 +22,6 @@ public final class SimRandom implements RandomGenerator {
     return new SimRandom(seed.stream(name).nextLong());
   }
 
-  /// Switches to a different sequence, determined by the current state and `branch`.
-  public void diverge(long branch) {
-    state = nextLong() + branch;
-  }
-
   @Override
   public long nextLong() {
     state += GOLDEN_GAMMA;

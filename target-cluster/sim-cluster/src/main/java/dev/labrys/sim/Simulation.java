@@ -45,10 +45,10 @@ public final class Simulation implements AutoCloseable {
   private final Fingerprint fingerprint = new Fingerprint();
   private final EventQueue queue = new EventQueue(fingerprint);
   private final List<Observer> observers = new ArrayList<>();
-  private final List<SimRandom> randoms = new ArrayList<>();
+
   private final List<SimNode> nodes = new ArrayList<>();
   private final SimNetwork network;
-  private long future;
+
   private long requests;
   private long windowStartNanos;
   private int stepsInWindow;
@@ -134,20 +134,7 @@ public final class Simulation implements AutoCloseable {
 
   /// Returns the random stream with this name.
   public RandomGenerator random(String name) {
-    SimRandom random = SimRandom.of(seed, name);
-    if (future != 0) {
-      random.diverge(future);
-    }
-    randoms.add(random);
-    return random;
-  }
-
-  /// Continues from the current state with different network and disk timing.
-  ///
-  /// @param number identifies the continuation, from 1
-  public void diverge(long number) {
-    future = number;
-    randoms.forEach(random -> random.diverge(number));
+    return SimRandom.of(seed, name);
   }
 
   /// Returns a hash of all events so far.
@@ -183,8 +170,9 @@ public final class Simulation implements AutoCloseable {
     }
     if (++stepsInWindow > MAX_STEPS_PER_WINDOW) {
       throw new AdapterException(
-          "the nodes handled more than %,d inputs in 100 ms of virtual time, so a timer or message is in a loop; the last input of n%d: %s"
-              .formatted(MAX_STEPS_PER_WINDOW, node, Trace.describe(input)));
+          "the nodes handled more than %,d inputs in 100 ms of virtual time, so a timer or message is in a loop; the last input: %s"
+              .formatted(
+                  MAX_STEPS_PER_WINDOW, Trace.line(nowNanos(), node, input).toString().strip()));
     }
     fingerprint.mix(node, clockNanos);
     adapter.step(node, clockNanos, input, outputs);

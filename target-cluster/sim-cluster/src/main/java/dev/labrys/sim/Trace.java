@@ -6,109 +6,175 @@ import dev.labrys.sim.api.Output;
 import dev.labrys.sim.api.Summary;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 
-/// Writes one line for everything that happens in a simulation. Two runs are identical if their
+/// Produces one line for everything that happens in a simulation. Two runs are identical if their
 /// traces are, because payloads are shown with a hash.
-///
-/// @param lines receives each line, without its terminator
-public record Trace(Consumer<String> lines) implements Observer {
+public record Trace(Consumer<Trace.Line> lines) implements Observer {
   private static final int MAX_SHOWN_BYTES = 60;
 
-  @Override
-  public void input(long nanos, int node, Input input) {
-    if (!(input instanceof Input.Message)) {
-      write(nanos, node, "< " + describe(input));
+  /// One event.
+  ///
+  /// @param node the node's number; 0 for an event of the whole cluster
+  /// @param fields numbers, booleans, text and lists of numbers, in display order
+  public record Line(long nanos, int node, String type, Map<String, Object> fields) {
+    @Override
+    public String toString() {
+      StringBuilder text =
+          new StringBuilder(
+              String.format(
+                  Locale.ROOT, "%11.6f %s %s", nanos / 1e9, node == 0 ? "--" : "n" + node, type));
+      fields.forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
+      return text.toString().replaceAll("\\p{Cntrl}", " ");
+    }
+  }
+
+  /// The type and fields of a line.
+  private record Content(String type, Map<String, Object> fields) {
+    Content(String type) {
+      this(type, new LinkedHashMap<>());
+    }
+
+    Content with(String name, Object value) {
+      fields.put(name, value instanceof byte[] data ? describe(data) : value);
+      return this;
     }
   }
 
   @Override
-  public void received(long nanos, int from, Output.Send message) {
-    write(
-        nanos,
-        message.to(),
-        "< message from n%d: %s".formatted(from, describe(message.summary(), message.data())));
+  public void input(long nanos, int node, Input input) {
+    if (!(input instanceof Input.Message)) {
+      write(nanos, node, describe(input));
+    }
+  }
+
+  @Override
+  public void received(long nanos, Envelope envelope) {
+    write(nanos, "receive", envelope);
   }
 
   @Override
   public void output(long nanos, int node, Output output) {
-    write(nanos, node, "  " + describe(output));
+    write(nanos, node, describe(output));
   }
 
   @Override
-  public void dropped(long nanos, int from, Output.Send message) {
-    write(
-        nanos,
-        message.to(),
-        "x dropped from n%d: %s".formatted(from, describe(message.summary(), message.data())));
+  public void dropped(long nanos, Envelope envelope) {
+    write(nanos, "drop", envelope);
   }
 
   @Override
   public void crashed(long nanos, int node) {
-    write(nanos, node, "x stopped");
+    write(nanos, node, new Content("stop"));
   }
 
-  private void write(long nanos, int node, String text) {
-    lines.accept(
-        String.format(
-            Locale.ROOT, "%11.6f n%d %s", nanos / 1e9, node, text.replaceAll("\\p{Cntrl}", " ")));
+  private void write(long nanos, String type, Envelope envelope) {
+    Content content = new Content(type).with("from", envelope.from());
+    write(nanos, envelope.message().to(), describe(content, envelope.message()));
   }
 
-  static String describe(Input input) {
+  private void write(long nanos, int node, Content content) {
+    lines.accept(new Line(nanos, node, content.type(), content.fields()));
+  }
+
+  /// Returns the line for an input.
+  static Line line(long nanos, int node, Input input) {
+    Content content = describe(input);
+    return new Line(nanos, node, content.type(), content.fields());
+  }
+
+  private static Content describe(Input input) {
     return switch (input) {
-      case Input.Start start -> "start with files " + start.files().keySet();
-      case Input.Stop() -> "stop";
+      case Input.Start start -> new Content("start").with("files", start.files().keySet());
+      case Input.Stop() -> new Content("stop");
       case Input.Message(int from, byte[] data) ->
-          "message from n%d: %s".formatted(from, describe(data));
-      case Input.Timer(int id) -> "timer " + id;
-      case Input.Synced(long id) -> "synced " + id;
-      case Input.Request(long id, byte[] data) -> "request %d: %s".formatted(id, describe(data));
-      case Input.SetMembers set -> "request %d: set members %s".formatted(set.id(), set.voters());
+          new Content("receive").with("from", from).with("data", data);
+      case Input.Timer(int id) -> new Content("timer").with("id", id);
+      case Input.Synced(long id) -> new Content("synced").with("id", id);
+      case Input.Request(long id, byte[] data) ->
+          new Content("request").with("id", id).with("data", data);
+      case Input.SetMembers(long id, List<Integer> voters) ->
+          new Content("set-members").with("id", id).with("voters", voters);
       case Input.Transfer(long id, int target) ->
-          "request %d: transfer to n%d".formatted(id, target);
-      case Input.TakeSnapshot(long id) -> "request %d: take a snapshot".formatted(id);
+          new Content("transfer").with("id", id).with("to", target);
+      case Input.TakeSnapshot(long id) -> new Content("take-snapshot").with("id", id);
     };
   }
 
-  private static String describe(Output output) {
+  private static Content describe(Output output) {
     return switch (output) {
-      case Output.Send send ->
-          "send to n%d: %s".formatted(send.to(), describe(send.summary(), send.data()));
-      case Output.Reply reply ->
-          "reply %d: %s %s"
-              .formatted(
-                  reply.id(),
-                  word(reply.result()),
-                  reply.leader() > 0 ? "n" + reply.leader() : describe(reply.data()));
+      case Output.Send send -> describe(new Content("send").with("to", send.to()), send);
+      case Output.Reply(long id, Output.Result result, int leader, byte[] data) -> {
+        Content reply = new Content("reply").with("id", id).with("result", word(result));
+        yield leader > 0 ? reply.with("leader", leader) : reply.with("data", data);
+      }
       case Output.SetTimer(int id, long delay) ->
-          String.format(Locale.ROOT, "set timer %d to %.6f s", id, delay / 1e9);
-      case Output.CancelTimer(int id) -> "cancel timer " + id;
+          new Content("set-timer").with("id", id).with("delay-nanos", delay);
+      case Output.CancelTimer(int id) -> new Content("cancel-timer").with("id", id);
       case Output.Append(String file, byte[] data) ->
-          "append to %s: %s".formatted(file, describe(data));
+          new Content("append").with("file", file).with("data", data);
       case Output.Replace(String file, byte[] data) ->
-          "replace %s: %s".formatted(file, describe(data));
-      case Output.Delete(String file) -> "delete " + file;
-      case Output.Sync(long id) -> "sync " + id;
-      case Output.Fsync() -> "fsync";
-      case Output.Print(String text) -> "print " + text;
-      case Output.Source(String location) -> "source " + location;
-      case Output.Crash(String reason) -> "crash " + reason;
-      case Event event -> event.toString();
+          new Content("replace").with("file", file).with("data", data);
+      case Output.Delete(String file) -> new Content("delete").with("file", file);
+      case Output.Sync(long id) -> new Content("sync").with("id", id);
+      case Output.Fsync() -> new Content("fsync");
+      case Output.Print(String text) -> new Content("print").with("text", text);
+      case Output.Source(String location) -> new Content("source").with("text", location);
+      case Output.Fields(String text) -> new Content("fields").with("text", text);
+      case Output.Cause(long input) -> new Content("cause").with("input", input);
+      case Output.Crash(String reason) -> new Content("crash").with("text", reason);
+      case Output.Estimate(Event event) -> describe(event).with("estimated", true);
+      case Event event -> describe(event);
     };
   }
 
-  private static String describe(Summary summary, byte[] data) {
-    return summary.kind() == Summary.Kind.OTHER
-        ? describe(data)
-        : "%s term=%d index=%d log-term=%d%s #%08x"
-            .formatted(
-                word(summary.kind()),
-                summary.term(),
-                summary.index(),
-                summary.logTerm(),
-                summary.isOk() ? " ok" : "",
-                Arrays.hashCode(data));
+  private static Content describe(Event event) {
+    return switch (event) {
+      case Event.State(long term, int vote, Event.Role role, long commit) ->
+          new Content("state")
+              .with("term", term)
+              .with("vote", vote)
+              .with("role", word(role))
+              .with("commit", commit);
+      case Event.Members(List<Integer> voters, List<Integer> outgoing) ->
+          new Content("voters").with("voters", voters).with("outgoing", outgoing);
+      case Event.Entry(long index, long term, long hash) ->
+          at("entry", index).with("term", term).with("hash", Long.toHexString(hash));
+      case Event.Truncate(long index) -> at("truncate", index);
+      case Event.Snapshot(long index, long term) -> at("snapshot", index).with("term", term);
+      case Event.Durable(long index, long term) -> at("durable", index).with("term", term);
+      case Event.Apply(long index, long hash) ->
+          at("apply", index).with("hash", Long.toHexString(hash));
+      case Event.Restore(long index) -> at("restore", index);
+      case Event.Digest(long index, long hash) ->
+          at("digest", index).with("hash", Long.toHexString(hash));
+      case Event.Read(long request) -> new Content("read").with("id", request);
+      case Event.Execute(long session, long sequence, long index) ->
+          at("execute", index).with("session", session).with("sequence", sequence);
+      case Event.Violation(String property, String evidence) ->
+          new Content("violation").with("property", property).with("text", evidence);
+    };
+  }
+
+  private static Content at(String type, long index) {
+    return new Content(type).with("index", index);
+  }
+
+  private static Content describe(Content content, Output.Send message) {
+    Summary summary = message.summary();
+    if (summary.kind() != Summary.Kind.OTHER) {
+      content
+          .with("kind", word(summary.kind()))
+          .with("term", summary.term())
+          .with("index", summary.index())
+          .with("log-term", summary.logTerm())
+          .with("ok", summary.isOk());
+    }
+    return content.with("data", message.data());
   }
 
   /// Returns short ASCII text as it is, and any other data as its length and hash.
@@ -117,7 +183,7 @@ public record Trace(Consumer<String> lines) implements Observer {
         new String(data, 0, Math.min(data.length, MAX_SHOWN_BYTES), StandardCharsets.ISO_8859_1);
     return data.length <= MAX_SHOWN_BYTES && text.chars().allMatch(c -> c >= ' ' && c <= '~')
         ? text
-        : "%d bytes #%08x".formatted(data.length, Arrays.hashCode(data));
+        : "%dB#%08x".formatted(data.length, Arrays.hashCode(data));
   }
 
   private static String word(Enum<?> constant) {

@@ -11,6 +11,7 @@ public final class ViolationException extends RuntimeException {
 
   private final String property;
   private final transient List<Integer> nodes;
+  private final transient List<Long> indexes;
   private final String evidence;
   private final boolean isCrash;
 
@@ -18,28 +19,39 @@ public final class ViolationException extends RuntimeException {
   ///
   /// @param nodes the nodes involved, the one at fault first
   public ViolationException(String property, List<Integer> nodes, String evidence) {
-    this(property, nodes, evidence, false);
+    this(property, nodes, List.of(), evidence, false);
   }
 
   private ViolationException(
-      String property, List<Integer> nodes, String evidence, boolean isCrash) {
+      String property, List<Integer> nodes, List<Long> indexes, String evidence, boolean isCrash) {
     super(property + " is violated: " + evidence);
     this.property = property;
     this.nodes = List.copyOf(nodes);
+    this.indexes = indexes;
     this.evidence = evidence;
     this.isCrash = isCrash;
   }
 
   static ViolationException crash(int node, String reason) {
     return new ViolationException(
-        NO_CRASH, List.of(node), "n%d crashed: %s".formatted(node, reason), true);
+        NO_CRASH, List.of(node), List.of(), "n%d crashed: %s".formatted(node, reason), true);
   }
 
   /// Returns this violation with the code that has caused it.
   ViolationException at(String source) {
     return source.isEmpty()
         ? this
-        : new ViolationException(property, nodes, evidence + "; sent by " + source, isCrash);
+        : new ViolationException(
+            property, nodes, indexes, evidence + "; sent by " + source, isCrash);
+  }
+
+  /// Returns this violation with the indexes of the entries that it concerns.
+  public ViolationException about(Long... entries) {
+    return new ViolationException(property, nodes, List.of(entries), evidence, isCrash);
+  }
+
+  public List<Long> indexes() {
+    return indexes;
   }
 
   public String property() {

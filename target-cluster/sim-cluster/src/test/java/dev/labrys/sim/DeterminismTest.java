@@ -12,7 +12,6 @@ import dev.labrys.raft.sim.SimulatedRaft;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class DeterminismTest {
@@ -20,30 +19,18 @@ final class DeterminismTest {
 
   @Test
   void theSeedDeterminesEveryEvent() throws IOException {
-    List<String> trace = trace(1, _ -> {});
-
-    assertThat(trace).hasSizeGreaterThan(1_000).isEqualTo(trace(1, _ -> {}));
-    assertThat(trace).isNotEqualTo(trace(2, _ -> {}));
-  }
-
-  @Test
-  void aDivergingRunSharesItsBeginningWithTheOriginal() throws IOException {
-    List<String> original = trace(1, _ -> {});
-    List<String> diverged =
-        trace(1, simulation -> simulation.at(2 * SECOND, () -> simulation.diverge(1)));
-    int shared = (int) original.stream().filter(line -> line.strip().compareTo("2.") < 0).count();
-
-    assertThat(diverged).isNotEqualTo(original);
-    assertThat(diverged.subList(0, shared)).isNotEmpty().isEqualTo(original.subList(0, shared));
+    List<Trace.Line> trace = trace(1);
+    assertThat(trace).hasSizeGreaterThan(1_000).isEqualTo(trace(1));
+    assertThat(trace).isNotEqualTo(trace(2));
   }
 
   /// Returns the trace of labrys-raft with a client and a power loss on every node.
-  private static List<String> trace(long seed, Consumer<Simulation> setup) throws IOException {
+  private static List<Trace.Line> trace(long seed) throws IOException {
     SimulatedRaft raft = new SimulatedRaft(RaftSetup.parse(List.of("snapshot-entries=10")));
-    List<String> lines = new ArrayList<>();
+    List<Trace.Line> lines = new ArrayList<>();
     try (Simulation simulation = new Simulation(raft, 3, 3, new Seed(seed))) {
       simulation.observe(new Trace(lines::add));
-      setup.accept(simulation);
+
       simulation.start();
       keepWriting(simulation, new SimClient(simulation, raft, 1, false, SECOND));
       for (SimNode node : simulation.nodes()) {

@@ -19,6 +19,9 @@ public sealed interface Output
         Output.Fsync,
         Output.Print,
         Output.Source,
+        Output.Fields,
+        Output.Cause,
+        Output.Estimate,
         Output.Crash {
   /// Sends a message to another node.
   record Send(int to, byte[] data, Summary summary) implements Output {
@@ -98,6 +101,20 @@ public sealed interface Output
   /// Names the code that causes the following outputs, up to the next [Send] or the end of the
   /// step. A violation among them is reported with it.
   record Source(String location) implements Output {}
+
+  /// Describes the payload of the next [Send], for reports.
+  record Fields(String text) implements Output {}
+
+  /// Attributes the following outputs to a message or client request, for reports. This is for
+  /// nodes whose handlers may run in a later step than the one that delivers their input.
+  ///
+  /// @param input its position among the messages and client requests that the node has received
+  ///   since it started, from 1; 0 for none
+  record Cause(long input) implements Output {}
+
+  /// An event that the adapter has inferred, and that may be wrong. It helps to explain a
+  /// violation, but never causes one.
+  record Estimate(Event event) implements Output {}
 
   /// The node has panicked or failed an assertion.
   record Crash(String reason) implements Output {}

@@ -6,11 +6,11 @@ import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.ManualRun;
 import dev.labrys.experiment.Run;
-import dev.labrys.experiment.judge.ViolationTimeline;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.junit.TestResults;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.StoryText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,10 +111,9 @@ final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, P
     }
     String reason = report.conclusion().reasons().getFirst();
     String timeline =
-        report.violations().stream()
+        report.stories().stream()
             .findFirst()
-            .map(violation ->
-                "%n%n%s".formatted(ViolationTimeline.of(report, violation).stripTrailing()))
+            .map(story -> "%n%n%s".formatted(StoryText.of(story).stripTrailing()))
             .orElse("");
     throw new AssertionFailedError(
         "%s: %s%s%n%nReport: %s%nAgain:  %s"

@@ -15,6 +15,7 @@ import dev.labrys.raft.Input.SnapshotTaken;
 import dev.labrys.raft.Input.Started;
 import dev.labrys.raft.Input.TimerFired;
 import dev.labrys.raft.Input.TransferRequested;
+import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.Message;
 import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.RaftOptions;
@@ -144,8 +145,9 @@ final class Shell {
       return;
     }
     Status status = replica.status();
+    LogPosition written = events.stepped(effects, status);
     rules.stepped(input, effects, status);
-    rules.checkLog(status.last(), events.stepped(effects, status));
+    rules.checkLog(status.last(), written);
     for (Effect effect : effects) {
       if (effect instanceof Effect.SendImmediately || effect instanceof Effect.SetTimer) {
         perform(effect);

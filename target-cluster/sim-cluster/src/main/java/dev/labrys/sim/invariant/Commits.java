@@ -55,19 +55,23 @@ final class Commits {
       requireComplete(node, committed.lastIndexBy(node.state.term() - 1));
     }
     if (index < before.commitIndex()) {
-      throw Invariant.MONOTONE_COMMIT_INDEX.violated(
-          "the commit index of %s went from %d back to %d"
-              .formatted(node, before.commitIndex(), index),
-          node);
+      throw Invariant.MONOTONE_COMMIT_INDEX
+          .violated(
+              "the commit index of %s went from %d back to %d"
+                  .formatted(node, before.commitIndex(), index),
+              node)
+          .about(before.commitIndex());
     }
     if (index == before.commitIndex()) {
       return;
     }
     if (hasLog && index > node.log.lastIndex()) {
-      throw Invariant.COMMITMENT.violated(
-          "%s committed entry %d, but its log ends at entry %s"
-              .formatted(node, index, node.log.last()),
-          node);
+      throw Invariant.COMMITMENT
+          .violated(
+              "%s committed entry %d, but its log ends at entry %s"
+                  .formatted(node, index, node.log.last()),
+              node)
+          .about(index);
     }
     if (hasLog) {
       requireAgreement(
@@ -84,30 +88,36 @@ final class Commits {
 
   private void requireComplete(NodeView leader, long index) {
     if (!committed.isIn(leader.log, index)) {
-      throw Invariant.LEADER_COMPLETENESS.violated(
-          "%s leads term %d without the committed entry %d; its log ends at entry %s"
-              .formatted(leader, leader.state.term(), index, leader.log.last()),
-          leader);
+      throw Invariant.LEADER_COMPLETENESS
+          .violated(
+              "%s leads term %d without the committed entry %d; its log ends at entry %s"
+                  .formatted(leader, leader.state.term(), index, leader.log.last()),
+              leader)
+          .about(index);
     }
   }
 
   private void requireAgreement(NodeView node, Position position, String verb) {
     Event.Entry agreed = committed.entry(position.index());
     if (agreed != null && position.term() != LogView.UNKNOWN && position.term() != agreed.term()) {
-      throw Invariant.STATE_MACHINE_SAFETY.violated(
-          "%s %s entry %s, but the committed entry at that index has term %d"
-              .formatted(node, verb, position, agreed.term()),
-          node);
+      throw Invariant.STATE_MACHINE_SAFETY
+          .violated(
+              "%s %s entry %s, but the committed entry at that index has term %d"
+                  .formatted(node, verb, position, agreed.term()),
+              node)
+          .about(position.index());
     }
   }
 
   private void requireCommittable(NodeView node, long index) {
     long term = node.state.term();
     if (!node.equals(elections.leader(term))) {
-      throw Invariant.COMMITMENT.violated(
-          "%s committed entry %d in term %d, which it does not lead; no leader has committed more than %d"
-              .formatted(node, index, term, committed.lastIndex()),
-          node);
+      throw Invariant.COMMITMENT
+          .violated(
+              "%s committed entry %d in term %d, which it does not lead; no leader has committed more than %d"
+                  .formatted(node, index, term, committed.lastIndex()),
+              node)
+          .about(index);
     }
     if (!features.contains(Feature.LOG)) {
       return;
@@ -117,26 +127,32 @@ final class Commits {
         voter -> voter >= 1 && voter <= nodes.size() && logs.hasStored(nodes.get(voter - 1), entry);
     // An entry that every voter has can't be overwritten (§5.4.2).
     if (entry.term() != term && !node.isUnanimous(hasStored)) {
-      throw Invariant.OWN_TERM_COMMITMENT.violated(
-          "%s, the leader of term %d, committed entry %s by counting its replicas"
-              .formatted(node, term, entry),
-          node);
+      throw Invariant.OWN_TERM_COMMITMENT
+          .violated(
+              "%s, the leader of term %d, committed entry %s by counting its replicas"
+                  .formatted(node, term, entry),
+              node)
+          .about(index);
     }
     if (!node.isQuorum(hasStored)
         && !(features.contains(Feature.FLEXIBLE) && node.intersectsEveryQuorum(hasStored))) {
       List<NodeView> replicas = nodes.stream().filter(each -> logs.hasStored(each, entry)).toList();
-      throw Invariant.COMMITMENT.violated(
-          "%s, the leader of term %d, committed entry %s, which is stored only on %s and not on a majority of %s"
-              .formatted(node, term, entry, replicas, node.describeVoters()),
-          node);
+      throw Invariant.COMMITMENT
+          .violated(
+              "%s, the leader of term %d, committed entry %s, which is stored only on %s and not on a majority of %s"
+                  .formatted(node, term, entry, replicas, node.describeVoters()),
+              node)
+          .about(index);
     }
     for (NodeView other : nodes) {
       if (other.isLeader() && other.state.term() > term && !other.log.covers(entry)) {
-        throw Invariant.LEADER_COMPLETENESS.violated(
-            "%s leads term %d without entry %s, which %s committed in term %d"
-                .formatted(other, other.state.term(), entry, node, term),
-            other,
-            node);
+        throw Invariant.LEADER_COMPLETENESS
+            .violated(
+                "%s leads term %d without entry %s, which %s committed in term %d"
+                    .formatted(other, other.state.term(), entry, node, term),
+                other,
+                node)
+            .about(index);
       }
     }
   }
@@ -154,17 +170,22 @@ final class Commits {
         && !isCommitUnknown
         && elections.hasHadLeader()
         && index > committed.lastIndex()) {
-      throw Invariant.STATE_MACHINE_SAFETY.violated(
-          "%s %s entry %d, but no leader has committed more than %d"
-              .formatted(node, verb, index, committed.lastIndex()),
-          node);
+      throw Invariant.STATE_MACHINE_SAFETY
+          .violated(
+              "%s %s entry %d, but no leader has committed more than %d"
+                  .formatted(node, verb, index, committed.lastIndex()),
+              node)
+          .about(index);
     }
   }
 
   void apply(NodeView node, Event.Apply entry) {
     if (entry.index() != node.applied + 1) {
-      throw Invariant.APPLY_ORDER.violated(
-          "%s applied entry %d after entry %d".formatted(node, entry.index(), node.applied), node);
+      throw Invariant.APPLY_ORDER
+          .violated(
+              "%s applied entry %d after entry %d".formatted(node, entry.index(), node.applied),
+              node)
+          .about(entry.index());
     }
     node.applied = entry.index();
     requireCommitted(node, entry.index(), "applied");
@@ -177,19 +198,23 @@ final class Commits {
           entry.hash(),
           "%s and %s applied different entries at index %d");
     } else if (agreed.hash() != entry.hash()) {
-      throw Invariant.STATE_MACHINE_SAFETY.violated(
-          "%s applied an entry at index %d that differs from the committed one"
-              .formatted(node, entry.index()),
-          node);
+      throw Invariant.STATE_MACHINE_SAFETY
+          .violated(
+              "%s applied an entry at index %d that differs from the committed one"
+                  .formatted(node, entry.index()),
+              node)
+          .about(entry.index());
     }
   }
 
   void restore(NodeView node, long index) {
     if (index < node.applied) {
-      throw Invariant.APPLY_ORDER.violated(
-          "%s had applied entry %d, and then restored a snapshot at entry %d"
-              .formatted(node, node.applied, index),
-          node);
+      throw Invariant.APPLY_ORDER
+          .violated(
+              "%s had applied entry %d, and then restored a snapshot at entry %d"
+                  .formatted(node, node.applied, index),
+              node)
+          .about(node.applied);
     }
     node.applied = index;
   }
@@ -207,8 +232,9 @@ final class Commits {
       Map<Long, Observation> seen, NodeView node, long index, long hash, String evidence) {
     Observation first = seen.putIfAbsent(index, new Observation(node, hash));
     if (first != null && first.hash() != hash) {
-      throw Invariant.STATE_MACHINE_SAFETY.violated(
-          evidence.formatted(node, first.node(), index), node, first.node());
+      throw Invariant.STATE_MACHINE_SAFETY
+          .violated(evidence.formatted(node, first.node(), index), node, first.node())
+          .about(index);
     }
   }
 
@@ -217,10 +243,13 @@ final class Commits {
         executions.putIfAbsent(
             new Command(execution.session(), execution.sequence()), execution.index());
     if (first != null && first != execution.index()) {
-      throw Invariant.EXACTLY_ONCE.violated(
-          "%s executed request %d of session %d at entry %d, but entry %d had already executed it"
-              .formatted(node, execution.sequence(), execution.session(), execution.index(), first),
-          node);
+      throw Invariant.EXACTLY_ONCE
+          .violated(
+              "%s executed request %d of session %d at entry %d, but entry %d had already executed it"
+                  .formatted(
+                      node, execution.sequence(), execution.session(), execution.index(), first),
+              node)
+          .about(first, execution.index());
     }
   }
 
@@ -235,10 +264,12 @@ final class Commits {
   void read(NodeView node, long id) {
     long required = requests.getOrDefault(id, 0L);
     if (features.contains(Feature.APPLY) && node.applied < required) {
-      throw Invariant.LINEARIZABLE_READS.violated(
-          "%s served a read after applying entry %d, but entry %d was committed before the read arrived"
-              .formatted(node, node.applied, required),
-          node);
+      throw Invariant.LINEARIZABLE_READS
+          .violated(
+              "%s served a read after applying entry %d, but entry %d was committed before the read arrived"
+                  .formatted(node, node.applied, required),
+              node)
+          .about(required);
     }
   }
 }

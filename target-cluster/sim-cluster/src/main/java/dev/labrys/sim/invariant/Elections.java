@@ -148,7 +148,9 @@ final class Elections {
   }
 
   void received(NodeView node, int from, Summary message) {
-    if (message.kind() == Summary.Kind.VOTE_REQUEST && features.contains(Feature.LOG)) {
+    if (message.kind() == Summary.Kind.VOTE_REQUEST
+        && message.index() >= 0
+        && features.contains(Feature.LOG)) {
       // Entries that are not durable have not been acknowledged, so a voter may ignore them.
       long last = features.contains(Feature.DURABLE) ? node.durableIndex : node.log.lastIndex();
       requests.merge(
@@ -196,10 +198,13 @@ final class Elections {
   private void requireUpToDate(NodeView voter, int candidate, long term) {
     Eligibility logs = requests.get(new VoteRequest(new Ballot(voter.number(), term), candidate));
     if (logs != null && !logs.isUpToDate() && !isLeader(candidate, term)) {
-      throw Invariant.VOTE_GRANTING.violated(
-          "%s, whose log ends at entry %s, voted in term %d for n%d, whose log ends at entry %s"
-              .formatted(voter, logs.voter(), term, candidate, logs.candidate()),
-          voter);
+      throw Invariant.VOTE_GRANTING
+          .violated(
+              "%s, whose log ends at entry %s, voted in term %d for n%d, whose log ends at entry %s"
+                  .formatted(voter, logs.voter(), term, candidate, logs.candidate()),
+              voter,
+              nodes.get(candidate - 1))
+          .about(logs.voter().index());
     }
   }
 

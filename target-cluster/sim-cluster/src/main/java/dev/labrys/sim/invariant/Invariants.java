@@ -1,5 +1,6 @@
 package dev.labrys.sim.invariant;
 
+import dev.labrys.sim.Envelope;
 import dev.labrys.sim.Observer;
 import dev.labrys.sim.api.AdapterException;
 import dev.labrys.sim.api.Event;
@@ -83,8 +84,9 @@ public final class Invariants implements Observer {
   }
 
   @Override
-  public void received(long nanos, int from, Output.Send message) {
-    elections.received(node(message.to()), from, message.summary());
+  public void received(long nanos, Envelope envelope) {
+    Output.Send message = envelope.message();
+    elections.received(node(message.to()), envelope.from(), message.summary());
   }
 
   @Override

@@ -79,10 +79,12 @@ final class Logs {
 
   void append(NodeView node, Event.Entry entry) {
     if (entry.index() > node.log.lastIndex() + 1) {
-      throw Invariant.LOG_MATCHING.violated(
-          "%s appended entry %d to a log that ends at entry %d"
-              .formatted(node, entry.index(), node.log.lastIndex()),
-          node);
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s appended entry %d to a log that ends at entry %d"
+                  .formatted(node, entry.index(), node.log.lastIndex()),
+              node)
+          .about(entry.index());
     }
     if (entry.equals(node.log.entry(entry.index())) && entry.index() == node.log.lastIndex()) {
       return;
@@ -106,16 +108,21 @@ final class Logs {
         of(node).created = position;
       }
     } else if (origin.hash != entry.hash()) {
-      throw Invariant.LOG_MATCHING.violated(
-          "entry %s has different contents on %s and %s".formatted(position, node, origin.creator),
-          node,
-          origin.creator);
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "entry %s has different contents on %s and %s"
+                  .formatted(position, node, origin.creator),
+              node,
+              origin.creator)
+          .about(entry.index());
     } else if (origin.previousTerm != previousTerm) {
-      throw Invariant.LOG_MATCHING.violated(
-          "entry %s follows an entry of term %d on %s, but of term %d on %s"
-              .formatted(position, previousTerm, node, origin.previousTerm, origin.creator),
-          node,
-          origin.creator);
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "entry %s follows an entry of term %d on %s, but of term %d on %s"
+                  .formatted(position, previousTerm, node, origin.previousTerm, origin.creator),
+              node,
+              origin.creator)
+          .about(entry.index(), entry.index() - 1);
     } else {
       origin.isReplicated |= !origin.creator.equals(node);
     }
@@ -126,10 +133,12 @@ final class Logs {
       return;
     }
     if (index <= node.log.snapshot().index()) {
-      throw Invariant.LOG_MATCHING.violated(
-          "%s rewrote its log from entry %d on, but its snapshot covers the entries up to %d"
-              .formatted(node, index, node.log.snapshot().index()),
-          node);
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s rewrote its log from entry %d on, but its snapshot covers the entries up to %d"
+                  .formatted(node, index, node.log.snapshot().index()),
+              node)
+          .about(index);
     }
     Obligations nodeObligations = of(node);
     if (node.isLeader() && nodeObligations.removedAsLeader == null) {
@@ -152,10 +161,12 @@ final class Logs {
 
   void compact(NodeView node, Position snapshot) {
     if (snapshot.index() < node.log.snapshot().index()) {
-      throw Invariant.APPLY_ORDER.violated(
-          "%s replaced its snapshot at entry %d with an older one at entry %d"
-              .formatted(node, node.log.snapshot().index(), snapshot.index()),
-          node);
+      throw Invariant.APPLY_ORDER
+          .violated(
+              "%s replaced its snapshot at entry %d with an older one at entry %d"
+                  .formatted(node, node.log.snapshot().index(), snapshot.index()),
+              node)
+          .about(node.log.snapshot().index());
     }
     if (!node.log.covers(snapshot)) {
       removing(node, committed.prefixOf(node.log, snapshot.index()));
@@ -205,21 +216,25 @@ final class Logs {
     if (index
         > Math.max(
             storedIndex(node), Math.min(node.state.commitIndex(), node.log.snapshot().index()))) {
-      throw Invariant.LOG_DURABILITY.violated(
-          "%s acknowledged entry %d in term %d, but has stored only the entries up to %d"
-              .formatted(node, index, message.term(), storedIndex(node)),
-          node);
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s acknowledged entry %d in term %d, but has stored only the entries up to %d"
+                  .formatted(node, index, message.term(), storedIndex(node)),
+              node)
+          .about(index);
     }
     Position entry = node.log.at(index);
     if (entry.term() == LogView.UNKNOWN) {
       return;
     }
     if (leader.isLeader() && leader.state.term() == message.term() && !leader.log.covers(entry)) {
-      throw Invariant.LOG_DURABILITY.violated(
-          "%s acknowledged entry %s to %s, the leader of term %d, which does not have that entry"
-              .formatted(node, entry, leader, message.term()),
-          node,
-          leader);
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s acknowledged entry %s to %s, the leader of term %d, which does not have that entry"
+                  .formatted(node, entry, leader, message.term()),
+              node,
+              leader)
+          .about(index);
     }
     Obligations nodeObligations = of(node);
     nodeObligations.acknowledgedIndex = Math.max(nodeObligations.acknowledgedIndex, index);
@@ -246,16 +261,19 @@ final class Logs {
     if (created != null
         && elections.hasHadLeader()
         && !node.equals(elections.leader(created.term()))) {
-      throw Invariant.LOG_MATCHING.violated(
-          "%s has entry %s, which no leader created".formatted(node, created), node);
+      throw Invariant.LOG_MATCHING
+          .violated("%s has entry %s, which no leader created".formatted(node, created), node)
+          .about(created.index());
     }
     if (nodeObligations.removedAsLeader != null
         && node.isLeader()
         && node.state.term() == nodeObligations.ledTerm) {
-      throw Invariant.LEADER_APPEND_ONLY.violated(
-          "%s, the leader of term %d, removed entry %s"
-              .formatted(node, nodeObligations.ledTerm, nodeObligations.removedAsLeader),
-          node);
+      throw Invariant.LEADER_APPEND_ONLY
+          .violated(
+              "%s, the leader of term %d, removed entry %s"
+                  .formatted(node, nodeObligations.ledTerm, nodeObligations.removedAsLeader),
+              node)
+          .about(nodeObligations.removedAsLeader.index());
     }
   }
 
@@ -263,15 +281,17 @@ final class Logs {
     String verb = node.isRecovering ? "restarted without" : "removed";
     if (node.state.term() == nodeObligations.acknowledgedInTerm
         && !node.log.covers(nodeObligations.acknowledged)) {
-      throw Invariant.LOG_DURABILITY.violated(
-          "%s acknowledged entry %s in term %d, and %s it in the same term; its log ends at entry %s"
-              .formatted(
-                  node,
-                  nodeObligations.acknowledged,
-                  nodeObligations.acknowledgedInTerm,
-                  verb,
-                  node.log.last()),
-          node);
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s acknowledged entry %s in term %d, and %s it in the same term; its log ends at entry %s"
+                  .formatted(
+                      node,
+                      nodeObligations.acknowledged,
+                      nodeObligations.acknowledgedInTerm,
+                      verb,
+                      node.log.last()),
+              node)
+          .about(nodeObligations.acknowledged.index());
     }
     // A node in an earlier term may still accept other entries from an earlier leader.
     long required =
@@ -280,10 +300,12 @@ final class Logs {
             : Math.min(
                 nodeObligations.committedBeforeRemoval, committed.lastIndexBy(node.state.term()));
     if (required > 0 && !committed.isIn(node.log, required)) {
-      throw Invariant.LOG_DURABILITY.violated(
-          "%s had stored entry %d, which is committed, and %s it; its log ends at entry %s"
-              .formatted(node, required, verb, node.log.last()),
-          node);
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s had stored entry %d, which is committed, and %s it; its log ends at entry %s"
+                  .formatted(node, required, verb, node.log.last()),
+              node)
+          .about(required);
     }
     if (node.isRecovering) {
       nodeObligations.acknowledgedIndex = required;

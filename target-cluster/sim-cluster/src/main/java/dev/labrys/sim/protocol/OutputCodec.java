@@ -59,6 +59,9 @@ final class OutputCodec {
       case Output.Fsync() -> line.word("fsync");
       case Output.Print(String text) -> line.word("print").text(text);
       case Output.Source(String location) -> line.word("source").text(location);
+      case Output.Fields(String text) -> line.word("fields").text(text);
+      case Output.Cause(long input) -> line.word("cause").number(input);
+      case Output.Estimate(Event event) -> writeEvent(event, line.word("estimate"));
       case Output.Crash(String reason) -> line.word("crash").text(reason);
       case Event event -> writeEvent(event, line);
     };
@@ -81,6 +84,9 @@ final class OutputCodec {
       case "fsync" -> new Output.Fsync();
       case "print" -> new Output.Print(line.text());
       case "source" -> new Output.Source(line.text());
+      case "fields" -> new Output.Fields(line.text());
+      case "cause" -> new Output.Cause(line.number());
+      case "estimate" -> new Output.Estimate(readEvent(line.word(), line));
       case "crash" -> new Output.Crash(line.text());
       default -> readEvent(keyword, line);
     };

@@ -1,5 +1,6 @@
 package dev.labrys.sim.invariant;
 
+import dev.labrys.sim.Envelope;
 import dev.labrys.sim.api.Event;
 import dev.labrys.sim.api.Feature;
 import dev.labrys.sim.api.Input;
@@ -64,8 +65,12 @@ final class EventScript {
       case "vote-requested" ->
           invariants.received(
               0,
-              args[0],
-              send(node, new Summary(Summary.Kind.VOTE_REQUEST, args[1], args[2], args[3], false)));
+              new Envelope(
+                  0,
+                  args[0],
+                  send(
+                      node,
+                      new Summary(Summary.Kind.VOTE_REQUEST, args[1], args[2], args[3], false))));
       default -> invariants.output(0, node, output(name, args));
     }
   }

@@ -1,0 +1,3 @@
+/* Entry point of a nightly report. */
+
+openStories().then(() => (document.documentElement.dataset.ready = "true"));

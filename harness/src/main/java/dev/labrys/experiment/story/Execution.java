@@ -1,0 +1,382 @@
+package dev.labrys.experiment.story;
+
+import dev.labrys.sim.Envelope;
+import dev.labrys.sim.Observer;
+import dev.labrys.sim.ReplicaState;
+import dev.labrys.sim.ViolationException;
+import dev.labrys.sim.api.AdapterException;
+import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Feature;
+import dev.labrys.sim.api.Input;
+import dev.labrys.sim.api.Output;
+import dev.labrys.sim.invariant.Invariants;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The recorded events of a run, grouped into [Moment]s that are linked by their [Message]s.
+///
+/// The events also pass through the invariants again, which shows where each was violated. A second
+/// set of invariants checks the adapter's estimates, and may find a violation closer to the bug.
+final class Execution implements Observer {
+  /// If there are more moments, the older half is discarded.
+  private static final int MAX_MOMENTS = 400_000;
+
+  private static final int MAX_PENDING_REQUESTS = 64;
+  private static final int MAX_RECEIPTS = 1_000;
+
+  private final Set<Feature> features;
+  private final List<Moment> moments = new ArrayList<>();
+  private final List<NodeCursor> nodes;
+  private final Map<Long, Message> messages = new HashMap<>();
+
+  /// The requests of each client call, by the time of the end.
+  private final Map<Long, List<Long>> completions = new HashMap<>();
+
+  private final Check reported;
+  private final Check estimated;
+  private @Nullable Moment lastActive;
+  private @Nullable Envelope arriving;
+  private boolean hasEstimates;
+  private long order;
+  private long sends;
+  private long deliveries;
+  private long endNanos;
+
+  /// A violation, and the moment that revealed it.
+  record Breach(ViolationException violation, Moment moment) {}
+
+  /// Where a node is in the recording.
+  private static final class NodeCursor {
+    private final Deque<Message> pendingRequests = new ArrayDeque<>();
+
+    /// The number of writes that each pending sync covers.
+    private final Deque<Long> syncs = new ArrayDeque<>();
+
+    /// The most recent messages and requests, by their position since the node started.
+    private final TreeMap<Long, Moment> receipts = new TreeMap<>();
+
+    private @Nullable Moment current;
+    private String fields = "";
+    private long writes;
+    private long syncedWrites;
+    private boolean isInFsync;
+  }
+
+  /// Checks invariants up to their first violation.
+  private final class Check {
+    private @Nullable Invariants invariants;
+    private @Nullable Breach breach;
+
+    private void accept(Consumer<Observer> event) {
+      try {
+        if (invariants != null) {
+          event.accept(invariants);
+        }
+      } catch (ViolationException e) {
+        invariants = null;
+        breach = lastActive().map(moment -> new Breach(e, moment)).orElse(null);
+      } catch (AdapterException _) {
+        invariants = null;
+      }
+    }
+  }
+
+  Execution(Set<Feature> features, int size) {
+    List<Integer> members = IntStream.rangeClosed(1, size).boxed().toList();
+    this.features = features;
+    this.nodes = members.stream().map(_ -> new NodeCursor()).toList();
+    this.reported = new Check();
+    this.estimated = new Check();
+    reported.invariants = new Invariants(features, members, size);
+    if (!features.contains(Feature.LOG)) {
+      Set<Feature> assumed = EnumSet.of(Feature.STATE, Feature.LOG);
+      features.stream().filter(Feature.MESSAGES::equals).forEach(assumed::add);
+      estimated.invariants = new Invariants(assumed, members, size);
+    }
+  }
+
+  @Override
+  public void received(long nanos, Envelope envelope) {
+    arriving = envelope;
+    check(observer -> observer.received(nanos, envelope));
+  }
+
+  @Override
+  public void input(long nanos, int node, Input input) {
+    NodeCursor cursor = nodes.get(node - 1);
+    Moment moment = begin(nanos, node, input);
+    lastActive = moment;
+    Message message = arriving == null ? null : messages.get(arriving.number());
+    arriving = null;
+    if (input instanceof Input.Start) {
+      cursor.receipts.clear();
+    } else if (input instanceof Input.Message || input instanceof Input.Request) {
+      cursor.receipts.put(cursor.receipts.isEmpty() ? 1 : cursor.receipts.lastKey() + 1, moment);
+      cursor.receipts.headMap(cursor.receipts.lastKey() - MAX_RECEIPTS).clear();
+    }
+    if (message != null) {
+      moment.received = message;
+      moment.deliveries = ++deliveries;
+      moment.isDuplicate = message.receiver != null;
+      message.receiver = Objects.requireNonNullElse(message.receiver, moment);
+      if (message.summary.isRequest()) {
+        cursor.pendingRequests.addFirst(message);
+        if (cursor.pendingRequests.size() > MAX_PENDING_REQUESTS) {
+          cursor.pendingRequests.removeLast();
+        }
+      }
+    } else if (input instanceof Input.Synced && !cursor.syncs.isEmpty()) {
+      cursor.syncedWrites = Math.max(cursor.syncedWrites, cursor.syncs.remove());
+    }
+    check(observer -> observer.input(nanos, node, input));
+  }
+
+  private Moment begin(long nanos, int node, @Nullable Input input) {
+    NodeCursor cursor = nodes.get(node - 1);
+    order += 2;
+    Moment moment =
+        new Moment(
+            order,
+            nanos,
+            node,
+            input,
+            cursor.current == null ? ReplicaState.INITIAL : cursor.current.after);
+    moment.deliveries = deliveries;
+    cursor.current = moment;
+    if (moments.size() == MAX_MOMENTS) {
+      discard(moments.subList(0, MAX_MOMENTS / 2));
+    }
+    moments.add(moment);
+    return moment;
+  }
+
+  private void discard(List<Moment> old) {
+    long end = old.getLast().order;
+    messages.values().removeIf(message -> message.sender.order <= end);
+    // Otherwise, a chain of messages would keep them all in memory.
+    for (Moment moment : old) {
+      moment.received = null;
+      moment.sent.clear();
+    }
+    old.clear();
+  }
+
+  @Override
+  public void output(long nanos, int node, Output output) {
+    NodeCursor cursor = resume(nanos, node);
+    Moment moment = Objects.requireNonNull(cursor.current);
+    switch (output) {
+      case Output.Send send -> send(nanos, cursor, moment, send);
+      case Output.Reply reply -> moment.replies.add(reply);
+      case Output.Source(String location) -> moment.source = location;
+      case Output.Fields(String text) -> cursor.fields = text;
+      case Output.Cause(long input) -> attribute(nanos, cursor, moment, input);
+      case Output.Write _ -> {
+        moment.hasWritten = true;
+        cursor.writes++;
+      }
+      case Output.Sync _ -> cursor.syncs.add(cursor.writes);
+      case Output.Fsync _ -> cursor.isInFsync = true;
+      case Output.Estimate(Event event) -> {
+        hasEstimates = true;
+        moment.after = moment.after.after(event);
+        estimated.accept(observer -> observer.output(nanos, node, withoutVote(event)));
+      }
+      case Event event -> record(moment, event);
+      case Output.SetTimer _, Output.CancelTimer _, Output.Print _, Output.Crash _ -> {}
+    }
+    reported.accept(observer -> observer.output(nanos, node, output));
+    if (output instanceof Output.Send) {
+      estimated.accept(observer -> observer.output(nanos, node, output));
+    }
+  }
+
+  /// Starts a new moment within a step, and moves the input that causes it there.
+  private void attribute(long nanos, NodeCursor cursor, Moment current, long number) {
+    Moment receipt = cursor.receipts.get(number);
+    // Outputs that precede the first attribution come from timers.
+    if (current.equals(receipt) && (current.isAttributed || !current.hasActed())) {
+      current.isAttributed = true;
+      return;
+    }
+    Moment next = begin(nanos, current.node, new Input.Timer(0));
+    next.isAttributed = true;
+    lastActive = next;
+    if (receipt == null) {
+      return;
+    }
+    next.input = receipt.input;
+    next.received = receipt.received;
+    next.isDuplicate = receipt.isDuplicate;
+    cursor.receipts.put(number, next);
+    if (!receipt.isAttributed || !receipt.hasActed()) {
+      receipt.input = new Input.Timer(0);
+      receipt.received = null;
+    }
+    if (next.received != null) {
+      next.received.receiver = next;
+    }
+  }
+
+  /// Notes that a node is executing, and therefore no longer waits for an `fsync`.
+  private NodeCursor resume(long nanos, int node) {
+    endNanos = nanos;
+    NodeCursor cursor = nodes.get(node - 1);
+    if (cursor.current == null) {
+      throw new IllegalArgumentException("n%d acts before it has started".formatted(node));
+    }
+    if (cursor.isInFsync) {
+      cursor.isInFsync = false;
+      cursor.syncedWrites = cursor.writes;
+    }
+    lastActive = cursor.current;
+    return cursor;
+  }
+
+  /// Votes are checked on messages only, because a candidate may safely give up its own.
+  private static Event withoutVote(Event event) {
+    return event instanceof Event.State(long term, _, Event.Role role, long commit)
+        ? new Event.State(term, Event.State.UNKNOWN_VOTE, role, commit)
+        : event;
+  }
+
+  private void record(Moment moment, Event event) {
+    switch (event) {
+      case Event.Apply apply when moment.firstApplied == 0 -> moment.firstApplied = apply.index();
+      case Event.Restore(long index) -> moment.restored = index;
+      case Event.Read(long request) -> moment.read = request;
+      default -> {}
+    }
+    // An estimated state says more than a reported one, but may not show an election yet.
+    ReplicaState known = moment.after;
+    if (!hasEstimates || !(event instanceof Event.State state)) {
+      moment.after = known.after(event);
+    } else if (state.role() == Event.Role.LEADER && state.term() == known.term()) {
+      moment.after =
+          known.after(
+              new Event.State(state.term(), known.vote(), state.role(), known.commitIndex()));
+    }
+  }
+
+  private void send(long nanos, NodeCursor cursor, Moment moment, Output.Send send) {
+    Message message = new Message(moment, nanos, send, cursor.fields, moment.source);
+    cursor.fields = "";
+    moment.source = "";
+    moment.sent.add(message);
+    messages.put(++sends, message);
+    // The most recent request comes first. An acknowledgment belongs to the one with its entries.
+    List<Message> requests =
+        cursor.pendingRequests.stream()
+            .filter(
+                request -> request.from() == send.to() && send.summary().answers(request.summary))
+            .toList();
+    requests.stream()
+        .filter(request -> request.equals(moment.received))
+        .findFirst()
+        .or(() ->
+            requests.stream()
+                .filter(request -> request.summary.index() < send.summary().index())
+                .findFirst())
+        .or(() -> requests.stream().findFirst())
+        .ifPresent(request -> {
+          cursor.pendingRequests.remove(request);
+          message.request = request;
+          request.response = message;
+        });
+  }
+
+  @Override
+  public void stepped(long nanos, int node) {
+    resume(nanos, node);
+    check(observer -> observer.stepped(nanos, node));
+  }
+
+  @Override
+  public void dropped(long nanos, Envelope envelope) {
+    Message message = messages.get(envelope.number());
+    if (message != null) {
+      message.isDropped = true;
+    }
+  }
+
+  @Override
+  public void crashed(long nanos, int node) {
+    NodeCursor cursor = nodes.get(node - 1);
+    begin(nanos, node, null).hasUnsyncedWrites = cursor.writes > cursor.syncedWrites;
+    cursor.pendingRequests.clear();
+    cursor.syncs.clear();
+    cursor.syncedWrites = cursor.writes;
+    check(observer -> observer.crashed(nanos, node));
+  }
+
+  @Override
+  public void lostData(long nanos, int node, boolean includesVote) {
+    check(observer -> observer.lostData(nanos, node, includesVote));
+  }
+
+  @Override
+  public void completed(long nanos, int node, long request) {
+    completions.computeIfAbsent(nanos, _ -> new ArrayList<>(1)).add(request);
+  }
+
+  private void check(Consumer<Observer> event) {
+    reported.accept(event);
+    estimated.accept(event);
+  }
+
+  /// Returns whether the nodes report something, or estimate it.
+  boolean has(Feature feature) {
+    return features.contains(feature) || (hasEstimates && feature == Feature.LOG);
+  }
+
+  /// Returns all moments, in order.
+  List<Moment> moments() {
+    return moments;
+  }
+
+  /// Returns the eventful moments up to and including `end`, the latest first.
+  Stream<Moment> until(Moment end) {
+    return moments.reversed().stream()
+        .filter(moment -> moment.order <= end.order && moment.isEventful());
+  }
+
+  /// Returns the last moment in which a node executed. A violation ends a simulation there.
+  Optional<Moment> lastActive() {
+    return Optional.ofNullable(lastActive)
+        .flatMap(last -> until(last).filter(moment -> moment.node == last.node).findFirst());
+  }
+
+  /// Returns the time at which a node last executed.
+  long endNanos() {
+    return endNanos;
+  }
+
+  Optional<Breach> breach() {
+    return Optional.ofNullable(reported.breach);
+  }
+
+  /// Returns the first violation according to the adapter's estimates, if it concerns the logs.
+  /// Roles are estimated too roughly.
+  Optional<Breach> estimatedBreach() {
+    return Optional.ofNullable(estimated.breach)
+        .filter(breach -> hasEstimates && !breach.violation().indexes().isEmpty());
+  }
+
+  /// Returns the IDs of the attempts of the client call that ended at a time.
+  List<Long> requestsCompletedAt(long nanos) {
+    return completions.getOrDefault(nanos, List.of());
+  }
+}

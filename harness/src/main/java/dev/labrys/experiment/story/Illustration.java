@@ -1,0 +1,334 @@
+package dev.labrys.experiment.story;
+
+import dev.labrys.experiment.events.Notes;
+import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
+import dev.labrys.report.Violation;
+import dev.labrys.sim.ReplicaState;
+import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Feature;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Completes the steps of a [Story] with their context, their messages and the nodes' states.
+final class Illustration {
+  /// The number of moments and of printed lines that are kept on each side of a step.
+  private static final int CONTEXT = 12;
+
+  private static final int MAX_COLUMNS = 12;
+  private static final long OUTPUT_NANOS = 500_000_000;
+
+  private final RunReport report;
+  private final RunEvents events;
+  private final Execution execution;
+  private final Slice slice;
+  private final List<Moment> moments;
+  private final long originNanos;
+  private final boolean hasMemberChanges;
+
+  /// A message and its receiver, which is null if it has not arrived.
+  private record Delivery(Message message, @Nullable Moment receiver) {}
+
+  Illustration(RunReport report, RunEvents events, Execution execution, Slice slice) {
+    this.report = report;
+    this.events = events;
+    this.execution = execution;
+    this.slice = slice;
+    this.moments = execution.moments().stream().filter(Moment::isEventful).toList();
+    this.originNanos = events.origin().monotonicNanos();
+    this.hasMemberChanges = moments.stream().anyMatch(Moment::changesMembers);
+  }
+
+  Story of(Violation violation, String rule, List<Line> selected, List<String> notes) {
+    Set<Line> all = new LinkedHashSet<>(selected);
+    Set<Moment> shown =
+        selected.stream().map(Line::moment).filter(Objects::nonNull).collect(Collectors.toSet());
+    selected.forEach(line -> addContext(line, shown, all));
+    List<Line> lines =
+        all.stream()
+            .sorted(
+                Comparator.comparingLong(this::order)
+                    .thenComparingLong(Line::nanos)
+                    .thenComparing(Line::kind))
+            .toList();
+    List<Long> indexes = columns(selected);
+    Map<Delivery, Boolean> deliveries = new LinkedHashMap<>();
+    List<Story.Step> steps = new ArrayList<>();
+    Moment[] latest = new Moment[report.run().nodes()];
+    int next = 0;
+    long delivered = 0;
+    for (Line line : lines) {
+      long order = order(line);
+      for (; next < moments.size() && moments.get(next).order <= order; next++) {
+        latest[moments.get(next).node - 1] = moments.get(next);
+      }
+      Moment moment = line.moment();
+      boolean isContext = line.kind().isContext();
+      long omitted = next == 0 || isContext ? 0 : moments.get(next - 1).deliveries - delivered;
+      delivered += omitted;
+      if (moment != null) {
+        deliveries(line, moment)
+            .forEach(delivery -> deliveries.merge(delivery, isContext, Boolean::logicalAnd));
+        omitted -= omitted > 0 && moment.received != null ? 1 : 0;
+      }
+      List<Story.Replica> replicas =
+          IntStream.range(0, latest.length)
+              .mapToObj(i ->
+                  latest[i] == null
+                      ? observed(report.nodes().get(i).name(), line.nanos(), indexes.size())
+                      : replica(latest[i], indexes))
+              .toList();
+      steps.add(
+          new Story.Step(
+              line.nanos(),
+              order,
+              line.node(),
+              line.kind(),
+              line.text(),
+              moment == null ? List.of() : details(moment),
+              omitted,
+              replicas));
+    }
+    List<Story.Message> messages =
+        deliveries.entrySet().stream()
+            .map(entry -> message(entry.getKey(), entry.getValue()))
+            .toList();
+    return new Story(violation, rule, indexes, steps, messages, notes);
+  }
+
+  /// Other events come before the moments at their time, which they may have caused.
+  private long order(Line line) {
+    if (line.moment() != null) {
+      return line.moment().order;
+    }
+    int next = position(line);
+    return next < moments.size()
+        ? moments.get(next).order - 1
+        : moments.isEmpty() ? 0 : moments.getLast().order + 1;
+  }
+
+  /// Returns the position of a line's moment, or else of the first moment after it.
+  private int position(Line line) {
+    Moment own = line.moment();
+    boolean isAfterItsTime =
+        line.kind() == Story.Kind.VIOLATION || line.kind() == Story.Kind.OUTPUT;
+    long nanos = originNanos + line.nanos() + (isAfterItsTime ? 1 : 0);
+    int low = 0;
+    for (int high = moments.size(); low < high; ) {
+      int middle = (low + high) >>> 1;
+      if (own == null ? moments.get(middle).nanos < nanos : moments.get(middle).order < own.order) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    // The state after a fault includes the crashes that it causes.
+    while (own == null
+        && low < moments.size()
+        && moments.get(low).isCrash()
+        && moments.get(low).nanos == nanos) {
+      low++;
+    }
+    return low;
+  }
+
+  private void addContext(Line line, Set<Moment> shown, Set<Line> all) {
+    int position = position(line);
+    for (Moment moment :
+        moments.subList(
+            Math.max(0, position - CONTEXT), Math.min(moments.size(), position + CONTEXT + 1))) {
+      if (shown.add(moment)) {
+        all.add(
+            new Line(
+                0,
+                moment.nanos - originNanos,
+                moment.node,
+                Story.Kind.CONTEXT,
+                Sentences.full(moment, slice, true),
+                moment));
+      }
+    }
+    IntStream.range(0, report.nodes().size())
+        .boxed()
+        .flatMap(i ->
+            report.nodes().get(i).log().stream()
+                .filter(printed -> Math.abs(printed.timeNanos() - line.nanos()) <= OUTPUT_NANOS)
+                .map(printed ->
+                    new Line(
+                        0, printed.timeNanos(), i + 1, Story.Kind.OUTPUT, printed.text(), null)))
+        .sorted(Comparator.comparingLong(printed -> Math.abs(printed.nanos() - line.nanos())))
+        .limit(2 * CONTEXT)
+        .forEach(all::add);
+  }
+
+  /// Returns the messages that a step consists of.
+  private Stream<Delivery> deliveries(Line line, Moment moment) {
+    List<Moment> receipts = new ArrayList<>(List.of(moment));
+    if (moment.isElected() && !line.kind().isContext()) {
+      receipts.addAll(slice.ballots(moment));
+    } else if (moment.after.commitIndex() > moment.before.commitIndex()
+        && line.kind() != Story.Kind.CONTEXT
+        && line.rank() <= 1) {
+      receipts.addAll(slice.acknowledgments(moment));
+    }
+    Stream<Message> others =
+        Stream.concat(
+            moment.handled().flatMap(message -> Stream.of(message, message.response)),
+            moment.sent.stream().filter(_ -> line.kind() != Story.Kind.EVENT));
+    return Stream.concat(
+        receipts.stream()
+            .filter(receipt -> receipt.received != null)
+            .map(receipt -> new Delivery(Objects.requireNonNull(receipt.received), receipt)),
+        others
+            .filter(Objects::nonNull)
+            .filter(message -> !message.equals(moment.received))
+            .map(message -> new Delivery(message, message.receiver)));
+  }
+
+  private Story.Message message(Delivery delivery, boolean isContext) {
+    Message message = delivery.message();
+    Moment receiver = delivery.receiver();
+    String fate =
+        receiver != null
+            ? "received by n%d at %s"
+                .formatted(message.to, Sentences.seconds(receiver.nanos - originNanos))
+            : (message.isDropped ? "lost on its way to n" : "still on its way to n") + message.to;
+    return new Story.Message(
+        message.from(),
+        message.to,
+        message.sender.order,
+        receiver != null
+            ? receiver.order
+            : message.isDropped ? Story.Message.LOST : Story.Message.IN_FLIGHT,
+        Sentences.kind(message.summary),
+        Stream.of(
+                Sentences.name(message),
+                "sent by n%d at %s, %s"
+                    .formatted(
+                        message.from(), Sentences.seconds(message.sentNanos - originNanos), fate),
+                message.fields,
+                message.source)
+            .filter(text -> !text.isEmpty())
+            .toList(),
+        isContext);
+  }
+
+  /// Returns what the adapter has said about the code and the messages of a moment.
+  private static List<String> details(Moment moment) {
+    Stream<String> messages =
+        Stream.concat(moment.handled(), moment.sent.stream())
+            .filter(message -> !(message.fields + message.source).isEmpty())
+            .map(message ->
+                "%s n%d->n%d %s%s"
+                    .formatted(
+                        Sentences.kind(message.summary),
+                        message.from(),
+                        message.to,
+                        message.fields,
+                        message.source.isEmpty() ? "" : " from " + message.source));
+    return Stream.concat(
+            messages.limit(4),
+            Stream.of(moment.source).filter(text -> !text.isEmpty()).map(source -> "in " + source))
+        .toList();
+  }
+
+  /// Chooses the entries to show: those of the violation, those that the steps change, and their
+  /// neighbors.
+  private List<Long> columns(List<Line> selected) {
+    if (!execution.has(Feature.LOG) || moments.isEmpty()) {
+      return List.of();
+    }
+    long max = moments.stream().mapToLong(moment -> moment.after.log().lastIndex()).max().orElse(0);
+    Set<Long> wanted = new LinkedHashSet<>(slice.indexes());
+    slice.indexes().forEach(index -> wanted.addAll(List.of(index - 1, index + 1)));
+    Set<Integer> nodes = new HashSet<>();
+    moments.reversed().stream()
+        .filter(moment -> nodes.add(moment.node))
+        .limit(report.run().nodes())
+        .forEach(moment ->
+            wanted.addAll(List.of(moment.after.log().lastIndex(), moment.after.commitIndex())));
+    selected.stream()
+        .map(Line::moment)
+        .filter(moment -> moment != null && moment.changesLog())
+        .forEach(moment ->
+            wanted.addAll(
+                List.of(
+                    moment.after.log().lastIndex(),
+                    moment.before.log().commonPrefix(moment.after.log()) + 1)));
+    while (wanted.size() < MAX_COLUMNS) {
+      List.copyOf(wanted).forEach(index -> wanted.add(index - 1));
+    }
+    return wanted.stream()
+        .filter(index -> index >= 1 && index <= max)
+        .distinct()
+        .limit(MAX_COLUMNS)
+        .sorted()
+        .toList();
+  }
+
+  private Story.Replica replica(Moment moment, List<Long> indexes) {
+    ReplicaState state = moment.after;
+    ReplicaState.Log log = state.log();
+    Event.Members members = state.members();
+    boolean hasState = state.state() != null;
+    return new Story.Replica(
+        moment.isCrash() ? "down" : hasState ? Sentences.role(state.role()) : "",
+        hasState ? state.term() : -1,
+        state.vote(),
+        state.commitIndex(),
+        execution.has(Feature.APPLY) ? state.applied() : -1,
+        execution.has(Feature.DURABLE) && !moment.isStart() && state.durable() > 0
+            ? state.durable()
+            : -1,
+        execution.has(Feature.LOG) ? log.lastIndex() : -1,
+        hasMemberChanges && members != null ? Sentences.voters(members) : "",
+        indexes.stream()
+            .map(index ->
+                index <= log.snapshotIndex()
+                    ? Story.Replica.COMPACTED
+                    : index > log.lastIndex() ? Story.Replica.ABSENT : log.termAt(index))
+            .toList());
+  }
+
+  /// Returns the last status of a node that was observed by polling.
+  private Story.Replica observed(String node, long nanos, int columns) {
+    Notes.Note.Observed seen =
+        events.samples().stream()
+            .filter(sample -> sample.nanos() <= nanos && sample.seen().node().equals(node))
+            .map(RunEvents.StatusSample::seen)
+            .reduce((_, later) -> later)
+            .orElse(new Notes.Note.Observed(node, Notes.ObservedState.UNKNOWN));
+    String role =
+        switch (seen.state()) {
+          case LEADS -> "leader";
+          case FOLLOWS -> "follower";
+          case SILENT -> "unresponsive";
+          case PAUSED -> "paused";
+          case DOWN -> "down";
+          case UNKNOWN -> "";
+        };
+    return new Story.Replica(
+        role,
+        seen.hasStatus() ? seen.term() : -1,
+        -1,
+        -1,
+        -1,
+        -1,
+        -1,
+        "",
+        Collections.nCopies(columns, Story.Replica.ABSENT));
+  }
+}

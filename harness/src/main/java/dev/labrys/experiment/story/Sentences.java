@@ -1,0 +1,372 @@
+package dev.labrys.experiment.story;
+
+import dev.labrys.sim.ReplicaState;
+import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Input;
+import dev.labrys.sim.api.Output;
+import dev.labrys.sim.api.Summary;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Describes moments and messages in the terms of the Raft paper.
+final class Sentences {
+  private final Moment moment;
+  private final ReplicaState before;
+  private final ReplicaState after;
+  private final List<String> clauses = new ArrayList<>();
+
+  private final Slice slice;
+  private final boolean isBrief;
+
+  private Sentences(Moment moment, Slice slice, boolean isBrief) {
+    this.slice = slice;
+    this.isBrief = isBrief;
+    this.moment = moment;
+    this.before = moment.before;
+    this.after = moment.after;
+  }
+
+  /// Describes everything that a node did.
+  ///
+  /// @param showsWrites whether to mention writes to disk
+  static String full(Moment moment, Slice slice, boolean showsWrites) {
+    return new Sentences(moment, slice, false).describe(showsWrites);
+  }
+
+  /// Like [#full], without the routine actions that nothing in the slice depends on.
+  static String brief(Moment moment, Slice slice, boolean showsWrites) {
+    return new Sentences(moment, slice, true).describe(showsWrites);
+  }
+
+  private String describe(boolean showsWrites) {
+    if (moment.isStart()) {
+      return start();
+    }
+    addInput();
+    addRole();
+    addLog();
+    addStateMachine();
+    addIf(showsWrites && moment.hasWritten, "writes to disk");
+    addMessages();
+    Message received = moment.received;
+    boolean isOtherTerm =
+        received != null
+            && received.summary.term() > 0
+            && received.summary.term() != moment.before.term();
+    return "n%d%s %s."
+        .formatted(
+            moment.node,
+            isOtherTerm
+                ? " (%s in term %d)".formatted(role(moment.before.role()), moment.before.term())
+                : "",
+            clauses.isEmpty() ? "runs" : join(clauses));
+  }
+
+  private void addIf(boolean condition, String clause) {
+    if (condition) {
+      clauses.add(clause);
+    }
+  }
+
+  private String start() {
+    if (before.equals(ReplicaState.INITIAL)) {
+      return "n%d starts.".formatted(moment.node);
+    }
+    String recovered = persistent(after);
+    String lost = persistent(before);
+    String applied =
+        moment.firstApplied > 0
+            ? " It applies %s.".formatted(range(moment.firstApplied, after.applied()))
+            : "";
+    return "n%d restarts with %s%s%s.%s%s"
+        .formatted(
+            moment.node,
+            recovered,
+            after.commitIndex() > after.log().snapshotIndex()
+                ? ", and commit index " + after.commitIndex()
+                : "",
+            moment.restored > 0
+                ? ", and restores its state machine at entry " + moment.restored
+                : "",
+            recovered.equals(lost) ? "" : " Before the crash, it had %s.".formatted(lost),
+            applied);
+  }
+
+  private static String persistent(ReplicaState state) {
+    ReplicaState.Log log = state.log();
+    List<String> parts = new ArrayList<>(List.of("term " + state.term()));
+    if (state.vote() != Event.State.UNKNOWN_VOTE) {
+      parts.add(state.vote() == Event.State.NO_VOTE ? "no vote" : "a vote for n" + state.vote());
+    }
+    if (log.snapshotIndex() > 0) {
+      parts.add("a snapshot at entry " + log.snapshotIndex());
+    }
+    if (log.lastIndex() > log.snapshotIndex()) {
+      parts.add(entries(log, log.snapshotIndex() + 1, log.lastIndex()));
+    }
+    return join(parts);
+  }
+
+  private void addInput() {
+    Message message = moment.received;
+    if (message != null) {
+      long delayNanos = moment.nanos - message.sentNanos;
+      addIf(
+          !isBrief
+              || !moment.isElected()
+              || delayNanos > Slice.LATE_NANOS
+              || message.summary.term() != before.term()
+              || !message.summary.isOk(),
+          "receives %s%s from n%d%s"
+              .formatted(
+                  moment.isDuplicate ? "a duplicate of " : "",
+                  name(message),
+                  message.from(),
+                  delayNanos > Slice.LATE_NANOS
+                      ? " (sent %s earlier)".formatted(seconds(delayNanos))
+                      : ""));
+      return;
+    }
+    switch (moment.input) {
+      case null -> clauses.add("crashes");
+      case Input.Request(_, byte[] data) ->
+          clauses.add(
+              data.length == 0
+                  ? "receives a client request"
+                  : "receives the request '%s'"
+                      .formatted(new String(data, StandardCharsets.US_ASCII)));
+      case Input.SetMembers(_, List<Integer> voters) ->
+          clauses.add("is asked to make %s the voters".formatted(names(voters)));
+      case Input.Transfer(_, int target) ->
+          clauses.add("is asked to transfer leadership to n" + target);
+      case Input.TakeSnapshot _ -> clauses.add("is asked to take a snapshot");
+      case Input.Synced _ ->
+          clauses.add(
+              after.durable() > before.durable()
+                  ? "has synced its log up to entry " + after.durable()
+                  : "completes a sync");
+      case Input.Timer _, Input.Message _ ->
+          addIf(
+              (after.term() > before.term() && after.role() == Event.Role.CANDIDATE)
+                  || moment.sends(summary -> summary.kind() == Summary.Kind.PREVOTE_REQUEST),
+              "times out");
+      case Input.Start _, Input.Stop _ -> {}
+    }
+  }
+
+  private void addRole() {
+    boolean isNewTerm = before.term() != after.term();
+    if (moment.isElected()) {
+      List<Integer> voters =
+          slice.ballots(moment).stream()
+              .map(ballot -> Objects.requireNonNull(ballot.received))
+              .filter(ballot -> ballot.summary.isOk())
+              .map(Message::from)
+              .distinct()
+              .toList();
+      // A lab node is only seen to lead when it acts as a leader.
+      String verb = moment.input instanceof Input.Request ? "is by now" : "becomes";
+      clauses.add(
+          "%s the leader of term %d%s"
+              .formatted(
+                  verb, after.term(), voters.isEmpty() ? "" : " with votes from " + names(voters)));
+    } else if (before.role() != after.role()
+        || (isNewTerm && after.role() != Event.Role.FOLLOWER)) {
+      clauses.add("becomes a %s in term %d".formatted(role(after.role()), after.term()));
+    } else {
+      addIf(isNewTerm, "moves to term " + after.term());
+    }
+    addIf(
+        !isNewTerm && before.vote() > 0 && after.vote() == Event.State.NO_VOTE,
+        "clears its vote for n" + before.vote());
+    addIf(
+        after.vote() > 0
+            && after.vote() != moment.node
+            && (isNewTerm || after.vote() != before.vote()),
+        "records a vote for n" + after.vote());
+    Event.Members members = after.members();
+    if (moment.changesMembers() && members != null) {
+      clauses.add("switches to " + voters(members));
+    }
+  }
+
+  static String voters(Event.Members members) {
+    return members.outgoing().isEmpty()
+        ? "voters " + braces(members.voters())
+        : "joint voters old %s, new %s"
+            .formatted(braces(members.outgoing()), braces(members.voters()));
+  }
+
+  private static String braces(List<Integer> nodes) {
+    return nodes.stream().map(node -> "n" + node).collect(Collectors.joining(" ", "{", "}"));
+  }
+
+  private void addLog() {
+    ReplicaState.Log old = before.log();
+    ReplicaState.Log log = after.log();
+    long kept = Math.max(old.commonPrefix(log), log.snapshotIndex());
+    if (log.snapshotIndex() != old.snapshotIndex()) {
+      boolean isInstalled = moment.restored >= 0 || moment.receives(Summary.Kind.SNAPSHOT_REQUEST);
+      clauses.add(
+          "%s a snapshot at %s"
+              .formatted(
+                  isInstalled ? "installs" : "takes",
+                  entries(log, log.snapshotIndex(), log.snapshotIndex())));
+    }
+    if (kept < old.lastIndex()) {
+      clauses.add("removes " + entries(old, kept + 1, old.lastIndex()));
+    }
+    if (kept < log.lastIndex()) {
+      clauses.add("appends " + entries(log, kept + 1, log.lastIndex()));
+    }
+  }
+
+  private void addStateMachine() {
+    long commit = after.commitIndex();
+    addIf(
+        before.commitIndex() >= 0 && commit != before.commitIndex(),
+        "moves its commit index from %d to %d".formatted(before.commitIndex(), commit));
+    addIf(
+        moment.restored >= 0,
+        "restores its state machine from a snapshot at entry " + moment.restored);
+    addIf(
+        moment.firstApplied > 0
+            && (!isBrief
+                || clauses.isEmpty()
+                || slice.indexes().stream().anyMatch(moment::applies)),
+        "applies " + range(moment.firstApplied, after.applied()));
+    addIf(moment.read != 0, "serves a read");
+  }
+
+  private void addMessages() {
+    Map<String, List<Integer>> targets = new LinkedHashMap<>();
+    for (Message message : moment.sent) {
+      Message request = message.request;
+      if (request == null) {
+        if (!isBrief || clauses.isEmpty() || slice.dependsOn(message)) {
+          targets.computeIfAbsent(name(message), _ -> new ArrayList<>()).add(message.to);
+        }
+      } else {
+        clauses.add(
+            request.equals(moment.received)
+                ? verb(message)
+                : "answers %s from n%d with %s"
+                    .formatted(name(request), request.from(), name(message)));
+      }
+    }
+    targets.forEach((name, nodes) -> clauses.add("sends %s to %s".formatted(name, names(nodes))));
+    Message response = moment.received == null ? null : moment.received.response;
+    if (response != null && response.sender.order > moment.order) {
+      clauses.add((isBrief ? "" : "later ") + verb(response));
+    }
+    moment.replies.stream()
+        .map(Output.Reply::result)
+        .filter(result -> !isBrief || result != Output.Result.OK)
+        .distinct()
+        .forEach(result ->
+            clauses.add(
+                switch (result) {
+                  case OK -> "replies to a client";
+                  case FAIL -> "tells a client that its request failed";
+                  case REDIRECT -> "tells a client that it is not the leader";
+                  case UNKNOWN -> "tells a client that the outcome is unknown";
+                }));
+  }
+
+  private static String verb(Message response) {
+    Summary summary = response.summary;
+    return switch (summary.kind()) {
+      case VOTE_RESPONSE, PREVOTE_RESPONSE -> summary.isOk() ? "grants it" : "denies it";
+      case APPEND_RESPONSE ->
+          !summary.isOk()
+              ? "rejects it"
+              : summary.index() > 0 ? "acknowledges entry " + summary.index() : "accepts it";
+      default -> "responds";
+    };
+  }
+
+  /// Returns a message with its most important fields.
+  static String name(Message message) {
+    Summary summary = message.summary;
+    String position =
+        switch (summary.kind()) {
+          case PREVOTE_REQUEST, VOTE_REQUEST, SNAPSHOT_REQUEST -> "last entry";
+          case APPEND_REQUEST -> "after entry";
+          default -> "";
+        };
+    List<String> fields = new ArrayList<>();
+    if (summary.term() > 0) {
+      fields.add("term " + summary.term());
+    }
+    if (!position.isEmpty() && summary.index() >= 0) {
+      fields.add("%s %d of term %d".formatted(position, summary.index(), summary.logTerm()));
+    }
+    String kind = kind(summary);
+    String article =
+        summary.isRequest() || summary.kind() == Summary.Kind.TIMEOUT_NOW
+            ? ""
+            : message.isAcknowledgment() ? "an " : "a ";
+    return article + kind + (fields.isEmpty() ? "" : " (" + String.join(", ", fields) + ")");
+  }
+
+  /// Returns the label of a message's arrow.
+  static String kind(Summary summary) {
+    return switch (summary.kind()) {
+      case PREVOTE_REQUEST -> "PreVote";
+      case PREVOTE_RESPONSE -> summary.isOk() ? "pre-vote" : "denied pre-vote";
+      case VOTE_REQUEST -> "RequestVote";
+      case VOTE_RESPONSE -> summary.isOk() ? "vote" : "denied vote";
+      case APPEND_REQUEST -> "AppendEntries";
+      case APPEND_RESPONSE ->
+          !summary.isOk()
+              ? "rejection"
+              : summary.index() > 0 ? "ack of entry " + summary.index() : "ack";
+      case SNAPSHOT_REQUEST -> "InstallSnapshot";
+      case SNAPSHOT_RESPONSE -> "snapshot response";
+      case TIMEOUT_NOW -> "TimeoutNow";
+      case OTHER -> "message";
+    };
+  }
+
+  private static String entries(ReplicaState.Log log, long from, long to) {
+    long first = log.termAt(from);
+    long last = log.termAt(to);
+    return range(from, to)
+        + (last == 0
+            ? ""
+            : first == last
+                ? " (term %d)".formatted(last)
+                : " (terms %d to %d)".formatted(first, last));
+  }
+
+  private static String range(long from, long to) {
+    return from >= to ? "entry " + from : "entries %d to %d".formatted(from, to);
+  }
+
+  static String role(Event.Role role) {
+    return role == Event.Role.PRECANDIDATE ? "pre-candidate" : role.name().toLowerCase(Locale.ROOT);
+  }
+
+  static String names(Collection<Integer> nodes) {
+    return join(nodes.stream().distinct().sorted().map(node -> "n" + node).toList());
+  }
+
+  static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+  }
+
+  private static String join(List<String> parts) {
+    return parts.size() <= 1
+        ? String.join("", parts)
+        : String.join(", ", parts.subList(0, parts.size() - 1))
+            + (parts.size() > 2 ? ", and " : " and ")
+            + parts.getLast();
+  }
+}

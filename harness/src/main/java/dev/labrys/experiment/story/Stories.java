@@ -1,0 +1,414 @@
+package dev.labrys.experiment.story;
+
+import dev.labrys.cluster.NodeId;
+import dev.labrys.experiment.events.RecordedFault;
+import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.history.Operation;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
+import dev.labrys.report.Violation;
+import dev.labrys.sim.ViolationException;
+import dev.labrys.sim.api.Feature;
+import dev.labrys.sim.invariant.Invariant;
+import dev.labrys.sim.protocol.EventFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Selects the steps of a [Story]: from the nodes' events if the run has them, and otherwise from
+/// its faults, leaders and operations alone.
+public final class Stories {
+  private static final int MAX_STEPS = 15;
+  private static final int MAX_OPERATIONS = 4;
+  private static final int MAX_ERRORS = 4;
+  private static final int MAX_FAILED_OPERATIONS = 100;
+
+  /// Steps with a higher rank are left out even if there is room.
+  private static final int MAX_RANK = 5;
+
+  /// How long a fault is assumed to matter after it was healed.
+  private static final long AFTERMATH_NANOS = 2_000_000_000L;
+
+  private final RunReport report;
+  private final RunEvents events;
+  private final Violation violation;
+  private final Execution execution;
+  private final Slice slice;
+
+  /// The time of the start of the history, on the clock of the events.
+  private final long originNanos;
+
+  private final List<Line> lines = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final Map<Moment, Story.Kind> kinds = new HashMap<>();
+  private final Map<Moment, String> remarks = new HashMap<>();
+
+  private Stories(RunReport report, Violation violation, RunFolder folder) throws IOException {
+    int nodes = report.run().nodes();
+    this.report = report;
+    this.events = RunEvents.of(report.history());
+    this.violation = violation;
+    this.originNanos = events.origin().monotonicNanos();
+    Optional<Execution> recorded =
+        Files.isRegularFile(folder.events(), LinkOption.NOFOLLOW_LINKS)
+            ? EventFile.read(
+                folder.events(),
+                nodes,
+                originNanos + violation.timeNanos(),
+                features -> new Execution(features, nodes))
+            : Optional.empty();
+    this.execution = recorded.orElseGet(() -> new Execution(Set.of(), nodes));
+    this.slice = new Slice(execution);
+  }
+
+  /// Returns the story of one of a run's violations.
+  ///
+  /// @param errors the errors that clients got, by the index of the operation
+  public static Story of(
+      RunReport report, Violation violation, RunFolder folder, Map<Integer, String> errors)
+      throws IOException {
+    return new Stories(report, violation, folder).select(errors);
+  }
+
+  private Story select(Map<Integer, String> errors) {
+    // If the recording ends too early, its last event is not the violation.
+    Optional<Moment> last =
+        execution
+            .lastActive()
+            .filter(_ -> execution.endNanos() == originNanos + violation.timeNanos());
+    List<Operation> operations = operations();
+    if (violation.kind().isLiveness()) {
+      addStall(errors);
+    } else if (!operations.isEmpty()) {
+      for (int i = 0; i < operations.size(); i++) {
+        addOperation(operations.get(i), operations.size() - 1 - i);
+      }
+      addFailedWrites(operations);
+    } else if (last.isPresent()) {
+      addBreach(last.get());
+    } else {
+      addEnd();
+    }
+    execution
+        .estimatedBreach()
+        .filter(_ -> violation.kind().isLiveness() || !slice.indexes().isEmpty())
+        .ifPresent(this::addCause);
+
+    addMoments();
+    addFaults();
+    if (!execution.has(Feature.STATE)) {
+      addLeaders();
+    }
+    List<Line> steps =
+        lines.stream()
+            .filter(line -> line.rank() <= MAX_RANK)
+            .sorted(Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos()))
+            .limit(MAX_STEPS)
+            .toList();
+    return new Illustration(report, events, execution, slice).of(violation, rule(), steps, notes);
+  }
+
+  private String rule() {
+    return switch (violation.kind()) {
+      case INVARIANT ->
+          Invariant.titled(violation.property())
+              .map(Invariant::rule)
+              .orElse("This property is checked by the system's adapter.");
+      case LOST_WRITE ->
+          "An acknowledged write is committed, and a committed entry is never lost (Raft paper,"
+              + " §5.4).";
+      case ABORTED_READ ->
+          "A request that was reported as failed never takes effect (Raft paper, §8).";
+      case STALE_READ ->
+          "A read reflects every write that completed before it began (Raft paper, §8).";
+      case INCONSISTENT_HISTORY ->
+          "Each operation takes effect once, between its call and its response (Raft paper, §8).";
+      case FAILED_RESTART ->
+          "A node that has stopped recovers from its stable storage (Raft paper, §2).";
+      case CRASH ->
+          "A node keeps running when messages are lost, late or duplicated, and when others fail"
+              + " (Raft paper, §2).";
+      case UNAVAILABLE, FAILED_ADMIN_OPERATION ->
+          "A cluster is available whenever a majority is running and connected (Raft paper, §2).";
+      case STUCK_REPLICA ->
+          "A leader retries until all followers have stored and applied all entries (Raft paper,"
+              + " §5.3).";
+    };
+  }
+
+  /// Returns the operations that contradict each other, in the order in which they ended.
+  private List<Operation> operations() {
+    List<Operation> all =
+        report.findings().stream()
+            .filter(finding -> finding.violation().equals(Optional.of(violation)))
+            .flatMap(finding -> finding.operations().stream())
+            .filter(operation -> operation.callTime() <= violation.timeNanos())
+            .sorted(Comparator.comparingLong(this::endNanos))
+            .toList();
+    return all.subList(Math.max(0, all.size() - MAX_OPERATIONS), all.size());
+  }
+
+  private long endNanos(Operation operation) {
+    return operation.returnTime() > violation.timeNanos()
+        ? operation.callTime()
+        : operation.returnTime();
+  }
+
+  /// Adds the last operation on the same key that failed although it had been appended.
+  private void addFailedWrites(List<Operation> operations) {
+    report.history().operations().reversed().stream()
+        .filter(operation ->
+            operation.outcome() instanceof Outcome.Failed
+                && operation.key().equals(operations.getLast().key())
+                && !operations.contains(operation))
+        .filter(operation ->
+            operation.returnTime() >= operations.getFirst().callTime()
+                && operation.returnTime() <= violation.timeNanos())
+        .limit(MAX_FAILED_OPERATIONS)
+        .filter(operation -> attempts(operation).stream().anyMatch(slice::isAppended))
+        .findFirst()
+        .ifPresent(operation -> addOperation(operation, 1));
+  }
+
+  private List<Long> attempts(Operation operation) {
+    return execution.requestsCompletedAt(originNanos + operation.returnTime());
+  }
+
+  /// @param rank 0 for the operation that proves the violation
+  private void addOperation(Operation operation, int rank) {
+    String call =
+        operation.input().isNil()
+            ? operation.function()
+            : operation.function() + " " + operation.input().brief();
+    String outcome =
+        operation.returnTime() > violation.timeNanos()
+            ? "is pending"
+            : switch (operation.outcome()) {
+              case Outcome.Ok(Value output) ->
+                  output.isNil() && !operation.function().equals("read")
+                      ? "succeeds"
+                      : "returns " + output.brief();
+              case Outcome.Failed _ -> "fails";
+              case Outcome.Unknown _ -> "has an unknown outcome";
+            };
+    String text =
+        "Client %d: %s, called at %s, %s."
+            .formatted(operation.process(), call, Sentences.seconds(operation.callTime()), outcome);
+    Story.Kind kind = rank == 0 ? Story.Kind.VIOLATION : Story.Kind.EVENT;
+    Optional<Moment> reply = slice.operation(attempts(operation), rank);
+    if (reply.isPresent()) {
+      slice.add(reply.get(), 0);
+      kinds.merge(reply.get(), kind, (old, _) -> rank == 0 ? kind : old);
+      remarks.merge(reply.get(), " " + text, String::concat);
+    } else {
+      lines.add(new Line(0, endNanos(operation), 0, kind, text, null));
+    }
+  }
+
+  /// Adds a violation that has ended a simulation.
+  private void addBreach(Moment end) {
+    Optional<ViolationException> breach = execution.breach().map(Execution.Breach::violation);
+    slice.explain(
+        end,
+        breach.map(ViolationException::nodes).orElse(List.of()),
+        breach.map(ViolationException::indexes).orElse(List.of(end.after.log().lastIndex())),
+        0);
+    if (breach.isEmpty()) {
+      // Nothing says what a crash or the adapter's own check depends on.
+      slice.recent(end, end.node, moment -> moment.changesLog() || moment.changesRole(), 4, 2);
+    }
+    kinds.put(end, Story.Kind.VIOLATION);
+    if (violation.kind() == Violation.Kind.CRASH) {
+      remarks.put(end, " Then it crashes.");
+    }
+  }
+
+  private void addCause(Execution.Breach breach) {
+    ViolationException cause = breach.violation();
+    slice.explain(breach.moment(), cause.nodes(), cause.indexes(), -1);
+    kinds.putIfAbsent(breach.moment(), Story.Kind.CAUSE);
+    remarks.merge(
+        breach.moment(),
+        " According to the node's fields, this violates %s: %s."
+            .formatted(cause.property(), cause.evidence()),
+        String::concat);
+  }
+
+  private void addEnd() {
+    String text =
+        violation.kind() == Violation.Kind.INVARIANT
+            ? violation.title() + " is violated."
+            : "Violation: %s.".formatted(violation.title());
+    lines.add(new Line(0, violation.timeNanos(), 0, Story.Kind.VIOLATION, text, null));
+  }
+
+  /// Adds the cycle in which the cluster is stuck, and how each node got into its state.
+  private void addStall(Map<Integer, String> errors) {
+    long end = violation.timeNanos();
+    long bound =
+        report.availability() instanceof RunReport.Availability.Measured measured
+            ? measured.boundNanos()
+            : end;
+    long from = Math.max(0, end - bound * 2 / 3);
+    addEnd();
+    execution
+        .lastActive()
+        .ifPresent(last -> {
+          Cycle cycle = Cycle.of(execution, originNanos + from, report.run().nodes());
+          cycle
+              .steps()
+              .forEach((moment, alike) -> {
+                slice.add(moment, 1);
+                kinds.put(moment, Story.Kind.REPEATED);
+                remarks.put(
+                    moment,
+                    " (%,d times, on %s)"
+                        .formatted(
+                            alike.size(),
+                            Sentences.names(alike.stream().map(each -> each.node).toList())));
+              });
+          if (!cycle.notes().isEmpty()) {
+            notes.add(
+                "From %s on, %s."
+                    .formatted(Sentences.seconds(from), String.join("; ", cycle.notes())));
+          }
+          execution
+              .until(last)
+              .filter(moment -> moment.nanos < originNanos + from)
+              .findFirst()
+              .ifPresent(slice::lastProgress);
+        });
+    Map<String, Long> counts =
+        report.history().operations().stream()
+            .filter(operation -> operation.returnTime() >= from && operation.returnTime() <= end)
+            .collect(
+                Collectors.groupingBy(
+                    operation ->
+                        operation.function()
+                            + (operation.isOk()
+                                ? " succeeded"
+                                : ": "
+                                    + errors.getOrDefault(operation.index(), "no error message")),
+                    TreeMap::new,
+                    Collectors.counting()));
+    notes.add(
+        "Client operations from %s on: %s."
+            .formatted(
+                Sentences.seconds(from),
+                counts.isEmpty()
+                    ? "none completed"
+                    : counts.entrySet().stream()
+                        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                        .limit(MAX_ERRORS)
+                        .map(count -> "%,d x %s".formatted(count.getValue(), count.getKey()))
+                        .collect(Collectors.joining("; "))));
+  }
+
+  private void addMoments() {
+    boolean showsWrites =
+        slice.ranks().entrySet().stream()
+            .anyMatch(entry -> entry.getKey().isCrash() && entry.getValue() <= 2);
+    slice
+        .ranks()
+        .forEach((moment, rank) -> {
+          long nanos = moment.nanos - originNanos;
+          String text =
+              moment.isCrash()
+                  ? FaultSentences.crash(
+                          events.faults(), NodeId.numbered(moment.node).name(), nanos)
+                      + (moment.hasUnsyncedWrites ? ", with writes that are not synced." : ".")
+                  : kinds.containsKey(moment)
+                      ? Sentences.full(moment, slice, showsWrites)
+                      : Sentences.brief(moment, slice, showsWrites);
+          Story.Kind kind =
+              kinds.getOrDefault(moment, moment.isCrash() ? Story.Kind.FAULT : Story.Kind.EVENT);
+          lines.add(
+              new Line(
+                  kinds.containsKey(moment)
+                      ? Math.min(rank, kind == Story.Kind.REPEATED ? 1 : -1)
+                      : rank,
+                  nanos,
+                  moment.node,
+                  kind,
+                  text + remarks.getOrDefault(moment, ""),
+                  moment));
+        });
+  }
+
+  /// Adds the faults that were active during the steps, or shortly before them.
+  private void addFaults() {
+    List<Line> core = lines.stream().filter(line -> line.rank() <= 2).toList();
+    long from = core.stream().mapToLong(Line::nanos).min().orElseThrow();
+    long end = core.stream().mapToLong(Line::nanos).max().orElseThrow();
+    boolean hasEvents = execution.lastActive().isPresent();
+    for (FaultSentences.Sentence sentence :
+        FaultSentences.of(events.faults(), report.run().nodes())) {
+      RecordedFault fault = sentence.fault();
+      boolean isActive =
+          core.stream()
+              .anyMatch(line ->
+                  fault.startNanos() <= line.nanos() && line.nanos() <= fault.healedNanos());
+      boolean isRecent = fault.healedNanos() >= from - AFTERMATH_NANOS;
+      // The nodes' own events show their crashes and restarts, unless they are not in the slice.
+      boolean isShown =
+          hasEvents
+              && FaultSentences.stopsProcess(fault)
+              && lines.stream()
+                  .anyMatch(line ->
+                      line.moment() != null
+                          && line.rank() <= 2
+                          && line.nanos() == sentence.nanos()
+                          && (line.moment().isCrash() || line.moment().isStart()));
+      if (sentence.nanos() <= end && !isShown && (isRecent || !hasEvents)) {
+        int rank = isActive ? 2 : isRecent ? 4 : MAX_RANK;
+        lines.add(
+            new Line(
+                rank + (sentence.isHealing() ? 1 : 0),
+                sentence.nanos(),
+                0,
+                Story.Kind.FAULT,
+                sentence.text(),
+                null));
+      }
+    }
+  }
+
+  /// Adds the leaders that were observed by polling, from the one before the first step on.
+  private void addLeaders() {
+    long from =
+        lines.stream().filter(line -> line.rank() <= 0).mapToLong(Line::nanos).min().orElseThrow();
+    List<RunReport.LeaderTerm> terms =
+        report.leaderTerms().stream()
+            .filter(term -> term.interval().fromNanos() <= violation.timeNanos())
+            .toList();
+    Set<String> seen = new HashSet<>();
+    for (int i = 0; i < terms.size(); i++) {
+      RunReport.LeaderTerm term = terms.get(i);
+      boolean isCurrent = i + 2 >= terms.size() || terms.get(i + 1).interval().fromNanos() >= from;
+      String text = "%s is seen to lead term %d.".formatted(term.node(), term.term());
+      if (seen.add(text)) {
+        lines.add(
+            new Line(
+                isCurrent ? 2 : MAX_RANK,
+                term.interval().fromNanos(),
+                report.nodes().stream().map(RunReport.Node::name).toList().indexOf(term.node()) + 1,
+                Story.Kind.EVENT,
+                text,
+                null));
+      }
+    }
+  }
+}
