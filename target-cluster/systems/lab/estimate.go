@@ -249,9 +249,9 @@ func describeFields(value reflect.Value) string {
 	case kind == reflect.Bool:
 		return strconv.FormatBool(value.Bool())
 	case kind == reflect.Slice && value.Len() > 0 && entryTerm >= 0 && value.Type().Elem() == entryType():
-		return fmt.Sprintf("[%d, of terms %d..%d]", value.Len(), intAt(value.Index(0), entryTerm), intAt(value.Index(value.Len()-1), entryTerm))
+		return fmt.Sprintf("(length %d, terms %d..%d)", value.Len(), intAt(value.Index(0), entryTerm), intAt(value.Index(value.Len()-1), entryTerm))
 	case kind == reflect.Slice:
-		return "[" + strconv.Itoa(value.Len()) + "]"
+		return "(length " + strconv.Itoa(value.Len()) + ")"
 	case kind == reflect.Struct:
 		fields := make([]string, value.NumField())
 		for i := range fields {

@@ -80,7 +80,7 @@ class StoryDiagram {
 
   /** Returns a label at a free place along an arrow, or nothing if there is none. */
   #label(text, x1, y1, x2, y2) {
-    const width = text.length * 5.6;
+    const width = text.length * 6.2;
     for (const part of [0.5, 0.3, 0.7]) {
       const [x, y] = [x1 + (x2 - x1) * part, y1 + (y2 - y1) * part - 3];
       const fits = width <= this.lanes.gap + 8;

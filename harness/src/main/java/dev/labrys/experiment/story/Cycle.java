@@ -96,6 +96,13 @@ record Cycle(Map<Moment, List<Moment>> steps, List<String> notes) {
     return new Cycle(steps, notes(window, nodes));
   }
 
+  /// Returns whether the moments always handle the same request.
+  static boolean isUnchanging(List<Moment> alike) {
+    List<Summary> requests =
+        alike.stream().flatMap(Moment::handled).map(message -> message.summary).distinct().toList();
+    return requests.size() == 1 && requests.getFirst().isRequest();
+  }
+
   private static Shape shape(Moment moment, long progress) {
     Set<Exchange> sent = new HashSet<>();
     moment.sent.forEach(message -> sent.add(Exchange.of(message)));

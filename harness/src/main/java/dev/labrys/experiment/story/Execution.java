@@ -342,6 +342,10 @@ final class Execution implements Observer {
     return features.contains(feature) || (hasEstimates && feature == Feature.LOG);
   }
 
+  boolean hasEstimates() {
+    return hasEstimates;
+  }
+
   /// Returns all moments, in order.
   List<Moment> moments() {
     return moments;

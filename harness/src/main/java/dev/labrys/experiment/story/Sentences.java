@@ -99,7 +99,7 @@ final class Sentences {
             applied);
   }
 
-  private static String persistent(ReplicaState state) {
+  private String persistent(ReplicaState state) {
     ReplicaState.Log log = state.log();
     List<String> parts = new ArrayList<>(List.of("term " + state.term()));
     if (state.vote() != Event.State.UNKNOWN_VOTE) {
@@ -110,7 +110,10 @@ final class Sentences {
     }
     if (log.lastIndex() > log.snapshotIndex()) {
       parts.add(entries(log, log.snapshotIndex() + 1, log.lastIndex()));
+    } else if (log.lastIndex() == 0 && before.log().lastIndex() > 0) {
+      parts.add("an empty log");
     }
+
     return join(parts);
   }
 
@@ -167,7 +170,7 @@ final class Sentences {
       List<Integer> voters =
           slice.ballots(moment).stream()
               .map(ballot -> Objects.requireNonNull(ballot.received))
-              .filter(ballot -> ballot.summary.isOk())
+              .filter(ballot -> ballot.summary.isOk() && ballot.summary.term() == after.term())
               .map(Message::from)
               .distinct()
               .toList();
@@ -177,8 +180,9 @@ final class Sentences {
           "%s the leader of term %d%s"
               .formatted(
                   verb, after.term(), voters.isEmpty() ? "" : " with votes from " + names(voters)));
-    } else if (before.role() != after.role()
-        || (isNewTerm && after.role() != Event.Role.FOLLOWER)) {
+    } else if (after.role() == Event.Role.FOLLOWER
+        ? before.role() != after.role() && !slice.isEstimated()
+        : before.role() != after.role() || isNewTerm) {
       clauses.add("becomes a %s in term %d".formatted(role(after.role()), after.term()));
     } else {
       addIf(isNewTerm, "moves to term " + after.term());

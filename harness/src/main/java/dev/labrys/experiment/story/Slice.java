@@ -43,6 +43,10 @@ final class Slice {
     return indexes;
   }
 
+  boolean isEstimated() {
+    return execution.hasEstimates();
+  }
+
   /// Returns whether a request starts an election, or is received in the slice.
   boolean dependsOn(Message request) {
     return request.summary.kind() == Summary.Kind.VOTE_REQUEST

@@ -112,6 +112,11 @@ public final class Stories {
     if (!execution.has(Feature.STATE)) {
       addLeaders();
     }
+    if (execution.hasEstimates()) {
+      notes.add(
+          "Logs, votes and commit indexes are read from the nodes' fields, and roles are inferred"
+              + " from what they do.");
+    }
     List<Line> steps =
         lines.stream()
             .filter(line -> line.rank() <= MAX_RANK)
@@ -275,9 +280,10 @@ public final class Stories {
                 kinds.put(moment, Story.Kind.REPEATED);
                 remarks.put(
                     moment,
-                    " (%,d times, on %s)"
+                    " (%,d times%s, on %s)"
                         .formatted(
                             alike.size(),
+                            Cycle.isUnchanging(alike) ? " with the same term and indexes" : "",
                             Sentences.names(alike.stream().map(each -> each.node).toList())));
               });
           if (!cycle.notes().isEmpty()) {
@@ -318,9 +324,7 @@ public final class Stories {
   }
 
   private void addMoments() {
-    boolean showsWrites =
-        slice.ranks().entrySet().stream()
-            .anyMatch(entry -> entry.getKey().isCrash() && entry.getValue() <= 2);
+    boolean showsWrites = slice.ranks().keySet().stream().anyMatch(Moment::isCrash);
     slice
         .ranks()
         .forEach((moment, rank) -> {
@@ -376,7 +380,7 @@ public final class Stories {
         int rank = isActive ? 2 : isRecent ? 4 : MAX_RANK;
         lines.add(
             new Line(
-                rank + (sentence.isHealing() ? 1 : 0),
+                rank + (sentence.isHealing() && !fault.kind().haltsProcess() ? 1 : 0),
                 sentence.nanos(),
                 0,
                 Story.Kind.FAULT,
