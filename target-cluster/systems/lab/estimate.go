@@ -137,8 +137,6 @@ func (n *node) Inspect() bool {
 	// A node may append entries before it has been seen to lead.
 	if _, lastTerm := e.last(); lastTerm == next.term && lastTerm > e.followedTerm {
 		next.role = "leader"
-	} else if next.role == "follower" && next.vote == int(n.ID) && next.term > e.followedTerm {
-		next.role = "candidate"
 	} else if next.role == "candidate" && next.term == e.followedTerm || next.role == "" {
 		next.role = "follower"
 	}

@@ -58,6 +58,7 @@ async function openTimeline() {
 async function open() {
   try {
     await openStories();
+    await new Promise((resume) => setTimeout(resume)); // Show the story before the charts are computed.
     const board = openBoard(new RunModel(await readData("run")));
     const page = await openTimeline();
     new Theme(() => {

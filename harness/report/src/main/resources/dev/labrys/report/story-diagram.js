@@ -83,7 +83,7 @@ class StoryDiagram {
     const width = text.length * 6.2;
     for (const part of [0.5, 0.3, 0.7]) {
       const [x, y] = [x1 + (x2 - x1) * part, y1 + (y2 - y1) * part - 3];
-      const fits = width <= this.lanes.gap + 8;
+      const fits = width <= Math.max(this.lanes.gap + 14, Math.abs(x2 - x1));
       if (fits && this.labels.every((other) => Math.abs(other.y - y) > 11 || Math.abs(other.x - x) > (other.width + width) / 2)) {
         this.labels.push({ x, y, width });
         return [shape("text", { class: "label", x, y, "text-anchor": "middle" }, text)];

@@ -282,6 +282,8 @@ final class Execution implements Observer {
         cursor.pendingRequests.stream()
             .filter(
                 request -> request.from() == send.to() && send.summary().answers(request.summary))
+            .filter(request ->
+                !send.summary().isOk() || request.summary.term() == send.summary().term())
             .toList();
     requests.stream()
         .filter(request -> request.equals(moment.received))
@@ -289,6 +291,10 @@ final class Execution implements Observer {
         .or(() ->
             requests.stream()
                 .filter(request -> request.summary.index() < send.summary().index())
+                .findFirst())
+        .or(() ->
+            requests.stream()
+                .filter(request -> request.summary.term() == send.summary().term())
                 .findFirst())
         .or(() -> requests.stream().findFirst())
         .ifPresent(request -> {

@@ -1,5 +1,6 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.cluster.NodeId;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
@@ -87,7 +88,21 @@ final class FaultSentences {
                 fault.kind() == FaultKind.POWER_LOSS
                     || (fault.kind() == FaultKind.CRASH
                         && fault.fault().optionText("how").equals("power-loss")));
-    return node + (losesPower ? " loses power" : " is killed");
+    List<String> others =
+        faults.stream()
+            .filter(fault ->
+                stopsProcess(fault)
+                    && fault.kind() != FaultKind.CRASH
+                    && fault.targets(node)
+                    && fault.startNanos() == nanos)
+            .flatMap(fault -> fault.fault().nodes().stream())
+            .map(NodeId::name)
+            .filter(name -> !name.equals(node))
+            .distinct()
+            .toList();
+    return node
+        + (losesPower ? " loses power" : " is killed")
+        + (others.isEmpty() ? "" : " together with " + String.join(", ", others));
   }
 
   private static Map.Entry<FaultKind, List<String>> phrases(

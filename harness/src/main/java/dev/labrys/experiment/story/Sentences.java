@@ -66,7 +66,7 @@ final class Sentences {
             isOtherTerm
                 ? " (%s in term %d)".formatted(role(moment.before.role()), moment.before.term())
                 : "",
-            clauses.isEmpty() ? "runs" : join(clauses));
+            clauses.isEmpty() ? "runs" : join(clauses.stream().distinct().toList()));
   }
 
   private void addIf(boolean condition, String clause) {
@@ -195,6 +195,9 @@ final class Sentences {
             && after.vote() != moment.node
             && (isNewTerm || after.vote() != before.vote()),
         "records a vote for n" + after.vote());
+    addIf(
+        isNewTerm && after.role() == Event.Role.FOLLOWER && after.vote() == moment.node,
+        "keeps its vote for itself");
     Event.Members members = after.members();
     if (moment.changesMembers() && members != null) {
       clauses.add("switches to " + voters(members));
@@ -217,7 +220,10 @@ final class Sentences {
     ReplicaState.Log log = after.log();
     long kept = Math.max(old.commonPrefix(log), log.snapshotIndex());
     if (log.snapshotIndex() != old.snapshotIndex()) {
-      boolean isInstalled = moment.restored >= 0 || moment.receives(Summary.Kind.SNAPSHOT_REQUEST);
+      boolean isInstalled =
+          moment.restored >= 0
+              || log.snapshotIndex() > Math.max(before.commitIndex(), after.applied())
+              || moment.receives(Summary.Kind.SNAPSHOT_REQUEST);
       clauses.add(
           "%s a snapshot at %s"
               .formatted(
@@ -284,8 +290,13 @@ final class Sentences {
                 }));
   }
 
-  private static String verb(Message response) {
+  private String verb(Message response) {
     Summary summary = response.summary;
+    if (!summary.isOk()
+        && response.request != null
+        && response.request.summary.term() < after.term()) {
+      return "answers with its later term";
+    }
     return switch (summary.kind()) {
       case VOTE_RESPONSE, PREVOTE_RESPONSE -> summary.isOk() ? "grants it" : "denies it";
       case APPEND_RESPONSE ->
@@ -345,7 +356,7 @@ final class Sentences {
     return range(from, to)
         + (last == 0
             ? ""
-            : first == last
+            : first == last || first == 0
                 ? " (term %d)".formatted(last)
                 : " (terms %d to %d)".formatted(first, last));
   }

@@ -361,11 +361,11 @@ public final class Stories {
     for (FaultSentences.Sentence sentence :
         FaultSentences.of(events.faults(), report.run().nodes())) {
       RecordedFault fault = sentence.fault();
+      long faultEnd = fault.fault().isEvent() ? fault.startNanos() : fault.healedNanos();
       boolean isActive =
           core.stream()
-              .anyMatch(line ->
-                  fault.startNanos() <= line.nanos() && line.nanos() <= fault.healedNanos());
-      boolean isRecent = fault.healedNanos() >= from - AFTERMATH_NANOS;
+              .anyMatch(line -> fault.startNanos() <= line.nanos() && line.nanos() <= faultEnd);
+      boolean isRecent = faultEnd >= from - (fault.fault().isEvent() ? 0 : AFTERMATH_NANOS);
       // The nodes' own events show their crashes and restarts, unless they are not in the slice.
       boolean isShown =
           hasEvents
@@ -373,7 +373,7 @@ public final class Stories {
               && lines.stream()
                   .anyMatch(line ->
                       line.moment() != null
-                          && line.rank() <= 2
+                          && line.rank() <= MAX_RANK
                           && line.nanos() == sentence.nanos()
                           && (line.moment().isCrash() || line.moment().isStart()));
       if (sentence.nanos() <= end && !isShown && (isRecent || !hasEvents)) {

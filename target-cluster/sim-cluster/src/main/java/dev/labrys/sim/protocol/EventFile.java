@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
@@ -32,6 +33,7 @@ public final class EventFile implements Observer, Closeable {
   private static final int MAX_LINE_BYTES = 1 << 20;
   private static final int MAX_REQUEST_BYTES = 60;
   private static final int LINES_PER_WRITE = 1_000;
+  private static final int BUFFER_BYTES = 1 << 16;
   private static final byte[] NO_DATA = {};
 
   private final OutputStream out;
@@ -40,7 +42,12 @@ public final class EventFile implements Observer, Closeable {
 
   /// Creates the file.
   public EventFile(Path file, Set<Feature> features) throws IOException {
-    this.out = new GZIPOutputStream(Files.newOutputStream(file));
+    this.out =
+        new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES) {
+          {
+            def.setLevel(Deflater.BEST_SPEED);
+          }
+        };
     this.line = new LineWriter(Channels.newChannel(out));
     end(OutputCodec.writeHello(features, line));
   }
