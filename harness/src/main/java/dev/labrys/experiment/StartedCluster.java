@@ -87,7 +87,7 @@ public final class StartedCluster implements AutoCloseable {
     }
     RunLinks runLinks = RunLinks.open(plan.links(), plan.tested().framing(), seed);
     try {
-      Program program = plan.program().withCache(registry.resolveSibling("class-cache"));
+      Program program = plan.program();
       ProcessOptions processes =
           ProcessOptions.of(folder.nodes(), plan.nodes(), registry)
               .in(network(plan.links()))

@@ -18,6 +18,11 @@ public interface NodeSetup {
   /// Returns the data folder as seen by the node. Its contents survive restarts.
   Path data();
 
+  /// Returns the file to which the node may append its events, which disk faults do not affect.
+  default Path events() {
+    return Path.of("/dev/null");
+  }
+
   /// Returns the address on which the node should listen.
   Address listen(String port);
 

@@ -1,10 +1,16 @@
 package dev.labrys.cluster;
 
+import java.util.OptionalLong;
+
 /// The status that a node reports.
 ///
 /// @param isLeader whether the node believes that it is the leader
 /// @param log its log indexes
-public record NodeStatus(boolean isLeader, long term, Log log) {
+/// @param hash the hash of all commands up to [Log#applied], if the node reports one
+public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash) {
+  public NodeStatus(boolean isLeader, long term, Log log) {
+    this(isLeader, term, log, OptionalLong.empty());
+  }
 
   /// Creates the status of a node that reports only its commit index.
   ///
@@ -22,9 +28,9 @@ public record NodeStatus(boolean isLeader, long term, Log log) {
   /// @param lastTerm the term of the last entry
   public record Log(long committed, long last, long snapshot, long applied, long lastTerm) {
 
-    /// Returns whether more than the commit index is known.
+    /// Returns whether the end of the log and the commit index are known.
     public boolean isKnown() {
-      return last >= 0;
+      return last >= 0 && committed >= 0;
     }
   }
 }

@@ -46,13 +46,6 @@ public interface Program {
   /// others.
   List<String> ports();
 
-  /// Returns a copy that uses a cache to speed up startup, if supported.
-  ///
-  /// @param folder the cache folder, shared between runs; created if missing
-  default Program withCache(Path folder) {
-    return this;
-  }
-
   /// Returns whether all nodes must use the same address to reach a given node, because the address
   /// is its identity or part of the replicated configuration.
   default boolean needsCommonAddresses() {
@@ -125,6 +118,16 @@ public interface Program {
       List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
       throws IOException {
     throw new UnsupportedOperationException(name() + " does not support leadership transfer");
+  }
+
+  /// Asks a node to take a snapshot. See [Cluster#takeSnapshot].
+  default void takeSnapshot(NodeId node, Function<String, Address> ports) {
+    throw new UnsupportedOperationException(name() + " does not take snapshots on request");
+  }
+
+  /// Returns whether a removed node exits, and can be added again only with an empty data folder.
+  default boolean rejoinsEmpty() {
+    return false;
   }
 
   /// Changes the membership. See [Cluster#members].

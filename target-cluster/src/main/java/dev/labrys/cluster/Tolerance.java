@@ -14,7 +14,10 @@ public enum Tolerance {
   MEMBERSHIP_CHANGES,
 
   /// All nodes catch up after a fault even if no client sends a request.
-  IDLE_PERIODS;
+  IDLE_PERIODS,
+  /// A node may find a flipped bit in one of its files. It must not harm the others, but may refuse
+  /// to start.
+  DAMAGED_FILES;
 
   /// Returns the name in system files, such as `idle-periods`.
   @Override

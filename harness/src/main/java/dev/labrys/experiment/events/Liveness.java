@@ -92,12 +92,12 @@ public final class Liveness {
         .flatMap(snapshot -> snapshot.leader(requirement.healthy()).stream())
         .filter(leader::isSame)
         .findFirst()
-        .map(first -> first.status().log().last())
+        .map(first -> Math.max(first.status().log().last(), first.status().log().applied()))
         .orElse(0L);
   }
 
   /// Returns whether all healthy nodes have applied entry `index`. Nodes that do not report their
-  /// log are assumed to have applied it.
+  /// applied index are assumed to have applied it.
   private boolean hasApplied(long index) {
     return requirement.healthy().stream()
         .allMatch(node -> latest(node).filter(status -> hasApplied(status, index)).isPresent());
@@ -105,7 +105,8 @@ public final class Liveness {
 
   private static boolean hasApplied(NodeStatus status, long index) {
     NodeStatus.Log log = status.log();
-    return !log.isKnown() || (log.committed() >= index && log.applied() >= index);
+    return log.applied() < 0
+        || (log.applied() >= index && (log.committed() < 0 || log.committed() >= index));
   }
 
   /// Returns the last reported status of `node`.
@@ -178,18 +179,20 @@ public final class Liveness {
 
   /// Describes the entries that were committed in `earlierLog` but that `node` has not applied.
   private Optional<String> describeUnapplied(NodeId node, NodeStatus.Log earlierLog) {
+    long committed = Math.max(earlierLog.committed(), earlierLog.applied());
     Optional<NodeStatus.Log> log =
         latest(node)
             .map(NodeStatus::log)
-            .filter(NodeStatus.Log::isKnown)
-            .filter(own -> own.applied() < earlierLog.committed());
+            .filter(own -> own.applied() >= 0 && own.applied() < committed);
     return log.map(own ->
         "entry %d is committed, but %s has only applied up to entry %d%s"
             .formatted(
-                earlierLog.committed(),
+                committed,
                 node,
                 own.applied(),
-                own.committed() < earlierLog.committed() ? "; its commit index is stale" : ""));
+                own.committed() >= 0 && own.committed() < committed
+                    ? "; its commit index is stale"
+                    : ""));
   }
 
   private static String describeUnanswered(Leader leader) {

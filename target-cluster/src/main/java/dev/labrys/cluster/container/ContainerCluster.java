@@ -355,6 +355,12 @@ public final class ContainerCluster implements Cluster {
   }
 
   @Override
+  public void takeSnapshot(NodeId node) {
+    capabilities.require(Capability.TAKE_SNAPSHOTS);
+    program.takeSnapshot(node, port -> directAddress(node, port));
+  }
+
+  @Override
   public boolean members(SortedSet<NodeId> members) throws IOException {
     capabilities.require(Capability.CHANGE_MEMBERS);
     return program.members(nodes(), this::directAddress, members);

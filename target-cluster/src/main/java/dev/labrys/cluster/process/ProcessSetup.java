@@ -27,6 +27,11 @@ record ProcessSetup(ProcessCluster cluster, ProcessOptions options, NodeId node)
   }
 
   @Override
+  public Path events() {
+    return options.folder().resolve(node.name() + ".events");
+  }
+
+  @Override
   public Address listen(String port) {
     return port.equals(Program.PEER_PORT)
         ? cluster.peer(node, node)

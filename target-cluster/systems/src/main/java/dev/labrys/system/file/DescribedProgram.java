@@ -1,65 +1,70 @@
 package dev.labrys.system.file;
 
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
 import dev.labrys.cluster.SystemSettings;
-import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.keyvalue.KeyValueClient;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The program of a system defined in a YAML file.
 final class DescribedProgram implements Program, Closeable {
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Pattern STATUS =
-      Pattern.compile("(leader|follower) (\\d{1,18})( \\d{1,18})?");
+      Pattern.compile("(leader|follower) (\\d{1,18})( \\d{1,18})?((?: [a-z-]+=\\S{1,128}){0,16})");
 
   private final SystemFile file;
   private final Map<String, List<String>> settings;
   private final boolean hasImage;
   private final SystemSettings system;
 
-  /// A cache directory shared between runs, or null.
-  private final @Nullable Path cache;
-
-  /// The build directory. Created when the first node starts.
-  private @Nullable Path build;
-
   /// The values of the cluster-wide placeholders. Computed when the first node starts.
   private Map<String, List<String>> values = Map.of();
 
   /// The adapter of each node.
   private final Map<NodeId, Adapter> adapters = new ConcurrentHashMap<>();
+
+  /// The nodes for which a removal has been requested, and no later addition has succeeded.
+  private final Set<NodeId> removed = new ConcurrentSkipListSet<>();
 
   /// @param settings the values of the settings
   /// @param hasImage whether the programs of the nodes come from an image, not from this machine
@@ -69,25 +74,11 @@ final class DescribedProgram implements Program, Closeable {
       Map<String, List<String>> settings,
       boolean hasImage,
       SystemSettings system) {
-    this(file, settings, hasImage, system, null);
-  }
 
-  private DescribedProgram(
-      SystemFile file,
-      Map<String, List<String>> settings,
-      boolean hasImage,
-      SystemSettings system,
-      @Nullable Path cache) {
     this.file = file;
     this.settings = settings;
     this.hasImage = hasImage;
     this.system = system;
-    this.cache = cache;
-  }
-
-  @Override
-  public Program withCache(Path folder) {
-    return new DescribedProgram(file, settings, hasImage, system, folder);
   }
 
   @Override
@@ -112,9 +103,7 @@ final class DescribedProgram implements Program, Closeable {
   private synchronized Map<String, List<String>> values() {
     if (values.isEmpty()) {
       try {
-        Path folder = build == null ? new TemporaryFolders().create("build") : build;
-        build = folder;
-        values = file.prepare(settings, folder, cache == null ? folder : cache);
+        values = file.prepare(settings);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -125,6 +114,7 @@ final class DescribedProgram implements Program, Closeable {
   @Override
   public Launch launch(NodeSetup setup) {
     Map<String, List<String>> placeholders = new HashMap<>(values());
+    placeholders.put("events", List.of(setup.events().toString()));
     placeholders.put("data", List.of(setup.data().toString()));
     put(placeholders, PEER_PORT, setup.listen(PEER_PORT));
     put(placeholders, CLIENT_PORT, setup.listen(CLIENT_PORT));
@@ -172,10 +162,11 @@ final class DescribedProgram implements Program, Closeable {
         .flatMap(name -> values().getOrDefault(name, List.of()).stream())
         .flatMap(value -> Stream.of(value.split(File.pathSeparator, -1)))
         .forEach(path -> paths.add(Path.of(path)));
+    Path build = Path.of(values().getOrDefault("build", List.of()).getFirst());
     try {
       if (!hasImage) {
         paths.addAll(file.preparation().installations(start.fill(values()).getFirst()));
-      } else if (build != null && paths.stream().anyMatch(path -> path.startsWith(build))) {
+      } else if (paths.stream().anyMatch(path -> path.startsWith(build))) {
         // The user of the image must be able to read it.
         Files.setPosixFilePermissions(build, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
@@ -230,28 +221,135 @@ final class DescribedProgram implements Program, Closeable {
   /// has not started yet.
   @Override
   public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
-    Adapter adapter = adapters.get(node);
-    if (adapter == null && file.adapter().isPresent()) {
-      return Optional.empty();
-    }
-    Address endpoint = adapter == null ? ports.apply(CLIENT_PORT) : adapter.address();
-    long deadline = System.nanoTime() + STATUS_TIMEOUT.toNanos();
-    try (LineConnection connection = LineConnection.open(name(), endpoint, deadline)) {
-      return status(connection.send("status", deadline));
+    try {
+      return status(send(node, ports, "status", STATUS_TIMEOUT));
     } catch (IOException _) {
       return Optional.empty();
     }
   }
 
-  private static Optional<NodeStatus> status(String reply) {
+  private String send(
+      NodeId node, Function<String, Address> ports, String request, Duration timeout)
+      throws IOException {
+    Adapter adapter = adapters.get(node);
+    if (adapter == null && file.adapter().isPresent()) {
+      throw new IOException("the adapter of %s has not started".formatted(node));
+    }
+    Address endpoint = adapter == null ? ports.apply(CLIENT_PORT) : adapter.address();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try (LineConnection connection = LineConnection.open(node.name(), endpoint, deadline)) {
+      return connection.send(request, deadline);
+    }
+  }
+
+  /// Parses the reply to `status`. Unknown fields are ignored.
+  static Optional<NodeStatus> status(String reply) {
     Matcher matcher = STATUS.matcher(reply);
-    return matcher.matches()
-        ? Optional.of(
-            new NodeStatus(
-                matcher.group(1).equals("leader"),
-                Long.parseLong(matcher.group(2)),
-                matcher.group(3) == null ? -1 : Long.parseLong(matcher.group(3).strip())))
-        : Optional.empty();
+    if (!matcher.matches()) {
+      return Optional.empty();
+    }
+    Map<String, String> fields = new HashMap<>();
+    matcher
+        .group(4)
+        .strip()
+        .lines()
+        .flatMap(line -> Stream.of(line.split(" ", -1)))
+        .map(field -> field.split("=", 2))
+        .forEach(pair -> fields.put(pair[0], pair[1]));
+    ToLongFunction<String> index =
+        name ->
+            fields.getOrDefault(name, "").matches("\\d{1,18}")
+                ? Long.parseLong(fields.getOrDefault(name, ""))
+                : -1;
+    NodeStatus.Log log =
+        new NodeStatus.Log(
+            matcher.group(3) == null ? -1 : Long.parseLong(matcher.group(3).strip()),
+            index.applyAsLong("last"),
+            index.applyAsLong("snapshot"),
+            index.applyAsLong("applied"),
+            index.applyAsLong("last-term"));
+    String hash = fields.get("hash");
+    return Optional.of(
+        new NodeStatus(
+            matcher.group(1).equals("leader"),
+            Long.parseLong(matcher.group(2)),
+            log,
+            hash == null || log.applied() < 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(hash.hashCode())));
+  }
+
+  @Override
+  public Set<Capability> offers() {
+    Set<Capability> offered = new HashSet<>(file.admin());
+    if (!file.dataFiles().isEmpty()) {
+      offered.add(Capability.DAMAGE_FILES);
+    }
+    return offered;
+  }
+
+  @Override
+  public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
+      throws IOException {
+    sendToLeader(nodes, ports, "transfer " + target);
+  }
+
+  @Override
+  public boolean members(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
+      throws IOException {
+    // A request may have taken effect even if it failed, so each is repeated until all succeed.
+    for (NodeId node : nodes) {
+      if (members.contains(node) && removed.contains(node)) {
+        sendToLeader(nodes, ports, "add " + node);
+        removed.remove(node);
+      }
+    }
+    for (NodeId node : nodes) {
+      if (!members.contains(node)) {
+        removed.add(node);
+        sendToLeader(nodes, ports, "remove " + node);
+      }
+    }
+    return true;
+  }
+
+  private void sendToLeader(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, String request)
+      throws IOException {
+    TreeMap<Long, NodeId> leaders = new TreeMap<>();
+    for (NodeId node : nodes) {
+      status(node, port -> ports.apply(node, port))
+          .filter(NodeStatus::isLeader)
+          .ifPresent(status -> leaders.put(status.term(), node));
+    }
+    if (leaders.isEmpty()) {
+      throw new IOException("no leader among %s".formatted(nodes));
+    }
+    NodeId leader = leaders.lastEntry().getValue();
+    send(leader, port -> ports.apply(leader, port), request, ADMIN_TIMEOUT);
+  }
+
+  @Override
+  public void takeSnapshot(NodeId node, Function<String, Address> ports) {
+    try {
+      send(node, ports, "snapshot", STATUS_TIMEOUT);
+    } catch (IOException _) {
+      // The node may be down, have nothing new to save, or still be saving it.
+    }
+  }
+
+  @Override
+  public List<Path> files(NodeFiles.Part part, Path data) throws IOException {
+    PathMatcher pattern =
+        data.getFileSystem().getPathMatcher("glob:" + file.dataFiles().getOrDefault(part, ""));
+    try (Stream<Path> all = Files.walk(data)) {
+      return all.filter(path ->
+              Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+                  && pattern.matches(data.relativize(path)))
+          .sorted()
+          .toList();
+    }
   }
 
   @Override
@@ -284,14 +382,10 @@ final class DescribedProgram implements Program, Closeable {
     }
   }
 
-  /// Stops all adapters and deletes the build directory.
+  /// Stops all adapters.
   @Override
-  public synchronized void close() throws IOException {
+  public synchronized void close() {
     adapters.values().forEach(Adapter::close);
     adapters.clear();
-    if (build != null) {
-      FileTrees.delete(build);
-      build = null;
-    }
   }
 }

@@ -205,6 +205,6 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
 
   @Override
   public Duration electionTimeout(SystemSettings settings) {
-    return file.electionTimeout();
+    return file.electionTimeout(settings.options());
   }
 }

@@ -1,22 +1,28 @@
 package dev.labrys.system.file;
 
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Control;
 import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.process.Registry;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +46,7 @@ import java.util.stream.Stream;
 /// @param crashTexts log messages that indicate a crash
 /// @param ready the text that a node prints when it is ready; if empty, it is ready once its client
 ///   port is open
+/// @param electionTimeout the maximum election timeout, which may depend on settings
 /// @param adapter the command that starts a line protocol adapter for a node
 /// @param credentials the credentials that the adapter can use
 /// @param settings the user settings with their defaults; an empty default makes a setting required
@@ -49,6 +56,8 @@ import java.util.stream.Stream;
 /// @param notTolerated the faults that the system is not designed to tolerate
 /// @param hunts what hunts may draw
 /// @param reportsStatus whether nodes support the `status` request
+/// @param admin the capabilities that the admin requests of nodes provide
+/// @param dataFiles a glob pattern for each part of the data that `damage` can corrupt
 /// @param controls runs with known expected verdicts
 record SystemFile(
     Path file,
@@ -63,7 +72,7 @@ record SystemFile(
     Optional<Template> version,
     List<String> crashTexts,
     Optional<String> ready,
-    Duration electionTimeout,
+    Template electionTimeout,
     Optional<Template> adapter,
     Set<Credentials.Kind> credentials,
     Map<String, String> settings,
@@ -73,6 +82,8 @@ record SystemFile(
     Set<Hazard> notTolerated,
     HuntFields hunts,
     boolean reportsStatus,
+    Set<Capability> admin,
+    Map<NodeFiles.Part, String> dataFiles,
     List<Control> controls) {
 
   /// How nodes address each other.
@@ -117,6 +128,8 @@ record SystemFile(
           "tolerates",
           "cluster-sizes",
           "status",
+          "admin",
+          "files",
           "verify");
 
   /// Placeholders whose values are the same for all nodes.
@@ -138,6 +151,7 @@ record SystemFile(
   private static final Set<String> NODE_PLACEHOLDERS =
       Set.of(
           "data",
+          "events",
           "id",
           "number",
           "peer",
@@ -194,7 +208,7 @@ record SystemFile(
         fields.optional("version", yaml -> Template.parse(yaml, forCluster)),
         fields.items("crash-texts", YamlFields::text),
         fields.optional("ready", YamlFields::text),
-        YamlFields.duration(fields.required("election-timeout")),
+        electionTimeout(fields.required("election-timeout"), settings),
         fields.optional(
             "adapter", yaml -> Template.parse(yaml, union(ADAPTER_PLACEHOLDERS, forCluster))),
         Set.copyOf(fields.items("credentials", yaml -> credential(yaml, fields))),
@@ -207,6 +221,8 @@ record SystemFile(
         Set.copyOf(fields.items("does-not-tolerate", SystemFile::hazard)),
         HuntFields.parse(fields, settings.keySet()),
         fields.optional("status", YamlFields::isTrue).orElse(false),
+        Set.copyOf(fields.items("admin", SystemFile::admin)),
+        fields.optional("files", SystemFile::dataFiles).orElse(Map.of()),
         fields.items("verify", SystemFile::control));
   }
 
@@ -233,6 +249,43 @@ record SystemFile(
     return fields.optional("simulate", yaml -> yaml).isPresent()
         ? fields.optional("start", yaml -> Template.parse(yaml, placeholders))
         : Optional.of(Template.parse(fields.required("start"), placeholders));
+  }
+
+  private static Template electionTimeout(Yaml yaml, Map<String, String> settings) {
+    Template template = Template.parse(yaml, settings.keySet());
+    Map<String, List<String>> defaults = new HashMap<>();
+    settings.forEach((name, value) -> defaults.put(name, List.of(value)));
+    Duration _ = YamlFields.duration(new Yaml.Scalar(yaml.line(), template.text(defaults)));
+    return template;
+  }
+
+  /// Returns the election timeout with the user's settings.
+  Duration electionTimeout(List<String> given) {
+    Map<String, List<String>> values = new HashMap<>();
+    settings.forEach((name, value) -> values.put(name, List.of(value)));
+    given.stream()
+        .map(setting -> setting.split("=", 2))
+        .forEach(pair -> values.put(pair[0], List.of(pair[pair.length - 1])));
+    return Duration.ofNanos(Durations.parse(electionTimeout.text(values)));
+  }
+
+  private static Capability admin(Yaml yaml) {
+    return switch (YamlFields.text(yaml)) {
+      case "members" -> Capability.CHANGE_MEMBERS;
+      case "transfer" -> Capability.TRANSFER_LEADERSHIP;
+      case "snapshot" -> Capability.TAKE_SNAPSHOTS;
+      default -> throw yaml.error("expected 'members', 'transfer' or 'snapshot'");
+    };
+  }
+
+  private static Map<NodeFiles.Part, String> dataFiles(Yaml yaml) {
+    Map<NodeFiles.Part, String> patterns = new EnumMap<>(NodeFiles.Part.class);
+    YamlFields.of(yaml, Set.of("log", "snapshot", "vote"))
+        .fields()
+        .forEach((part, pattern) ->
+            patterns.put(
+                NodeFiles.Part.valueOf(part.toUpperCase(Locale.ROOT)), YamlFields.text(pattern)));
+    return patterns;
   }
 
   private static Addresses addresses(Yaml yaml) {
@@ -320,13 +373,20 @@ record SystemFile(
     return values;
   }
 
-  /// Downloads libraries and runs the build.
-  ///
-  /// @param values the values of the settings
-  /// @param folder an empty build directory
-  /// @param cache a cache directory shared between runs
-  /// @return the values of the settings and of the cluster-wide placeholders
-  Map<String, List<String>> prepare(Map<String, List<String>> values, Path folder, Path cache)
+  /// Returns the values of the settings and of the cluster-wide placeholders. Libraries are
+  /// downloaded and the build runs once per JVM, because a hunt performs many runs.
+  Map<String, List<String>> prepare(Map<String, List<String>> values) throws IOException {
+    Map<String, List<String>> used = new HashMap<>(values);
+    used.keySet().removeIf(name -> !preparation.uses(name));
+    Map<String, List<String>> all =
+        new HashMap<>(Builds.get(file, preparation, used, folder -> build(used, folder)));
+    String here = Objects.requireNonNull(all.get("here")).getFirst();
+    values.forEach(
+        (name, value) -> all.put(name, List.of(value.getFirst().replace("{here}", here))));
+    return all;
+  }
+
+  private Map<String, List<String>> build(Map<String, List<String>> values, Path folder)
       throws IOException {
     Map<String, List<String>> known = new HashMap<>(values);
     Path directory = Objects.requireNonNull(file.getParent());
@@ -343,7 +403,7 @@ record SystemFile(
     known.put("working-folder", List.of(Path.of("").toAbsolutePath().toString()));
     known.put("java-home", List.of(System.getProperty("java.home")));
     known.put("labrys-classpath", List.of(labrysClassPath()));
-    return preparation.perform(known, folder, cache);
+    return preparation.perform(known, folder, Registry.ofUser().resolveSibling("class-cache"));
   }
 
   private static String labrysClassPath() {
