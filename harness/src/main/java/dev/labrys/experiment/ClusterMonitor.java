@@ -17,10 +17,13 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Incident;
+import dev.labrys.sim.ViolationException;
 import dev.labrys.sim.api.Event;
+import dev.labrys.sim.invariant.Invariants;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Polls each node ten times a second and records changes, until it is closed.
 final class ClusterMonitor implements AutoCloseable {
@@ -39,6 +43,7 @@ final class ClusterMonitor implements AutoCloseable {
   /// The maximum number of snapshots kept, which is enough to judge liveness.
   private static final int MAX_SNAPSHOTS = 20_000;
 
+  private final RunContext context;
   private final Experiment experiment;
   private final Cluster cluster;
   private final Timeline timeline;
@@ -49,12 +54,18 @@ final class ClusterMonitor implements AutoCloseable {
   /// The nodes that have reported their status at least once.
   private final Set<NodeId> nodesWithStatus = ConcurrentHashMap.newKeySet();
 
+  private final Map<NodeId, Long> snapshotIndexes = new HashMap<>();
+
   /// The active faults, by schedule entry.
   private final Map<Long, Fault> faults = new TreeMap<>();
 
   /// Snapshots taken since the quiet or idle period began.
   private final List<ClusterSnapshot> snapshots = new ArrayList<>();
 
+  /// Compares the hashes in statuses; null after they have differed.
+  private @Nullable Invariants hashes;
+
+  private long snapshotsSeen;
   private long quietStartNanos = Long.MAX_VALUE;
   private long idleStartNanos = Long.MAX_VALUE;
 
@@ -66,8 +77,13 @@ final class ClusterMonitor implements AutoCloseable {
 
   private volatile boolean isClosed;
 
-  ClusterMonitor(Experiment experiment, Cluster cluster, Timeline timeline, Recorder recorder) {
-    this.experiment = experiment;
+  ClusterMonitor(RunContext context, Cluster cluster, Timeline timeline, Recorder recorder) {
+    this.context = context;
+    this.experiment = context.experiment();
+    this.hashes =
+        FaultPlan.mayLoseData(context)
+            ? null
+            : new Invariants(Set.of(), List.of(), cluster.nodes().size());
     this.cluster = cluster;
     this.timeline = timeline;
     this.recorder = recorder;
@@ -145,6 +161,7 @@ final class ClusterMonitor implements AutoCloseable {
       Optional<NodeStatus> status = cluster.status(node);
       if (status.isPresent() && !status.get().equals(statuses.get(node))) {
         lastChangeNanos = timeline.nowNanos();
+        onChange(node, status.get());
       }
       status.ifPresentOrElse(now -> statuses.put(node, now), () -> statuses.remove(node));
       if (status.isPresent()) {
@@ -155,6 +172,26 @@ final class ClusterMonitor implements AutoCloseable {
           node.name(), cluster.state(node), status, nodesWithStatus.contains(node));
     } catch (UncheckedIOException e) {
       return new Notes.Note.Observed(node.name(), Notes.ObservedState.SILENT);
+    }
+  }
+
+  private synchronized void onChange(NodeId node, NodeStatus status) {
+    long index = status.log().snapshot();
+    if (index > snapshotIndexes.getOrDefault(node, 0L)) {
+      snapshotIndexes.put(node, index);
+      snapshotsSeen++;
+    }
+    try {
+      if (hashes != null && status.hash().isPresent() && !isClosed) {
+        hashes.output(
+            0,
+            cluster.nodes().indexOf(node) + 1,
+            new Event.Digest(status.log().applied(), status.hash().getAsLong()));
+      }
+    } catch (ViolationException e) {
+      hashes = null;
+      Notes.violated(recorder, e);
+      context.onViolation();
     }
   }
 
@@ -260,8 +297,17 @@ final class ClusterMonitor implements AutoCloseable {
 
   /// Stops polling and records the nodes that have exited since the last poll.
   @Override
-  public void close() {
+  public synchronized void close() {
+    // Hashes are compared only at equal indexes, which nodes are most likely to have now.
+    statuses.forEach((node, last) -> {
+      if (last.hash().isPresent()) {
+        cluster.status(node).ifPresent(status -> onChange(node, status));
+      }
+    });
     isClosed = true;
+    if (snapshotsSeen > 0) {
+      Notes.snapshots(recorder, snapshotsSeen);
+    }
     cluster.nodes().forEach(this::recordExits);
   }
 }

@@ -1,6 +1,8 @@
 package dev.labrys.experiment;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Links;
 import dev.labrys.cluster.container.ContainerCapabilities;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.machine.KernelLinks;
@@ -12,6 +14,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.sim.SimCluster;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Predicts the capabilities of a cluster before it is started.
 ///
@@ -38,16 +41,25 @@ public final class ExpectedCapabilities {
     Optional<String> framing = cluster.tested().framing();
     return switch (cluster.links()) {
       case LinkPlan.Kernel _ -> nodes.with(KernelLinks.probe());
-      case LinkPlan.Embedded _, LinkPlan.Server _ -> withProxies(cluster.links(), framing, nodes);
+      case LinkPlan.Embedded _, LinkPlan.Server _ ->
+          withProxies(
+              cluster.links(),
+              framing,
+              links ->
+                  cluster.deployment() == Deployment.PROCESSES
+                      ? ProcessCapabilities.withLinks(nodes, links)
+                      : links.add(nodes));
       // A containerized Toxiproxy cannot be probed before it starts, but has the same features.
-      case LinkPlan.Contained _ -> withProxies(LinkPlan.EMBEDDED, framing, nodes);
+      case LinkPlan.Contained _ ->
+          withProxies(LinkPlan.EMBEDDED, framing, links -> links.add(nodes));
     };
   }
 
   private static Capabilities withProxies(
-      LinkPlan links, Optional<String> framing, Capabilities nodes) throws IOException {
+      LinkPlan links, Optional<String> framing, Function<Links, Capabilities> probe)
+      throws IOException {
     try (RunLinks opened = RunLinks.open(links, framing, new Seed(0))) {
-      return opened.links().add(nodes);
+      return probe.apply(opened.links());
     }
   }
 }

@@ -144,6 +144,14 @@ public sealed interface FaultPlan {
     return experiment.nemesis().faults().all().stream().map(Fault::kind).anyMatch(Crashes::excuses);
   }
 
+  /// Returns whether a fault may make a node forget what it has stored.
+  static boolean mayLoseData(RunContext context) {
+    return context.manual().isPresent()
+        || context.experiment().nemesis().faults().all().stream()
+            .map(Fault::kind)
+            .anyMatch(Crashes::losesData);
+  }
+
   /// Returns how long the load continues after all faults are healed.
   static long quietNanos(Experiment experiment) {
 

@@ -226,6 +226,7 @@ final class RealRun {
       version.ifPresent(tested -> Notes.remark(recorder, "tested " + tested));
       recordExclusions(recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
+          NodeEvents _ = new NodeEvents(context, folder, recorder);
           HostMonitor _ =
               HostMonitor.start(started.cluster(), folder.history(), recorder, origin)) {
         RunPhases course =

@@ -33,7 +33,6 @@ public final class Run {
   private final Path registry;
   private boolean keepsData;
   private Optional<Consumer<Trace.Line>> trace = Optional.empty();
-  private boolean endsAtViolation;
 
   private Run(Experiment experiment, RunFolder folder, Path registry, Optional<ManualRun> manual) {
     this.context = new RunContext(experiment, manual);
@@ -86,7 +85,8 @@ public final class Run {
 
   /// Sets whether to stop at the first violation.
   public Run endingAtViolation(boolean enabled) {
-    endsAtViolation = enabled;
+
+    context.setEndsAtViolation(enabled);
     return this;
   }
 
@@ -122,7 +122,10 @@ public final class Run {
     try (RunnerMarker _ = RunnerMarker.create(folder);
         LiveCheck live =
             new LiveCheck(
-                context.workload(), progress, this::onViolation, endsAtViolation && isSimulated)) {
+                context.workload(),
+                progress,
+                context::onViolation,
+                context.endsAtViolation() && isSimulated)) {
       write(experiment);
       switch (experiment.cluster().deployment()) {
         case PROCESSES, CONTAINERS, RUNNING ->
@@ -153,18 +156,12 @@ public final class Run {
 
   /// Writes the experiment and the replay command to the folder.
   private void write(Experiment experiment) throws IOException {
-    ExperimentFile.of(experiment, endsAtViolation).write(folder.experiment());
+    ExperimentFile.of(experiment, context.endsAtViolation()).write(folder.experiment());
     Optional<String> schedule = experiment.nemesis().faults().fileText();
     if (schedule.isPresent()) {
       Files.writeString(folder.schedule(), schedule.get());
     }
     Files.writeString(folder.reproduce(), new Replay(experiment, folder, true).command() + "\n");
-  }
-
-  private void onViolation() {
-    if (endsAtViolation) {
-      context.stopAtViolation();
-    }
   }
 
   private void simulate(LiveCheck live) throws IOException {

@@ -13,6 +13,7 @@ public final class RunContext {
   private volatile boolean isStopped;
   private volatile boolean isCancelled;
   private volatile boolean isViolated;
+  private volatile boolean endsAtViolation;
 
   RunContext(Experiment experiment) {
     this(experiment, Optional.empty());
@@ -47,10 +48,20 @@ public final class RunContext {
     isStopped = true;
   }
 
-  /// Requests a fail-fast run to stop because a violation was found.
-  void stopAtViolation() {
-    isViolated = true;
-    isStopped = true;
+  void setEndsAtViolation(boolean enabled) {
+    endsAtViolation = enabled;
+  }
+
+  /// Stops a fail-fast run, because a violation was found. Thread-safe.
+  void onViolation() {
+    if (endsAtViolation) {
+      isViolated = true;
+      isStopped = true;
+    }
+  }
+
+  boolean endsAtViolation() {
+    return endsAtViolation;
   }
 
   /// Returns whether [#stop] was called.

@@ -14,6 +14,7 @@ import dev.labrys.experiment.spec.Faults;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
+import dev.labrys.nemesis.Evidence;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
@@ -23,6 +24,7 @@ import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -43,6 +45,8 @@ final class RunPhases implements ClientPool.Listener {
 
   /// The timeout for the final reads of a run that is stopped early.
   private static final long SHORT_FINAL_READS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
   private final RunContext context;
   private final Cluster cluster;
@@ -83,7 +87,7 @@ final class RunPhases implements ClientPool.Listener {
         context.manual().isPresent()
             ? LoadDeadline.withShortQuietPeriod(experiment)
             : new LoadDeadline(experiment);
-    this.monitor = new ClusterMonitor(experiment, cluster, timeline, recorder);
+    this.monitor = new ClusterMonitor(context, cluster, timeline, recorder);
   }
 
   /// Initializes the workload's objects to the initial states of their models.
@@ -141,6 +145,8 @@ final class RunPhases implements ClientPool.Listener {
     try (monitor) {
       progress.step("testing");
       progress.startLoad(monitor::leader);
+      cluster.onTriggeredCrash(node -> Evidence.TriggeredCrash.record(recorder, node.name()));
+      remarkOnWorkload();
       plan.omitted().forEach(remark -> Notes.remark(recorder, remark));
       if (context.manual().isPresent()) {
         Notes.flag(recorder, Notes.Flag.MANUAL_FAULTS);
@@ -156,6 +162,17 @@ final class RunPhases implements ClientPool.Listener {
       timeline.at(timeline.nowNanos() + SHORT_FINAL_READS_TIMEOUT_NANOS, clients::stop);
       finish(finalReads);
       monitor.livenessViolation().ifPresent(violation -> Notes.stuck(recorder, violation));
+    }
+  }
+
+  private void remarkOnWorkload() {
+    String workload = context.workload().name();
+    if (!experiment.cluster().tested().hasNativeWorkloads()
+        && !KEY_VALUE_WORKLOADS.contains(workload)) {
+      Notes.remark(
+          recorder,
+          "the client implements the workload '%s' on a key/value store, so it only exercises get, put and compare-and-set"
+              .formatted(workload));
     }
   }
 
@@ -187,6 +204,7 @@ final class RunPhases implements ClientPool.Listener {
     await(() ->
         shouldStop.getAsBoolean()
             || isFinished.getAsBoolean()
+            || (isQuiet && mayEndEarly())
             || timeline.nowNanos() >= experiment.quietNanos());
     if (!isPlanFinished) {
       if (!plan.isFixed() && !isFinished.getAsBoolean()) {

@@ -10,8 +10,6 @@ import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.nemesis.Evidence;
-import dev.labrys.report.Violation;
 import dev.labrys.sim.Observer;
 import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;
@@ -89,12 +87,7 @@ final class SimulatedRun {
       try {
         run(simulation, recorder);
       } catch (ViolationException e) {
-        Notes.violated(
-            recorder,
-            e.property(),
-            e.isCrash() ? Violation.Kind.CRASH : Violation.Kind.INVARIANT,
-            e.nodes().stream().map(node -> NodeId.numbered(node).name()).toList(),
-            e.evidence());
+        Notes.violated(recorder, e);
       } catch (AdapterException e) {
         Notes.deviation(recorder, "the adapter failed: " + e.getMessage());
         Notes.flag(recorder, Notes.Flag.ADAPTER_FAILED);
@@ -112,8 +105,7 @@ final class SimulatedRun {
 
   private void run(Simulation simulation, Recorder recorder)
       throws IOException, InterruptedException {
-    SimCluster cluster =
-        new SimCluster(simulation, node -> Evidence.TriggeredCrash.record(recorder, node.name()));
+    SimCluster cluster = new SimCluster(simulation);
     FaultPlan plan = FaultPlan.of(context, cluster);
     simulation.start();
     context.progress().step("preparing");

@@ -2,6 +2,7 @@ package dev.labrys.experiment;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
+import dev.labrys.experiment.events.Coverage;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.judge.Findings;
 import dev.labrys.experiment.judge.RunChecker;
@@ -29,12 +30,12 @@ import java.util.function.Consumer;
 /// @param conclusion the worst of all findings
 /// @param findings the findings of each checker
 /// @param history the operations, faults and notes
-/// @param leaderChanges the number of leader terms after the first
+
 public record Trial(
     RunReport.Conclusion conclusion,
     List<RunReport.Finding> findings,
     History history,
-    long leaderChanges) {
+    Coverage coverage) {
   /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
   /// other runs.
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
@@ -112,9 +113,6 @@ public record Trial(
     List<RunReport.Finding> findings =
         RunChecker.findings(read, BUDGET, new Findings(experiment, read.whole(), events));
     return new Trial(
-        RunChecker.conclusion(findings),
-        findings,
-        read.whole(),
-        RunReport.LeaderTerm.changes(events.leaderTerms()));
+        RunChecker.conclusion(findings), findings, read.whole(), Coverage.of(read.whole(), events));
   }
 }

@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.events.Coverage;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.history.Seed;
@@ -55,7 +56,7 @@ public final class Hunt {
       new LinkedHashMap<>();
   private int consecutiveFailures;
   private long operations;
-  private long leaderChanges;
+  private Coverage coverage = Coverage.NONE;
 
   /// A kind of violation.
   ///
@@ -78,14 +79,14 @@ public final class Hunt {
   ///
   /// @param counts the number of runs with each verdict
   /// @param operations the total number of operations
-  /// @param leaderChanges the total number of leader changes
+  /// @param coverage what happened in all runs
   /// @param found all violations, data loss first
   /// @param problems internal errors, adapter failures, and the reason why the hunt was aborted
   /// @param inconclusiveGroups the reasons for runs without a verdict, the most frequent first
   public record State(
       Map<Status, Long> counts,
       long operations,
-      long leaderChanges,
+      Coverage coverage,
       List<Found> found,
       List<String> problems,
       List<InconclusiveGroup> inconclusiveGroups) {
@@ -220,7 +221,7 @@ public final class Hunt {
 
   /// Returns the run with the given number.
   public Experiment experiment(long number) {
-    return swarm.draw(seed.stream("run " + number).nextInt(Integer.MAX_VALUE));
+    return swarm.draw(seed.stream("run " + number).nextInt(Integer.MAX_VALUE), number);
   }
 
   /// Records a run, and returns whether to keep it as the first example of a reason for having no
@@ -238,7 +239,7 @@ public final class Hunt {
     Status status = trial.conclusion().status();
     counts.merge(status, 1L, Long::sum);
     operations += trial.history().size();
-    leaderChanges += trial.leaderChanges();
+    coverage = coverage.plus(trial.coverage());
     consecutiveFailures = 0;
 
     for (Violation violation : violations) {
@@ -304,7 +305,7 @@ public final class Hunt {
     return new State(
         new EnumMap<>(counts),
         operations,
-        leaderChanges,
+        coverage,
         found.values().stream()
             .sorted(
                 Comparator.comparing((Found result) -> result.violation().kind())

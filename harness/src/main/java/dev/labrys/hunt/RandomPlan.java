@@ -120,7 +120,7 @@ final class RandomPlan {
                 () -> fault(CUT_CLIENTS, minorityTarget()),
                 () -> fault(REMOVE, draw.any("leader", "one", "minority")),
                 () -> fault(TRANSFER, "one")));
-    if (capabilities.has(Capability.TRIGGER_CRASHES)) {
+    if (capabilities.has(Capability.OBSERVE_WRITES)) {
       generators.addAll(
           List.of(
               this::crash,
@@ -128,14 +128,17 @@ final class RandomPlan {
               this::crash,
               this::delayedRequests,
               () -> fault(SNAPSHOT, draw.any("leader", "one", "all"))));
+    } else {
+      generators.add(() -> heldMessageCrash(draw.any("leader", "one", "followers", "all")));
+      generators.add(() -> fault(SNAPSHOT, draw.any("leader", "one", "all")));
     }
   }
 
-  private static Fault fault(FaultKind kind, String target) {
+  static Fault fault(FaultKind kind, String target) {
     return new Fault(kind, Map.of("target", target));
   }
 
-  private static Fault isolate(String target, String direction) {
+  static Fault isolate(String target, String direction) {
     return fault(ISOLATE, target).with("direction", direction);
   }
 
@@ -171,6 +174,14 @@ final class RandomPlan {
         .with("chance", draw.any("100%", "100%", "30%"));
   }
 
+  /// Draws a crash that a proxy can trigger.
+  Fault heldMessageCrash(String target) {
+    return fault(CRASH, target)
+        .with("after", draw.any("send", "send", "send", "reply"))
+        .with("how", capabilities.has(Capability.LOSE_UNSYNCED_WRITES) ? "power-loss" : "kill")
+        .with("chance", draw.any("100%", "100%", "30%"));
+  }
+
   /// Draws a delay that often exceeds the client timeout, so that later requests overtake.
   private Fault delayedRequests() {
     return fault(DELAY_CLIENTS, draw.any("all", "all", "leader"))
@@ -202,7 +213,7 @@ final class RandomPlan {
             .formatted(system.name()));
   }
 
-  private boolean isPossible(Fault fault) {
+  boolean isPossible(Fault fault) {
     return (nodes > 1 || SINGLE_NODE.contains(fault.kind()))
         && (nodes > 2 || fault.kind() != SPLIT || fault.optionText("layout").equals("halves"))
         && (!sparesMajority || fault.isEvent() || affectsOnlyMinority(fault))
@@ -215,27 +226,11 @@ final class RandomPlan {
   private boolean affectsOnlyMinority(Fault fault) {
     return fault.kind() == SPLIT
         ? nodes % 2 == 1 && fault.optionText("layout").equals("halves")
-        : nodes > 2 && !Set.of("all", "majority").contains(fault.optionText("target"));
+        : nodes > 2 && !Set.of("all", "majority", "followers").contains(fault.optionText("target"));
   }
 
-  /// Returns a plan of consecutive phases, each with its own kinds of faults.
-  ///
-  /// @param elections the length of each phase, in election timeouts
-  /// @param allowsPermanentFault whether a minority of the nodes may fail permanently
-  /// @param staleLeaderPercent the probability that a phase produces stale leaders
-  Plan phases(int count, double elections, boolean allowsPermanentFault, int staleLeaderPercent) {
-    List<Step> phases = new ArrayList<>();
-    for (int phase = 1; phase <= count; phase++) {
-      long until = draw.nanos(phase * elections);
-      boolean isStaleLeader =
-          draw.chance(staleLeaderPercent) && isPossible(deafLeader(1)) && isPossible(PAUSE_LEADER);
-      phases.add(
-          Step.of(new Task.Batch(isStaleLeader ? staleLeader(elections, until) : mixed(until))));
-    }
-    return new Plan(
-        phases,
-        new Plan.Ending(
-            draw.nanos(count * elections), permanentFaults(allowsPermanentFault, phases), 0));
+  boolean canProduceStaleLeader() {
+    return isPossible(deafLeader(1)) && isPossible(PAUSE_LEADER);
   }
 
   /// Returns a plan of a single phase, with an additional fault that deposes the leader. Without
@@ -325,7 +320,7 @@ final class RandomPlan {
 
   /// Draws the faults that follow `steps`. There are none after a membership change, which may
   /// still be in progress: a minority of all nodes could then be a majority of the members.
-  private List<Fault> permanentFaults(boolean areAllowed, List<Step> steps) {
+  List<Fault> permanentFaults(boolean areAllowed, List<Step> steps) {
     if (!areAllowed || nodes <= 2) {
       return List.of();
     }
@@ -345,7 +340,7 @@ final class RandomPlan {
   }
 
   /// Returns one to three repeating faults, and sometimes bursts of late messages.
-  private List<Step> mixed(long until) {
+  List<Step> mixed(long until) {
     List<Step> steps = new ArrayList<>();
     int count = 1 + draw.random().nextInt(3);
     for (int i = 0; i < count; i++) {
@@ -369,7 +364,7 @@ final class RandomPlan {
   /// Returns steps that delay the messages to the leader, pause it, and resume it just as they
   /// arrive, so that the first messages it receives predate the election of its successor. All
   /// links are slightly slow, so that messages are always in flight.
-  private List<Step> staleLeader(double elections, long until) {
+  List<Step> staleLeader(double elections, long until) {
     double delay = draw.between(1, 2);
     double beforePause = draw.between(0.25, 0.6);
     Step slowNetwork =
@@ -408,16 +403,16 @@ final class RandomPlan {
     return new Step[] {delay, inner.isEvent() ? begin(inner) : inject(inner, draw.range(0.2, 5))};
   }
 
-  private static Step inject(Fault fault, TimeRange length, Step... meanwhile) {
+  static Step inject(Fault fault, TimeRange length, Step... meanwhile) {
     return Step.of(new Task.Inject(fault, new Plan.Length.Drawn(length), List.of(meanwhile)));
   }
 
   /// Returns a step that injects `fault` and does not heal it before the plan ends.
-  private static Step begin(Fault fault) {
+  static Step begin(Fault fault) {
     return Step.of(new Task.Inject(fault, Plan.Length.Until.THE_END, List.of()));
   }
 
-  private static Step delay(TimeRange length) {
+  static Step delay(TimeRange length) {
     return Step.of(new Task.Wait(length));
   }
 }

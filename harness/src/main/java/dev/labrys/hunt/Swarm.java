@@ -17,6 +17,7 @@ import dev.labrys.nemesis.Plan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -41,11 +42,17 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   private static final long MAX_TIMEOUT = 10 * SECOND;
 
   /// The maximum duration of the fault phase on a real cluster.
-  private static final long MAX_FAULT_TIME = 60 * SECOND;
+  private static final long MAX_FAULT_TIME = 40 * SECOND;
 
-  /// The percentage of phases on a real cluster that produce a stale leader. Real clusters are
-  /// mostly observed only through clients, for which stale reads are the likeliest symptom.
-  private static final int STALE_LEADER_PERCENT = 40;
+  /// The percentage of runs on a real cluster that damage a file, if the system tolerates that.
+  private static final int DAMAGE_PERCENT = 15;
+
+  /// The percentage of runs that change the membership of a system whose nodes rejoin empty. They
+  /// have no other faults, because a node that joins must reach the others.
+  private static final int REJOIN_PERCENT = 15;
+
+  /// The length of a classic scenario, in election timeouts.
+  private static final double CLASSIC_ELECTIONS = 12;
 
   /// The percentage of runs in which the clients are disconnected after a fault.
   private static final int IDLE_PERCENT = 8;
@@ -83,7 +90,44 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     }
   }
 
-  /// Returns the run with the given seed.
+  /// Returns a run of a hunt. On a real cluster, the first ones are the classic scenarios.
+  ///
+  /// @param number its position in the hunt, from 1
+  public Experiment draw(long seed, long number) {
+    RealPlan.Classic[] scenarios = RealPlan.Classic.values();
+    if (cluster.deployment() == Deployment.SIMULATION || number > scenarios.length) {
+      return draw(seed);
+    }
+    RealPlan.Classic scenario = scenarios[(int) number - 1];
+    Seed root = new Seed(seed);
+    List<Integer> sizes = cluster.tested().clusterSizes();
+    int size = nodes.orElse(scenario == RealPlan.Classic.LEADER_IN_MINORITY ? 5 : 3);
+    boolean isAllowed = size >= 3 && (nodes.isPresent() || sizes.isEmpty() || sizes.contains(size));
+    ClusterPlan drawn =
+        new Swarm(cluster, OptionalInt.of(size), capabilities)
+            .cluster(new Draw(root.stream("cluster"), 0));
+    Draw draw = new Draw(root.stream("run"), drawn.electionTimeout().toNanos());
+    Timing timing = Timing.ofRealCluster(draw);
+    double elections = Math.min(CLASSIC_ELECTIONS, (double) MAX_FAULT_TIME / draw.nanos(1));
+    return realPlan(draw, drawn, capabilities)
+        .classic(scenario, elections)
+        .filter(_ -> isAllowed)
+        .map(plan ->
+            experiment(
+                seed,
+                drawn,
+                plan,
+                timing,
+                load(
+                    draw,
+                    drawn.nodes(),
+                    total(timing, plan),
+                    timing,
+                    Optional.of(Client.Routing.OWN_NODE))))
+        .orElseGet(() -> draw(seed));
+  }
+
+  /// Returns the random run with the given seed.
   public Experiment draw(long seed) {
     Seed root = new Seed(seed);
     ClusterPlan drawn = cluster(new Draw(root.stream("cluster"), 0));
@@ -104,26 +148,56 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     } else if (allowsPermanentFault) {
       timing = timing.withFailedNodes((drawn.nodes() - 1) / 2);
     }
-    RandomPlan plans =
-        new RandomPlan(
-            draw, drawn.nodes(), capabilities(tolerances), cluster.tested(), sparesMajority());
+    Capabilities allowed = capabilities(tolerances);
+    boolean rejoinsEmpty =
+        isReal && allowed.has(Capability.CHANGE_MEMBERS) && drawn.program().rejoinsEmpty();
+    RealPlan real =
+        realPlan(
+            draw,
+            drawn,
+            rejoinsEmpty
+                ? allowed.without(Capability.CHANGE_MEMBERS, "it needs a run of its own")
+                : allowed);
     Plan plan;
     if (isIdle) {
-      plan = plans.idle(timing.elections);
+      plan = real.faults().idle(timing.elections);
+    } else if (rejoinsEmpty && drawn.nodes() > 2 && draw.chance(REJOIN_PERCENT)) {
+      plan = real.membershipChanges(timing.phases * timing.elections);
     } else if (isReal) {
-      plan =
-          plans.phases(timing.phases, timing.elections, allowsPermanentFault, STALE_LEADER_PERCENT);
+      boolean damagesFile =
+          tolerances.contains(Tolerance.DAMAGED_FILES)
+              && drawn.nodes() > 2
+              && draw.chance(DAMAGE_PERCENT);
+      plan = real.phases(timing.phases, timing.elections, allowsPermanentFault, damagesFile);
     } else {
       Draw admin = new Draw(root.stream("admin"), draw.electionNanos());
-      plan = plans.withFailover(timing.elections, allowsPermanentFault, admin);
+      plan = real.faults().withFailover(timing.elections, allowsPermanentFault, admin);
     }
-    Duration total = Duration.ofNanos(timing.total(plan.ending().atNanos()));
-    return Experiment.builder(drawn)
+    // The node that a client is pinned to must not fail permanently.
+    Optional<Client.Routing> routing =
+        Optional.of(Client.Routing.LEADER).filter(_ -> allowsPermanentFault);
+    return experiment(
+        seed, drawn, plan, timing, load(draw, drawn.nodes(), total(timing, plan), timing, routing));
+  }
+
+  private RealPlan realPlan(Draw draw, ClusterPlan drawn, Capabilities allowed) {
+    SystemUnderTest system = cluster.tested();
+    return new RealPlan(
+        draw,
+        new RandomPlan(draw, drawn.nodes(), allowed, system, sparesMajority()),
+        system.reportsStatus());
+  }
+
+  private static Duration total(Timing timing, Plan plan) {
+    return Duration.ofNanos(timing.total(plan.ending().atNanos()));
+  }
+
+  private static Experiment experiment(
+      long seed, ClusterPlan cluster, Plan plan, Timing timing, Experiment.Load load) {
+    return Experiment.builder(cluster)
         .name("hunt")
         .seed(seed)
-        .load(
-            load(
-                draw, drawn.nodes(), total, Duration.ofNanos(timing.timeout), allowsPermanentFault))
+        .load(load)
         .nemesis(
             new Experiment.NemesisPlan(new Faults.Planned(plan), Duration.ofNanos(timing.recovery)))
         .build();
@@ -249,9 +323,9 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     return settings;
   }
 
-  /// @param allowsPermanentFault whether the node that a client is pinned to may fail permanently
+  /// @param routing empty to draw it
   private Experiment.Load load(
-      Draw draw, int size, Duration time, Duration timeout, boolean allowsPermanentFault) {
+      Draw draw, int size, Duration time, Timing timing, Optional<Client.Routing> routing) {
     boolean isReal = cluster.deployment() != Deployment.SIMULATION;
     String workload = workload(draw, isReal);
     double simulatedRate = simulatedRate(draw, workload, size, time);
@@ -262,8 +336,8 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
         cluster.running().map(file -> Math.min(clients, file.maxClients())).orElse(clients),
         cluster.running().map(file -> Math.min(rate, file.maxRate())).orElse(rate),
         time,
-        timeout,
-        !allowsPermanentFault && draw.chance(75) ? Client.Routing.OWN_NODE : Client.Routing.LEADER);
+        Duration.ofNanos(timing.timeout),
+        routing.orElseGet(() -> draw.chance(75) ? Client.Routing.OWN_NODE : Client.Routing.LEADER));
   }
 
   /// Draws the operations per second. The rate is relative to the election timeout, and is limited
@@ -287,8 +361,12 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
       // The system may not support compare-and-set.
       return draw.any("register", "register:reads=85");
     }
-    if (hasKeyValueClients()) {
-      // With only get, put and cas, other workloads read and rewrite an ever-growing value.
+    if (hasKeyValueClients()
+        || (isReal
+            && !tested.hasNativeWorkloads()
+            && draw.chance(
+                60))) { // With only get, put and cas, other workloads read and rewrite an
+      // ever-growing value.
       return draw.any("register", "register", "register:reads=85", "cas-register", "cas-register");
     }
     return isReal && draw.chance(40)

@@ -5,6 +5,8 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.events.Coverage;
+import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
@@ -89,7 +91,7 @@ public final class Trials {
               report.conclusion(),
               report.findings(),
               report.history(),
-              RunReport.LeaderTerm.changes(report.leaderTerms()));
+              Coverage.of(report.history(), RunEvents.of(report.history())));
       isKept = isSample.test(trial) || report.conclusion().status() == Status.INVALID;
       if (isKept) {
         RunFolder older = kept.put(experiment, folder);

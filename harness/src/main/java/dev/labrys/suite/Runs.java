@@ -113,7 +113,7 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
           found,
           state.runs(),
           state.operations(),
-          state.leaderChanges(),
+          state.coverage().leaderChanges(),
           System.nanoTime() - start,
           0,
           retainedFolders.isEmpty() ? "" : relative(retainedFolders.getFirst()),

@@ -19,9 +19,13 @@ import java.util.function.LongSupplier;
 /// All methods run on the timeline's thread.
 final class ConditionWatcher {
 
-  /// The polling interval in nanoseconds.
+  /// The shortest polling interval in nanoseconds.
   private static final long INTERVAL = 10_000_000;
 
+  /// The longest interval. It applies to a real cluster, where each poll costs the nodes time.
+  private static final long REAL_INTERVAL = 50_000_000;
+
+  private long interval = INTERVAL;
   private final Cluster cluster;
   private final List<NodeId> nodes;
   private final Timeline timeline;
@@ -81,7 +85,7 @@ final class ConditionWatcher {
         onDone.accept(false);
       } else {
         timeline.at(
-            Math.min(deadlineNanos, time + INTERVAL),
+            Math.min(deadlineNanos, time + interval),
             () -> poll(later -> evaluate(later, deadlineNanos, onDone)));
       }
     }
@@ -90,11 +94,15 @@ final class ConditionWatcher {
   private void poll(Consumer<Observation> onDone) {
     AtomicReference<Observation> observed =
         new AtomicReference<>(Observation.of(new TreeMap<>(), operations.getAsLong()));
+    long start = timeline.nowNanos();
     timeline.perform(
         "poll conditions",
         Reconciler.TIMEOUT,
         () -> observed.set(observe()),
-        _ -> onDone.accept(observed.get()));
+        _ -> {
+          interval = Math.clamp(10 * (timeline.nowNanos() - start), INTERVAL, REAL_INTERVAL);
+          onDone.accept(observed.get());
+        });
   }
 
   private Observation observe() {

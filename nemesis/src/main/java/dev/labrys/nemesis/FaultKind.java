@@ -96,7 +96,7 @@ public enum FaultKind {
       target("leader", "leader", "one", "minority", "majority", "all")),
   CRASH(
       "Crashes the target once, right after a kind of message or write, and restarts it at once",
-      fault -> fault.crashTrigger().after().needs(),
+      fault -> fault.crashTrigger().needs(),
       (fault, state) ->
           state.setConditions(fault.nodes(), NodeConditions.DEFAULT.with(fault.crashTrigger())),
       target("leader", "one", "all"),

@@ -4,7 +4,8 @@ package dev.labrys.cluster;
 public enum Capability {
   KILL("kill and restart a node"),
   PAUSE("pause and resume a node"),
-  TRIGGER_CRASHES("crash a node right after a message or a write"),
+  TRIGGER_CRASHES("crash a node right after a message"),
+  OBSERVE_WRITES("see when a node writes and syncs"),
   CLASSIFY_MESSAGES("recognize the types of Raft messages"),
   CUT_LINKS("cut links between nodes"),
   CUT_CLIENTS("cut nodes off from their clients"),

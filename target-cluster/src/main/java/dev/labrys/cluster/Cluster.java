@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The nodes of one system, and the operations on them: the common interface of simulated clusters,
@@ -79,6 +80,9 @@ public interface Cluster extends AutoCloseable {
   /// @throws IOException if the change fails
   /// @throws UnsupportedOperationException if a required capability is missing
   void setConditions(NodeId node, NodeConditions conditions) throws IOException;
+
+  /// Sets the listener for each node that a [CrashTrigger] crashes. It may be called on any thread.
+  default void onTriggeredCrash(Consumer<NodeId> listener) {}
 
   /// Returns the notes for the user that have accumulated since the last call. They describe events
   /// other than injected faults, for example that a node rejected corrupted files and had them

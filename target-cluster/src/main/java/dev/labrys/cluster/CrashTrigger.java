@@ -1,5 +1,6 @@
 package dev.labrys.cluster;
 
+import java.util.EnumSet;
 import java.util.Set;
 
 /// Makes a node crash once, right after one of its own actions, and restart immediately.
@@ -8,6 +9,15 @@ import java.util.Set;
 /// @param chanceMillionths the probability that an action of that kind triggers the crash
 /// @param loss what the node loses
 public record CrashTrigger(After after, long chanceMillionths, Loss loss) {
+
+  /// Returns the capabilities that this trigger needs.
+  public Set<Capability> needs() {
+    Set<Capability> needs = EnumSet.copyOf(after.needs());
+    if (loss == Loss.POWER_LOSS) {
+      needs.add(Capability.LOSE_UNSYNCED_WRITES);
+    }
+    return needs;
+  }
 
   /// A kind of action.
   public enum After {
@@ -28,10 +38,10 @@ public record CrashTrigger(After after, long chanceMillionths, Loss loss) {
     /// A request to install a snapshot, or its response.
     SNAPSHOT_MESSAGE;
 
-    /// Returns the capabilities needed to crash a node after this kind of action.
-    public Set<Capability> needs() {
+    private Set<Capability> needs() {
       return switch (this) {
-        case SEND, REPLY, WRITE, UNSYNCED_SEND -> Set.of(Capability.TRIGGER_CRASHES);
+        case SEND, REPLY -> Set.of(Capability.TRIGGER_CRASHES);
+        case WRITE, UNSYNCED_SEND -> Set.of(Capability.TRIGGER_CRASHES, Capability.OBSERVE_WRITES);
         case VOTE_REQUEST, VOTE, APPEND_REQUEST, APPEND_ACK, SNAPSHOT_MESSAGE ->
             Set.of(Capability.TRIGGER_CRASHES, Capability.CLASSIFY_MESSAGES);
       };

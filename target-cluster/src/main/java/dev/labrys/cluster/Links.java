@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// The network links between the parties of a cluster, on which traffic can be delayed or dropped.
 public interface Links extends AutoCloseable {
@@ -22,6 +23,14 @@ public interface Links extends AutoCloseable {
   default Optional<String> messagesUnsupportedReason() {
     return unsupportedReason().or(() -> Optional.of("the format of its messages is unknown"));
   }
+
+  /// Returns whether [#intercept] is supported.
+  default boolean canIntercept() {
+    return false;
+  }
+
+  /// Sets a listener that is called whenever a party has sent data, which waits until it returns.
+  default void intercept(Consumer<DirectedLink> listener) {}
 
   /// Returns `others` plus the capabilities of these links.
   default Capabilities add(Capabilities others) {

@@ -154,8 +154,7 @@ public record NodeConditions(
     disk.need().ifPresent(capabilities::require);
     files.need().ifPresent(capabilities::require);
     limits.needs().forEach(capabilities::require);
-    crash.ifPresent(
-        trigger -> trigger.after().needs().stream().sorted().forEach(capabilities::require));
+    crash.ifPresent(trigger -> trigger.needs().forEach(capabilities::require));
     if (syncDelayNanos != 0) {
       capabilities.require(Capability.DELAY_SYNCS);
     }

@@ -195,6 +195,12 @@ public interface SystemUnderTest {
                 .formatted(name(), hazards));
   }
 
+  /// Returns whether nodes implement the operations of the workloads. Otherwise, clients build them
+  /// from get, put and compare-and-set.
+  default boolean hasNativeWorkloads() {
+    return false;
+  }
+
   /// Returns whether nodes are known to report their [status][Program#status], so that hunts can
   /// wait for elections.
   default boolean reportsStatus() {

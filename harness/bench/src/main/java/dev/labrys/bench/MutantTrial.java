@@ -1,6 +1,7 @@
 package dev.labrys.bench;
 
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.history.Seed;
@@ -8,12 +9,15 @@ import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
 import dev.labrys.raft.mutant.Mutant;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
@@ -40,19 +44,30 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
   /// Hunts for a bug `repeat` times. Simulated hunts use a single thread.
   ///
   /// @param time the time limit per hunt
-  static MutantTrial of(
-      Mutant mutant, ClusterPlan cluster, Trials trials, Duration time, int repeat)
+  static MutantTrial of(Mutant mutant, ClusterPlan cluster, Duration time, int repeat, HuntLog log)
       throws IOException, InterruptedException {
     ClusterPlan mutated = cluster.with(cluster.nodes(), List.of("mutant=" + mutant.name()));
     boolean isSimulated = cluster.deployment() == Deployment.SIMULATION;
     OptionalInt nodes = isSimulated ? OptionalInt.empty() : OptionalInt.of(3);
     Swarm swarm = new Swarm(mutated, nodes, Run.capabilities(mutated));
     List<Result> results = new ArrayList<>();
-    for (int number = 1; number <= repeat && !trials.isStopped(); number++) {
+    for (int number = 1; number <= repeat; number++) {
+      HuntLog.Key key = log.key(cluster, mutant, time, number);
+      Optional<Result> earlier = log.find(key);
+      if (earlier.isPresent()) {
+        results.add(earlier.get());
+        continue;
+      }
       long start = System.nanoTime();
-      Hunt.State state =
-          new Hunt(swarm, trials, new Seed(number), Long.MAX_VALUE, start + time.toNanos(), true)
-              .perform(isSimulated ? 1 : Hunt.defaultParallel(mutated), _ -> {});
+      Trials trials = new Trials(Path.of("runs"), Registry.ofUser());
+      Hunt.State state;
+      try (Closeable _ = trials.stopAt(start + time.toNanos())) {
+        state =
+            new Hunt(swarm, trials, new Seed(number), Long.MAX_VALUE, start + time.toNanos(), true)
+                .perform(isSimulated ? 1 : Hunt.defaultParallel(mutated), _ -> {});
+      } finally {
+        trials.deleteAllBut(List.of());
+      }
       if (!state.problems().isEmpty()) {
         throw new IOException(mutant.name() + ": " + state.problems().getFirst());
       }
@@ -61,10 +76,8 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
               number,
               (System.nanoTime() - start) / 1e9,
               state.runs(),
-              state.found().stream()
-                  .map(found -> found.violation().property())
-                  .distinct()
-                  .toList()));
+              state.found().stream().map(found -> found.violation().title()).distinct().toList()));
+      log.add(key, results.getLast());
     }
     return new MutantTrial(mutant, results);
   }

@@ -4,9 +4,7 @@ import dev.labrys.cli.terminal.DeploymentArgument;
 import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.hunt.Trials;
 import dev.labrys.raft.mutant.Mutant;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,8 +13,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -49,8 +49,8 @@ final class MutantsRun implements Callable<Integer> {
       paramLabel = "NAME",
       defaultValue = SystemUnderTest.DEFAULT,
       description =
-          "System with the setting 'mutant': labrys-raft, or labrys-raft-child, which uses only the"
-              + " public simulator protocol. Default: labrys-raft.")
+          "System with the setting 'mutant': labrys-raft, or labrys-raft-child or"
+              + " labrys-raft-server, which use only the public protocols. Default: labrys-raft.")
   private String system = SystemUnderTest.DEFAULT;
 
   @Option(
@@ -77,6 +77,14 @@ final class MutantsRun implements Callable<Integer> {
       description = "Number of hunts per bug; the median is reported. Default: 3.")
   private int repeat = 3;
 
+  @Option(
+      names = "--results",
+      paramLabel = "FILE",
+      description =
+          "Append the result of each hunt to this file, with the commit. Hunts that it already has"
+              + " for this commit are not repeated.")
+  private @Nullable Path results;
+
   @Option(names = "--list", description = "List the planted bugs, then exit.")
   private boolean list;
 
@@ -96,26 +104,22 @@ final class MutantsRun implements Callable<Integer> {
       out.flush();
       return Bench.SUCCESS;
     }
-    Trials trials = new Trials(Path.of("runs"), Registry.ofUser());
+    HuntLog log = new HuntLog(Optional.ofNullable(results));
     ClusterPlan cluster = new ClusterPlan(system, deployment, 5, List.of());
 
-    try {
-      Set<Mutant.Kind> printedKinds = EnumSet.noneOf(Mutant.Kind.class);
-      boolean isFalseAlarm = false;
-      for (Mutant mutant : mutants) {
-        if (printedKinds.add(mutant.kind())) {
-          out.print(MutantTrial.heading(mutant.kind()));
-        }
-        MutantTrial trial = MutantTrial.of(mutant, cluster, trials, time, repeat);
-
-        out.print(trial.row());
-        out.flush();
-        isFalseAlarm |= trial.isFalseAlarm();
+    Set<Mutant.Kind> printedKinds = EnumSet.noneOf(Mutant.Kind.class);
+    boolean isFalseAlarm = false;
+    for (Mutant mutant : mutants) {
+      if (printedKinds.add(mutant.kind())) {
+        out.print(MutantTrial.heading(mutant.kind()));
       }
-      return isFalseAlarm ? Bench.FAILURE : Bench.SUCCESS;
-    } finally {
-      trials.deleteAllBut(List.of());
+      MutantTrial trial = MutantTrial.of(mutant, cluster, time, repeat, log);
+
+      out.print(trial.row());
+      out.flush();
+      isFalseAlarm |= trial.isFalseAlarm();
     }
+    return isFalseAlarm ? Bench.FAILURE : Bench.SUCCESS;
   }
 
   private List<Mutant> mutants() {

@@ -3,6 +3,7 @@ package dev.labrys.cli.run;
 import dev.labrys.checker.Status;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.experiment.events.Coverage;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
@@ -56,6 +57,18 @@ final class HuntText {
                             ? ": " + folders.get(found.violation().id())
                             : "")));
     state.problems().forEach(problem -> lines.add("  failed: " + problem));
+    Coverage coverage = state.coverage();
+    lines.add(
+        "  covered: leader changes %,d, restarts %,d, snapshots %s"
+            .formatted(
+                coverage.leaderChanges(),
+                coverage.restarts(),
+                coverage.snapshots() == 0 ? "none seen" : "%,d".formatted(coverage.snapshots())));
+    lines.add(
+        coverage.faults().entrySet().stream()
+            .map(fault -> "%s %,d".formatted(fault.getKey(), fault.getValue()))
+            .collect(
+                Collectors.joining(", ", "  faults: ", coverage.faults().isEmpty() ? "none" : "")));
     return String.join("\n", lines) + "\n";
   }
 

@@ -1,6 +1,7 @@
 package dev.labrys.experiment.events;
 
 import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.UnexpectedExit;
@@ -8,6 +9,7 @@ import dev.labrys.history.Event;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.report.Violation;
+import dev.labrys.sim.ViolationException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +29,7 @@ public final class Notes {
   private static final String FLAG = "flag";
   private static final String NOT_TOLERATED = "not-tolerated";
   private static final String REMARK = "remark";
+  private static final String SNAPSHOTS = "snapshots";
   private static final String STUCK = "stuck";
   private static final String STUCK_IDLE = "stuck-idle";
   private static final String DEVIATION = "shortcoming";
@@ -86,6 +89,9 @@ public final class Notes {
     /// @param monotonicNanos the monotonic clock of the machine at the start of the run
     /// @param wallMillis the wall clock at the start of the run
     record Origin(long monotonicNanos, long wallMillis) implements Note {}
+
+    /// The number of snapshots that nodes were seen to take or install.
+    record Snapshots(long count) implements Note {}
 
     record Flagged(Flag flag) implements Note {}
 
@@ -150,6 +156,10 @@ public final class Notes {
         Value.sequence(Value.of(origin.monotonicNanos()), Value.of(origin.wallMillis())));
   }
 
+  public static void snapshots(Recorder recorder, long count) {
+    recorder.note(RUN, SNAPSHOTS, Value.of(count));
+  }
+
   public static void remark(Recorder recorder, String sentence) {
     recorder.note(RUN, REMARK, Value.of(sentence));
   }
@@ -182,6 +192,16 @@ public final class Notes {
     List<Value> items = items(value, 2);
     return new LivenessVerdict.Violated(
         constant(LivenessFailure.class, items.get(0)), text(items.get(1)));
+  }
+
+  /// Records a violation that the invariants or a simulated node have reported.
+  public static void violated(Recorder recorder, ViolationException violation) {
+    violated(
+        recorder,
+        violation.property(),
+        violation.isCrash() ? Violation.Kind.CRASH : Violation.Kind.INVARIANT,
+        violation.nodes().stream().map(node -> NodeId.numbered(node).name()).toList(),
+        violation.evidence());
   }
 
   /// Records a violation at the current time.
@@ -318,6 +338,7 @@ public final class Notes {
         yield Optional.of(
             new Note.StuckIdle(integer(items.get(0)), note.time(), liveness(items.get(1))));
       }
+      case SNAPSHOTS -> Optional.of(new Note.Snapshots(integer(note.value())));
       case REMARK -> Optional.of(new Note.Remark(text(note.value())));
       case NOT_TOLERATED ->
           Optional.of(new Note.NotTolerated(constant(Hazard.class, note.value())));

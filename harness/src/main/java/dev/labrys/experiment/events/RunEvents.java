@@ -35,6 +35,7 @@ import java.util.TreeMap;
 /// @param leaderTerms the leaders, in chronological order
 /// @param faults the faults, including missed ones, in chronological order
 /// @param watched the time until which the host was monitored
+/// @param snapshots the number of snapshots that nodes were seen to take or install
 /// @param endNanos the time of the last event
 public record RunEvents(
     Notes.Note.Origin origin,
@@ -54,6 +55,7 @@ public record RunEvents(
     List<RecordedFault> faults,
     List<Notes.Note.Stalled> stalls,
     Notes.Note.Watched watched,
+    long snapshots,
     long endNanos) {
 
   /// The state of a node, starting at `nanos`.
@@ -144,6 +146,7 @@ public record RunEvents(
     private final Set<Notes.Flag> flags = EnumSet.noneOf(Notes.Flag.class);
     private Notes.Note.Watched watched = new Notes.Note.Watched(0, 0);
     private Notes.Note.Origin origin = new Notes.Note.Origin(0, 0);
+    private long snapshots;
     private long endNanos;
 
     private void add(long time, Notes.Note note) {
@@ -158,6 +161,7 @@ public record RunEvents(
         case Notes.Note.NotTolerated(Hazard hazard) -> notTolerated.add(hazard);
         case Notes.Note.Flagged(Notes.Flag flag) -> flags.add(flag);
         case Notes.Note.Began(Notes.Phase phase) -> phases.putIfAbsent(phase, time);
+        case Notes.Note.Snapshots(long count) -> snapshots = count;
         case Notes.Note.Stalled stalled -> stalls.add(stalled);
         case Notes.Note.Watched parsed -> watched = parsed;
         case Notes.Note.Observed seen -> {
@@ -215,6 +219,7 @@ public record RunEvents(
           faults,
           stalls,
           watched,
+          snapshots,
           endNanos);
     }
   }

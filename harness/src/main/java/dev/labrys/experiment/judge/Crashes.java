@@ -91,6 +91,11 @@ public final class Crashes {
     return RESOURCE_FAULTS.contains(kind) || StatusCheck.DATA_LOSS.contains(kind);
   }
 
+  /// Returns whether faults of a kind can erase data that a node has stored.
+  public static boolean losesData(FaultKind kind) {
+    return StatusCheck.DATA_LOSS.contains(kind);
+  }
+
   /// Returns whether a node crashed, as opposed to being terminated externally, running out of a
   /// host resource, or shutting down cleanly.
   static boolean isCrash(UnexpectedExit exit) {

@@ -34,12 +34,14 @@ final class StatusCheck {
   static final Set<FaultKind> DATA_LOSS =
       EnumSet.of(FaultKind.DAMAGE, FaultKind.WIPE, FaultKind.ROLL_BACK);
 
-  /// The faults that can lose a node's term or prevent it from being persisted.
+  /// The faults that can lose a node's term or prevent it from being persisted. A removed node may
+  /// rejoin empty.
   private static final Set<FaultKind> PERSISTENCE_FAULTS =
       EnumSet.of(
           FaultKind.DAMAGE,
           FaultKind.WIPE,
           FaultKind.ROLL_BACK,
+          FaultKind.REMOVE,
           FaultKind.DISK_FULL,
           FaultKind.DISK_STALL,
           FaultKind.DISK_READ_ONLY,
@@ -52,6 +54,7 @@ final class StatusCheck {
           FaultKind.DAMAGE,
           FaultKind.WIPE,
           FaultKind.ROLL_BACK,
+          FaultKind.REMOVE,
           FaultKind.KILL,
           FaultKind.CRASH,
           FaultKind.STOP,

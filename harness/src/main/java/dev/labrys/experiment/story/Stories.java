@@ -88,7 +88,14 @@ public final class Stories {
     Optional<Moment> last =
         execution
             .lastActive()
-            .filter(_ -> execution.endNanos() == originNanos + violation.timeNanos());
+            .filter(_ ->
+                execution.has(Feature.UNORDERED)
+                    ? execution
+                        .breach()
+                        .filter(
+                            breach -> breach.violation().property().equals(violation.property()))
+                        .isPresent()
+                    : execution.endNanos() == originNanos + violation.timeNanos());
     List<Operation> operations = operations();
     if (violation.kind().isLiveness()) {
       addStall(errors);
@@ -109,7 +116,7 @@ public final class Stories {
 
     addMoments();
     addFaults();
-    if (!execution.has(Feature.STATE)) {
+    if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
       addLeaders();
     }
     if (execution.hasEstimates()) {
@@ -330,13 +337,15 @@ public final class Stories {
         .forEach((moment, rank) -> {
           long nanos = moment.nanos - originNanos;
           String text =
-              moment.isCrash()
-                  ? FaultSentences.crash(
-                          events.faults(), NodeId.numbered(moment.node).name(), nanos)
-                      + (moment.hasUnsyncedWrites ? ", with writes that are not synced." : ".")
-                  : kinds.containsKey(moment)
-                      ? Sentences.full(moment, slice, showsWrites)
-                      : Sentences.brief(moment, slice, showsWrites);
+              moment.isCrash() && execution.has(Feature.UNORDERED)
+                  ? "n%d has crashed; its last events may be missing.".formatted(moment.node)
+                  : moment.isCrash()
+                      ? FaultSentences.crash(
+                              events.faults(), NodeId.numbered(moment.node).name(), nanos)
+                          + (moment.hasUnsyncedWrites ? ", with writes that are not synced." : ".")
+                      : kinds.containsKey(moment)
+                          ? Sentences.full(moment, slice, showsWrites)
+                          : Sentences.brief(moment, slice, showsWrites);
           Story.Kind kind =
               kinds.getOrDefault(moment, moment.isCrash() ? Story.Kind.FAULT : Story.Kind.EVENT);
           lines.add(

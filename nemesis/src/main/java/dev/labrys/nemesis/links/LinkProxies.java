@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -40,6 +41,7 @@ public final class LinkProxies implements Links {
   private final Map<Link, LinkProxy> proxies = new LinkedHashMap<>();
   private final MessageFormat messageFormat;
   private final Implementation implementation;
+  private volatile Consumer<DirectedLink> interceptor = _ -> {};
 
   /// The implementation of the server.
   enum Implementation {
@@ -141,6 +143,16 @@ public final class LinkProxies implements Links {
   }
 
   @Override
+  public boolean canIntercept() {
+    return server instanceof EmbeddedServer;
+  }
+
+  @Override
+  public void intercept(Consumer<DirectedLink> listener) {
+    interceptor = listener;
+  }
+
+  @Override
   public synchronized Address between(
       Party from, NodeId to, Address upstream, String host, int port) throws IOException {
     Link link = new Link(from, new Party.Member(to), upstream);
@@ -157,6 +169,12 @@ public final class LinkProxies implements Links {
   private LinkProxy create(Link link, String host, int port) throws IOException {
     String name = "labrys.%s.%s.%s-%d".formatted(run, link.from(), link.to(), link.port().port());
     LinkProxy.Config config = create(name, link.port().toString(), host, port);
+    if (server instanceof EmbeddedServer(Toxiproxy embedded)) {
+      DirectedLink upstream = new DirectedLink(link.from(), link.to());
+      DirectedLink downstream = new DirectedLink(link.to(), link.from());
+      embedded.intercept(
+          name, () -> interceptor.accept(upstream), () -> interceptor.accept(downstream));
+    }
     return new LinkProxy(server, config, toxics(config));
   }
 

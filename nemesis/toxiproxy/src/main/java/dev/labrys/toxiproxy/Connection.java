@@ -126,6 +126,11 @@ final class Connection {
     open();
   }
 
+  /// Called when a link has read data, before it forwards any of it.
+  void onData(ToxicLink link) {
+    relay.onData(link == upstream ? Direction.UPSTREAM : Direction.DOWNSTREAM);
+  }
+
   /// Called when a link has finished and closed its destination socket. That socket is the source
   /// of the opposite link, which therefore reaches end of stream.
   void onFinished(ToxicLink link) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// The configuration of a proxy: its addresses, whether it is enabled, and its toxics.
@@ -141,6 +142,10 @@ final class Proxy {
   void remove(Toxic toxic) throws IOException {
     toxics.removeIf(old -> old.name().equals(toxic.name()));
     call(() -> relay.remove(toxic));
+  }
+
+  void intercept(Consumer<Direction> listener) {
+    relay.intercept(listener);
   }
 
   boolean hasTransferred(Direction direction) throws IOException {

@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ final class Relay implements EventLoop.Handler {
   /// The directions in which closed connections carried bytes.
   private final Set<Direction> used = EnumSet.noneOf(Direction.class);
 
+  private volatile Consumer<Direction> interceptor = _ -> {};
   private String upstream = "";
   private @Nullable ServerSocketChannel listener;
   private @Nullable SelectionKey key;
@@ -127,6 +129,15 @@ final class Relay implements EventLoop.Handler {
     connections.add(connection);
     toxics.forEach(toxic -> connection.link(toxic.direction()).add(toxic));
     connection.proceed();
+  }
+
+  /// Sets the listener for [#onData]. Thread-safe.
+  void intercept(Consumer<Direction> newInterceptor) {
+    interceptor = newInterceptor;
+  }
+
+  void onData(Direction direction) {
+    interceptor.accept(direction);
   }
 
   void removeConnection(Connection connection) {

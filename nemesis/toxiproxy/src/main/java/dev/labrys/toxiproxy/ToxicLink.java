@@ -86,6 +86,9 @@ final class ToxicLink {
     try {
       int count = from.read(readBuffer);
       received += Math.max(0, count);
+      if (count > 0) {
+        connection.onData(this);
+      }
       return count;
     } catch (IOException _) {
       return -1;

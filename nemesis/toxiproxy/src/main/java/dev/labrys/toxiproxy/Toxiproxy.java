@@ -93,6 +93,23 @@ public final class Toxiproxy implements AutoCloseable {
     return used;
   }
 
+  /// Runs an action whenever a proxy has read data in one direction. The data is held until the
+  /// action returns, and so is that of other proxies.
+  ///
+  /// @throws IOException if there is no such proxy
+  public void intercept(String proxy, Runnable upstream, Runnable downstream) throws IOException {
+    synchronized (proxies) {
+      try {
+        proxies
+            .proxy(proxy)
+            .intercept(
+                direction -> (direction == Direction.UPSTREAM ? upstream : downstream).run());
+      } catch (ApiException e) {
+        throw new IOException("there is no proxy " + proxy, e);
+      }
+    }
+  }
+
   /// Returns the API for the HTTP server to use.
   Api api() {
     return api;

@@ -4,7 +4,6 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
-import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
@@ -38,6 +37,7 @@ public final class SimCluster implements Cluster {
   private final Capabilities capabilities;
   private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
   private final List<String> remarks = new ArrayList<>();
+  private Consumer<NodeId> onTriggeredCrash = _ -> {};
   private MembershipChange change = new MembershipChange(List.of());
 
   private record Machine(SimNode node, FileFaults files, CrashFaults crashes) {}
@@ -53,11 +53,6 @@ public final class SimCluster implements Cluster {
   }
 
   public SimCluster(Simulation simulation) {
-    this(simulation, _ -> {});
-  }
-
-  /// @param onTriggeredCrash receives each node that a [CrashTrigger] is about to crash
-  public SimCluster(Simulation simulation, Consumer<NodeId> onTriggeredCrash) {
     this.simulation = simulation;
     this.capabilities = capabilities(simulation.features());
     for (SimNode node : simulation.nodes()) {
@@ -94,6 +89,11 @@ public final class SimCluster implements Cluster {
       }
     }
     return all;
+  }
+
+  @Override
+  public void onTriggeredCrash(Consumer<NodeId> listener) {
+    onTriggeredCrash = listener;
   }
 
   @Override

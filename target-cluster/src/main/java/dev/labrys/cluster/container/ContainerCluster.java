@@ -24,6 +24,7 @@ import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HttpProbe;
 import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.Suspension;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -309,10 +310,12 @@ public final class ContainerCluster implements Cluster {
       }
       case CUT_POWER -> {
         capabilities.require(Capability.LOSE_UNSYNCED_WRITES);
-        // A container's processes cannot all be halted at once, so a sync in progress still
-        // succeeds.
-        machine.release(node);
-        container.kill();
+        try {
+          container.processes().forEach(Suspension::suspend);
+          machine.cutPower(node);
+        } finally {
+          container.kill();
+        }
         machine.losePower(node);
       }
       case PAUSE -> {

@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeLog;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.UnexpectedExit;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.machine.Suspension;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -235,6 +236,19 @@ final class NodeProcess {
       process.onExit().join();
     }
     cleanUp();
+  }
+
+  /// Keeps the next exit from being reported as unexpected.
+  void expectExit() {
+    exits.expectExit();
+  }
+
+  /// Like [#halt], but faster, and without any waiting.
+  void suspend() {
+    if (process != null) {
+      Suspension.suspend(process.toHandle());
+      exits.expectExit();
+    }
   }
 
   /// Suspends all processes ahead of [#kill], without waiting for their system calls to return.

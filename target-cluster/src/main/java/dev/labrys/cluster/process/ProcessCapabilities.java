@@ -2,6 +2,7 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Links;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.machine.MachineConditions;
 import java.io.IOException;
@@ -21,6 +22,18 @@ public final class ProcessCapabilities {
   /// Probes the capabilities for nodes that run `program`.
   public static Capabilities probe(Program program) {
     return basic().with(MachineConditions.probe(program));
+  }
+
+  /// Returns `nodes` plus the capabilities that depend on the links.
+  public static Capabilities withLinks(Capabilities nodes, Links links) {
+    boolean isLinux = System.getProperty("os.name").equals("Linux");
+    return links
+        .add(nodes)
+        .probed(
+            Capability.TRIGGER_CRASHES,
+            isLinux && links.canIntercept()
+                ? Optional.empty()
+                : Optional.of("this needs Linux and the built-in proxies"));
   }
 
   /// Returns the capabilities that need no preparation.

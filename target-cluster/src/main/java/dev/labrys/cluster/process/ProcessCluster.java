@@ -4,6 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.LinkState;
@@ -41,6 +42,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +67,8 @@ public final class ProcessCluster implements Cluster {
   private @Nullable Routes routes;
   private final Capabilities capabilities;
   private final MachineConditions machine;
+  private final Rejoins rejoins;
+  private final TriggeredCrashes crashes = new TriggeredCrashes(new CrashSteps());
   private Optional<Namespaces> namespaces = Optional.empty();
   private Optional<HostNames> hostNames = Optional.empty();
 
@@ -74,7 +78,10 @@ public final class ProcessCluster implements Cluster {
     this.machine =
         new MachineConditions(program, new NodeAccess(), options.folder(), options.provisions());
     this.capabilities =
-        options.links().add(ProcessCapabilities.basic().with(machine.capabilities()));
+        ProcessCapabilities.withLinks(
+            ProcessCapabilities.basic().with(machine.capabilities()), options.links());
+    this.rejoins = new Rejoins(this, program);
+    options.links().intercept(crashes::onData);
   }
 
   /// Starts the nodes and waits until they are ready. If one fails, all are killed.
@@ -232,10 +239,16 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public void act(NodeAction action, NodeId node) throws IOException {
+    try (Closeable _ = crashes.lock(node)) {
+      perform(action, node);
+    }
+  }
+
+  private void perform(NodeAction action, NodeId node) throws IOException {
     NodeProcess process = process(node);
     switch (action) {
       case START -> {
-        if (process.state() == NodeState.STOPPED) {
+        if (process.state() == NodeState.STOPPED && !rejoins.isAbsent(node)) {
           machine.start(node, new NodeStarter(node));
         }
       }
@@ -282,7 +295,15 @@ public final class ProcessCluster implements Cluster {
   @Override
   public void setConditions(NodeId node, NodeConditions conditions) throws IOException {
     conditions.require(capabilities);
-    machine.set(node, conditions);
+    try (Closeable _ = crashes.lock(node)) {
+      machine.set(node, conditions);
+      crashes.set(node, conditions.crash());
+    }
+  }
+
+  @Override
+  public void onTriggeredCrash(Consumer<NodeId> listener) {
+    crashes.listen(listener);
   }
 
   @Override
@@ -305,7 +326,9 @@ public final class ProcessCluster implements Cluster {
   @Override
   public boolean members(SortedSet<NodeId> members) throws IOException {
     capabilities.require(Capability.CHANGE_MEMBERS);
-    return program.members(nodes(), this::directAddress, members);
+    return program.rejoinsEmpty()
+        ? rejoins.change(members)
+        : program.members(nodes(), this::directAddress, members);
   }
 
   @Override
@@ -359,7 +382,7 @@ public final class ProcessCluster implements Cluster {
     return Optional.of(process(node).data());
   }
 
-  private NodeProcess process(NodeId node) {
+  NodeProcess process(NodeId node) {
     return Optional.ofNullable(processes.get(node))
         .orElseThrow(() ->
             new IllegalArgumentException(
@@ -373,6 +396,11 @@ public final class ProcessCluster implements Cluster {
   public void close() throws IOException {
     List<Closeable> parts = new ArrayList<>();
     processes.forEach((node, process) -> {
+      parts.add(() -> {
+        try (Closeable _ = crashes.lock(node)) {
+          crashes.set(node, Optional.empty());
+        }
+      });
       parts.add(() -> machine.release(node));
       parts.add(process::kill);
     });
@@ -403,6 +431,32 @@ public final class ProcessCluster implements Cluster {
     @Override
     public Path data(NodeId node) {
       return process(node).data();
+    }
+  }
+
+  /// Performs a triggered crash.
+  private final class CrashSteps implements TriggeredCrashes.Crash {
+    @Override
+    public boolean begin(NodeId node, CrashTrigger.Loss loss) throws IOException {
+      if (state(node) != NodeState.RUNNING) {
+        return false;
+      }
+      process(node).suspend();
+      if (loss == CrashTrigger.Loss.POWER_LOSS) {
+        machine.cutPower(node);
+      }
+      return true;
+    }
+
+    @Override
+    public void finish(NodeId node, CrashTrigger.Loss loss) throws IOException {
+      if (loss == CrashTrigger.Loss.POWER_LOSS) {
+        process(node).kill();
+        machine.losePower(node);
+      } else {
+        perform(NodeAction.KILL, node);
+      }
+      perform(NodeAction.START, node);
     }
   }
 

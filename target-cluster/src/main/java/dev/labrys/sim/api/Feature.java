@@ -24,6 +24,9 @@ public enum Feature {
   /// Commits with half of an even number of voters, as in Flexible Paxos. This is safe because
   /// elections still need a majority.
   FLEXIBLE,
+  /// The events come from the files of real nodes. They are ordered only within each node, and any
+  /// may be missing before a restart. Adapters do not declare this.
+  UNORDERED,
   /// Can't guarantee that a seed repeats a run.
   INEXACT;
 

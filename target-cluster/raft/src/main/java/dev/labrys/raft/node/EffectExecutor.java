@@ -24,6 +24,7 @@ final class EffectExecutor implements AutoCloseable {
   private final StateMachine machine;
   private final Consumer<List<EffectResult>> onResults;
   private final Consumer<Throwable> onFailure;
+  private final NodeObserver observer;
   private final Thread thread;
   private final BlockingQueue<List<Effect>> queue = new LinkedBlockingQueue<>();
   private volatile boolean isClosing;
@@ -40,7 +41,9 @@ final class EffectExecutor implements AutoCloseable {
       Storage disk,
       StateMachine machine,
       Consumer<List<EffectResult>> onResults,
-      Consumer<Throwable> onFailure) {
+      Consumer<Throwable> onFailure,
+      NodeObserver observer) {
+    this.observer = observer;
     this.disk = disk;
     this.machine = machine;
     this.onResults = onResults;
@@ -83,6 +86,7 @@ final class EffectExecutor implements AutoCloseable {
         write(effect);
       }
       disk.sync();
+      observer.synced(disk.last());
       rest.forEach(this::perform);
       report();
     }
@@ -108,6 +112,7 @@ final class EffectExecutor implements AutoCloseable {
   }
 
   private void perform(Effect effect) {
+    observer.performing(effect);
     switch (effect) {
       case Effect.Persist write -> results.add(new EffectResult.Written(write));
       case Effect.SaveSnapshot _ -> {}

@@ -38,6 +38,7 @@ final class Node implements AutoCloseable {
   private final Listener peerPort;
   private final Listener clientPort;
   private final NodeLog log;
+  private final NodeObserver observer;
   private final EffectExecutor executor;
   private final Peers peers;
   private final Shell shell;
@@ -52,14 +53,20 @@ final class Node implements AutoCloseable {
   /// Opens the ports and the data folder of a node, which can then be [started][#start].
   ///
   /// @throws UnavailableException if one of them is not available
-  static Node open(NodeOptions options, RaftVariant variant, FileLayer delegate, NodeLog log)
+  static Node open(
+      NodeOptions options,
+      RaftVariant variant,
+      FileLayer delegate,
+      NodeLog log,
+      NodeObserver observer)
       throws UnavailableException {
     FaultyFiles files = new FaultyFiles(delegate);
     Listener peers = Listener.bind("peer", options.listenPeer(), log);
     try {
       Listener clients = Listener.bind("client", options.listenClient(), log);
       try {
-        return new Node(options, variant, files, storage(options, files), peers, clients, log);
+        return new Node(
+            options, variant, files, storage(options, files), peers, clients, log, observer);
       } catch (UnavailableException | RuntimeException e) {
         clients.close();
         throw e;
@@ -89,7 +96,9 @@ final class Node implements AutoCloseable {
       Storage storage,
       Listener peerPort,
       Listener clientPort,
-      NodeLog log) {
+      NodeLog log,
+      NodeObserver observer) {
+    this.observer = observer;
     this.options = options;
     this.files = files;
     this.storage = storage;
@@ -105,15 +114,18 @@ final class Node implements AutoCloseable {
             storage,
             variant.sessions().apply(new Store()),
             this::onEffectResults,
-            this::fail);
+            this::fail,
+            observer);
     peers = new Peers(options, clients, this::onMessage, log);
     PersistentState stored = storage.stored();
     shell =
         new Shell(
             variant.replicas().open(options.node(), options.raft(), stored, SplitMix.of(options)),
             executor,
-            peers::send,
-            log);
+            this::send,
+            log,
+            observer);
+    observer.recovered(stored, clientPort.address().toString());
     loop = new EventLoop(name + "-loop", shell, this::fail);
     log.event(
         "start",
@@ -162,6 +174,11 @@ final class Node implements AutoCloseable {
   /// Returns a future that is completed with the cause when the node fails and should be closed.
   CompletableFuture<Throwable> failure() {
     return failure;
+  }
+
+  private void send(ServerId to, Message message) {
+    observer.sending(to, message);
+    peers.send(to, message);
   }
 
   private void onMessage(ServerId from, Message message) {
@@ -217,7 +234,7 @@ final class Node implements AutoCloseable {
   private void handle(EffectResult result) {
     switch (result) {
       case EffectResult.Written(Effect.Persist write) -> shell.deliver(new Input.Persisted(write));
-      case EffectResult.Sendable(ServerId to, Message message) -> peers.send(to, message);
+      case EffectResult.Sendable(ServerId to, Message message) -> send(to, message);
       case EffectResult.Answered(RequestId request, Bytes answer) ->
           reply(request, new NodeReply.Answered(answer));
       case EffectResult.Responded(RequestId request, Response response) ->

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 ///
 /// When the node is ready, it prints one line of JSON with "READY" and its ports. It logs one JSON
 /// object per line to standard error.
-final class NodeMain {
+public final class NodeMain {
   private static final int STOPPED = 0;
   private static final int USAGE = 64;
   private static final int UNAVAILABLE = 69;
@@ -19,8 +19,19 @@ final class NodeMain {
   private final PrintStream out = stream(FileDescriptor.out);
   private final PrintStream err = stream(FileDescriptor.err);
 
+  private final NodeObserver observer;
+
+  private NodeMain(NodeObserver observer) {
+    this.observer = observer;
+  }
+
   public static void main(String... arguments) {
-    NodeMain main = new NodeMain();
+    main(NodeObserver.NONE, arguments);
+  }
+
+  /// Runs a node that `observer` follows.
+  public static void main(NodeObserver observer, String... arguments) {
+    NodeMain main = new NodeMain(observer);
     Thread.setDefaultUncaughtExceptionHandler(
         (_, error) -> Runtime.getRuntime().halt(main.reportInternalError(error)));
     System.exit(main.run(arguments));
@@ -43,7 +54,8 @@ final class NodeMain {
   private int serve(NodeArguments arguments) throws UnavailableException {
     NodeOptions options = arguments.options();
     try (NodeLog log = new NodeLog(err, options.node().toString());
-        Node node = Node.open(options, arguments.setup().variant(), new DiskFileLayer(), log)) {
+        Node node =
+            Node.open(options, arguments.setup().variant(), new DiskFileLayer(), log, observer)) {
       stopOnSignal(node, log);
       node.start();
       out.println(ready(node));

@@ -25,6 +25,7 @@ final class Shell {
   private final EffectExecutor executor;
   private final BiConsumer<ServerId, Message> network;
   private final NodeLog log;
+  private final NodeObserver observer;
   private final TimerClock clock = new TimerClock(System.nanoTime());
 
   /// The deadline of the timer, on the timer clock.
@@ -40,7 +41,9 @@ final class Shell {
       Replica replica,
       EffectExecutor executor,
       BiConsumer<ServerId, Message> network,
-      NodeLog log) {
+      NodeLog log,
+      NodeObserver observer) {
+    this.observer = observer;
     this.replica = replica;
     this.executor = executor;
     this.network = network;
@@ -67,9 +70,11 @@ final class Shell {
       return;
     }
     Input input = inputs.size() == 1 ? inputs.getFirst() : new Input.Batch(inputs);
+    List<Effect> effects = replica.step(clock.at(System.nanoTime()), input);
+    observer.stepped(inputs, effects, replica.status());
     inputs.clear();
     List<Effect> deferred = new ArrayList<>();
-    for (Effect effect : replica.step(clock.at(System.nanoTime()), input)) {
+    for (Effect effect : effects) {
       switch (effect) {
         case Effect.SetTimer(long atNanos) -> timerDeadline = atNanos;
         case Effect.SendImmediately(ServerId to, Message message) -> network.accept(to, message);

@@ -159,6 +159,11 @@ final class Storage implements AutoCloseable {
     }
   }
 
+  /// Returns the position of the last entry that has been written.
+  LogPosition last() {
+    return log.last();
+  }
+
   /// Makes all writes so far durable.
   void sync() throws IOException {
     ensureOpen();

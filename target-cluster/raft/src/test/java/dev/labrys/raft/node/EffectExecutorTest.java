@@ -149,7 +149,8 @@ final class EffectExecutorTest {
   }
 
   private EffectExecutor executor(Storage storage) {
-    return new EffectExecutor("test-disk", storage, new Store(), done::addAll, broken::add);
+    return new EffectExecutor(
+        "test-disk", storage, new Store(), done::addAll, broken::add, NodeObserver.NONE);
   }
 
   private static Effect.Persist append(long index) {

@@ -57,7 +57,9 @@ final class TestNodes implements AutoCloseable {
     try {
       NodeLog log = new NodeLog(target, id.toString());
       logs.put(id, log);
-      Node node = Node.open(options, RaftVariant.CORRECT, new DiskFileLayer(), log).start();
+      Node node =
+          Node.open(options, RaftVariant.CORRECT, new DiskFileLayer(), log, NodeObserver.NONE)
+              .start();
       running.forEach((other, its) -> {
         its.connect(id, node.peerAddress());
         node.connect(other, its.peerAddress());

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Translates the steps of a replica into the simulator's events.
-final class EventReporter {
+public final class EventReporter {
   private final Consumer<Output> out;
 
   /// The positions of the entries that the replica has asked to store, starting with the snapshot.
@@ -28,7 +28,7 @@ final class EventReporter {
   private @Nullable Configuration configuration;
 
   /// Reports what a node has recovered.
-  EventReporter(PersistentState stored, Consumer<Output> out) {
+  public EventReporter(PersistentState stored, Consumer<Output> out) {
     this.out = out;
     written.add(LogPosition.ZERO);
     snapshot(stored.snapshot().last());
@@ -40,7 +40,7 @@ final class EventReporter {
   }
 
   /// Reports the changes of one step, and returns the end of the log according to its writes.
-  LogPosition stepped(List<Effect> effects, Status status) {
+  public LogPosition stepped(List<Effect> effects, Status status) {
     for (Effect effect : effects) {
       if (effect instanceof Effect.Persist write) {
         write.entries().forEach(this::append);
@@ -83,7 +83,7 @@ final class EventReporter {
     out.accept(new Event.Snapshot(last.index(), last.term()));
   }
 
-  static long hash(Entry entry) {
+  public static long hash(Entry entry) {
     return Integer.toUnsignedLong(entry.content().hashCode());
   }
 
@@ -100,7 +100,7 @@ final class EventReporter {
     };
   }
 
-  static Summary summary(Message message) {
+  public static Summary summary(Message message) {
     long term = message.term();
     return switch (message) {
       case Message.RequestVote request ->

@@ -79,7 +79,8 @@ final class Commits {
     }
     if (index > committed.lastIndex()) {
       // Some libraries bootstrap a cluster with entries that count as committed.
-      if (elections.hasHadLeader()) {
+      boolean hasCounted = node.isLeader() && before.role() == Event.Role.LEADER;
+      if (features.contains(Feature.UNORDERED) ? hasCounted : elections.hasHadLeader()) {
         requireCommittable(node, index);
       }
       committed.advance(node.log, index, node.state.term());
@@ -124,7 +125,10 @@ final class Commits {
     }
     Position entry = node.log.at(index);
     IntPredicate hasStored =
-        voter -> voter >= 1 && voter <= nodes.size() && logs.hasStored(nodes.get(voter - 1), entry);
+        voter ->
+            voter >= 1
+                && voter <= nodes.size()
+                && logs.isReplica(node, nodes.get(voter - 1), entry);
     // An entry that every voter has can't be overwritten (§5.4.2).
     if (entry.term() != term && !node.isUnanimous(hasStored)) {
       throw Invariant.OWN_TERM_COMMITMENT
@@ -136,7 +140,8 @@ final class Commits {
     }
     if (!node.isQuorum(hasStored)
         && !(features.contains(Feature.FLEXIBLE) && node.intersectsEveryQuorum(hasStored))) {
-      List<NodeView> replicas = nodes.stream().filter(each -> logs.hasStored(each, entry)).toList();
+      List<NodeView> replicas =
+          nodes.stream().filter(each -> logs.isReplica(node, each, entry)).toList();
       throw Invariant.COMMITMENT
           .violated(
               "%s, the leader of term %d, committed entry %s, which is stored only on %s and not on a majority of %s"
@@ -167,6 +172,7 @@ final class Commits {
 
   private void requireCommitted(NodeView node, long index, String verb) {
     if (features.contains(Feature.STATE)
+        && !features.contains(Feature.UNORDERED)
         && !isCommitUnknown
         && elections.hasHadLeader()
         && index > committed.lastIndex()) {

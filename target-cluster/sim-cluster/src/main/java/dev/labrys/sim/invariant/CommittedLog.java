@@ -44,7 +44,7 @@ final class CommittedLog {
   /// Returns the length of the prefix of `log`, at most `limit`, that is known to be committed.
   long prefixOf(LogView log, long limit) {
     long index = Math.min(limit, Math.min(lastIndex, log.lastIndex()));
-    while (index > log.snapshot().index() && !isIn(log, index)) {
+    while (index > log.snapshot().index() && !(entries.containsKey(index) && isIn(log, index))) {
       index--;
     }
     return index;

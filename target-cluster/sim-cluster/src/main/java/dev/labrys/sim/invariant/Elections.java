@@ -4,6 +4,7 @@ import dev.labrys.sim.api.Event;
 import dev.labrys.sim.api.Feature;
 import dev.labrys.sim.api.Summary;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,9 @@ final class Elections {
 
   /// Every vote request that was received, and why it must be refused.
   private final Map<VoteRequest, Eligibility> requests = new HashMap<>();
+
+  /// The votes that candidates have received, which stand in for [#votes] without a global order.
+  private final Set<VoteRequest> receivedVotes = new HashSet<>();
 
   /// The highest term that each node has acted in towards others, by its number.
   private final Map<Integer, Long> sentTerms = new HashMap<>();
@@ -144,10 +148,21 @@ final class Elections {
   }
 
   private boolean hasVoted(int voter, NodeView candidate, long term) {
+    if (features.contains(Feature.UNORDERED) && voter != candidate.number()) {
+      return receivedVotes.contains(new VoteRequest(new Ballot(voter, term), candidate.number()));
+    }
     return votes.getOrDefault(new Ballot(voter, term), voter) == candidate.number();
   }
 
   void received(NodeView node, int from, Summary message) {
+    if (features.contains(Feature.UNORDERED)) {
+      if (message.kind() == Summary.Kind.VOTE_RESPONSE && message.isOk()) {
+        receivedVotes.add(new VoteRequest(new Ballot(from, message.term()), node.number()));
+      } else if (message.kind() == Summary.Kind.APPEND_REQUEST) {
+        // The leader's own report of its election may be missing.
+        lead(nodes.get(from - 1), message.term());
+      }
+    }
     if (message.kind() == Summary.Kind.VOTE_REQUEST
         && message.index() >= 0
         && features.contains(Feature.LOG)) {

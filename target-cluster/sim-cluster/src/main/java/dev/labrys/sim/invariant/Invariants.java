@@ -87,6 +87,7 @@ public final class Invariants implements Observer {
   public void received(long nanos, Envelope envelope) {
     Output.Send message = envelope.message();
     elections.received(node(message.to()), envelope.from(), message.summary());
+    logs.received(node(message.to()), envelope.from(), message.summary());
   }
 
   @Override

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// checks wait for the end of the step.
 final class Logs {
   private final Set<Feature> features;
+  private final boolean isOrdered;
   private final Elections elections;
   private final CommittedLog committed;
 
@@ -22,6 +23,11 @@ final class Logs {
   private final Map<Position, Origin> origins = new HashMap<>();
 
   private final Map<NodeView, Obligations> obligations = new HashMap<>();
+
+  /// The highest index that each follower has acknowledged to a leader, without a global order.
+  private final Map<Acknowledger, Long> matchIndexes = new HashMap<>();
+
+  private record Acknowledger(int leader, long term, int follower) {}
 
   /// The first report of an entry.
   private static final class Origin {
@@ -69,6 +75,7 @@ final class Logs {
 
   Logs(Set<Feature> features, Elections elections, CommittedLog committed) {
     this.features = features;
+    this.isOrdered = !features.contains(Feature.UNORDERED);
     this.elections = elections;
     this.committed = committed;
   }
@@ -187,8 +194,29 @@ final class Logs {
     }
   }
 
+  void received(NodeView leader, int from, Summary message) {
+    if (!isOrdered
+        && message.kind() == Summary.Kind.APPEND_RESPONSE
+        && message.isOk()
+        && message.index() > 0) {
+      matchIndexes.merge(
+          new Acknowledger(leader.number(), message.term(), from), message.index(), Math::max);
+    }
+  }
+
+  /// Returns whether `leader` may count `node` as a replica of an entry. Without a global order,
+  /// only what it has received shows that; if acknowledgments have no indexes, nothing does.
+  boolean isReplica(NodeView leader, NodeView node, Position entry) {
+    return isOrdered || node.equals(leader)
+        ? hasStored(node, entry)
+        : matchIndexes.isEmpty()
+            || matchIndexes.getOrDefault(
+                    new Acknowledger(leader.number(), leader.state.term(), node.number()), 0L)
+                >= entry.index();
+  }
+
   /// Returns whether `node` has stored an entry, as far as it reports.
-  boolean hasStored(NodeView node, Position entry) {
+  private boolean hasStored(NodeView node, Position entry) {
     // A node that is still recovering has not reported its log yet.
     if (node.isRecovering) {
       Obligations nodeObligations = of(node);
@@ -227,7 +255,10 @@ final class Logs {
     if (entry.term() == LogView.UNKNOWN) {
       return;
     }
-    if (leader.isLeader() && leader.state.term() == message.term() && !leader.log.covers(entry)) {
+    if (isOrdered
+        && leader.isLeader()
+        && leader.state.term() == message.term()
+        && !leader.log.covers(entry)) {
       throw Invariant.LOG_DURABILITY
           .violated(
               "%s acknowledged entry %s to %s, the leader of term %d, which does not have that entry"
@@ -258,7 +289,8 @@ final class Logs {
 
   private void requireLeaderRules(NodeView node, Obligations nodeObligations) {
     Position created = nodeObligations.created;
-    if (created != null
+    if (isOrdered
+        && created != null
         && elections.hasHadLeader()
         && !node.equals(elections.leader(created.term()))) {
       throw Invariant.LOG_MATCHING
@@ -319,9 +351,13 @@ final class Logs {
     if (!node.isRecovering) {
       nodeObligations.logAtCrash = node.log;
       nodeObligations.storedAtCrash = storedIndex(node);
+      long stored = Math.max(node.durableIndex, nodeObligations.acknowledgedIndex);
+      // Events that are missing may have replaced any entry that the node did not know to be
+      // committed.
       nodeObligations.requiredAtRestart =
           committed.prefixOf(
-              node.log, Math.max(node.durableIndex, nodeObligations.acknowledgedIndex));
+              node.log,
+              isOrdered ? stored : Math.min(stored, Math.max(0, node.state.commitIndex())));
     }
     nodeObligations.created = null;
     nodeObligations.removedAsLeader = null;

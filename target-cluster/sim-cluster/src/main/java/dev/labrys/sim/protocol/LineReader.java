@@ -51,6 +51,8 @@ final class LineReader {
         return true;
       }
       if (!fill()) {
+        // A file may grow, and complete the line.
+        nextLineStart = lineStart;
         return false;
       }
     }

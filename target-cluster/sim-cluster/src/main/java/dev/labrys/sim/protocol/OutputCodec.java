@@ -14,6 +14,8 @@ final class OutputCodec {
   /// The line that follows the outputs of a step.
   static final String DONE = "done";
 
+  static final String HELLO = "labrys";
+
   private static final int VERSION = 1;
   private static final Keywords<Feature> FEATURES = new Keywords<>(Feature.values());
   private static final Keywords<Event.Role> ROLES = new Keywords<>(Event.Role.values());
@@ -22,15 +24,27 @@ final class OutputCodec {
   private OutputCodec() {}
 
   static LineWriter writeHello(Set<Feature> features, LineWriter line) {
-    line.word("labrys").number(VERSION);
+    line.word(HELLO).number(VERSION);
     features.stream().sorted().map(FEATURES::word).forEach(line::word);
     return line;
   }
 
   static Set<Feature> readHello(LineReader line) {
-    if (!line.word().equals("labrys") || line.number() != VERSION) {
-      throw new IllegalArgumentException(
-          "the first line must be 'labrys %d', followed by the features".formatted(VERSION));
+    if (!line.word().equals(HELLO)) {
+      throw badHello();
+    }
+    return readFeatures(line);
+  }
+
+  private static IllegalArgumentException badHello() {
+    return new IllegalArgumentException(
+        "the first line must be 'labrys %d', followed by the features".formatted(VERSION));
+  }
+
+  /// Reads the first line after its first word.
+  static Set<Feature> readFeatures(LineReader line) {
+    if (line.number() != VERSION) {
+      throw badHello();
     }
     Set<Feature> features = EnumSet.noneOf(Feature.class);
     while (line.hasWord()) {

@@ -1,8 +1,11 @@
 package dev.labrys.system.etcd;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
@@ -24,7 +27,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -57,6 +62,15 @@ public final class Etcd implements Program, Closeable {
   private final EtcdAccess access;
   private final BiFunction<Address, EtcdAccess, Client> clients;
   private final Map<NodeId, ForwardProxy> proxies = new HashMap<>();
+  private final boolean isLocal;
+  private final Map<NodeId, String> peerUrls = new ConcurrentHashMap<>();
+
+  /// The IDs of removed members. A new leader may still list them.
+  private final Set<String> removedIds = ConcurrentHashMap.newKeySet();
+
+  /// For each node that has been added again, the members at that time.
+  private final Map<NodeId, List<NodeId>> joined = new ConcurrentHashMap<>();
+
   private @Nullable HttpProbe tlsProbe;
 
   /// @param flags additional command-line flags
@@ -71,6 +85,7 @@ public final class Etcd implements Program, Closeable {
     this.keyPrefix = settings.keyPrefix();
     this.access = new EtcdAccess(settings.credentials());
     this.clients = clients;
+    this.isLocal = settings.deployment() == Deployment.PROCESSES;
   }
 
   @Override
@@ -88,6 +103,7 @@ public final class Etcd implements Program, Closeable {
     if (setup.nodes().size() > MAX_NODES) {
       throw new InvalidInputException("at most 254 etcd nodes are supported");
     }
+    peerUrls.put(setup.node(), url(setup, setup.node()));
     String client = "http://" + setup.listen(CLIENT_PORT);
     List<String> command =
         new ArrayList<>(
@@ -101,7 +117,10 @@ public final class Etcd implements Program, Closeable {
                 "--initial-advertise-peer-urls=" + url(setup, setup.node()),
                 "--initial-cluster=" + members(setup),
                 "--initial-cluster-token=labrys",
-                "--initial-cluster-state=new",
+                "--initial-cluster-state="
+                    + (joined.containsKey(setup.node()) ? "existing" : "new"),
+                // Otherwise, etcd rejects changes for five seconds after any member has connected.
+                "--strict-reconfig-check=false",
                 "--logger=zap",
                 "--log-outputs=stderr"));
     command.addAll(flags);
@@ -109,8 +128,8 @@ public final class Etcd implements Program, Closeable {
     return new Launch(command, environment(setup), new Readiness.Line("serving peer traffic"));
   }
 
-  private static String members(NodeSetup setup) {
-    return setup.members().stream()
+  private String members(NodeSetup setup) {
+    return joined.getOrDefault(setup.node(), setup.members()).stream()
         .map(node -> node + "=" + url(setup, node))
         .collect(Collectors.joining(","));
   }
@@ -167,7 +186,52 @@ public final class Etcd implements Program, Closeable {
     // Newer versions deny transfers to other users, which would be reported as a violation.
     boolean isAdmin =
         access.credentials().login().stream().allMatch(login -> login.user().equals("root"));
-    return isAdmin ? Set.of(Capability.TRANSFER_LEADERSHIP) : Set.of();
+    if (!isAdmin) {
+      return Set.of();
+    }
+    return isLocal
+        ? Set.of(Capability.TRANSFER_LEADERSHIP, Capability.CHANGE_MEMBERS)
+        : Set.of(Capability.TRANSFER_LEADERSHIP);
+  }
+
+  @Override
+  public boolean rejoinsEmpty() {
+    return true;
+  }
+
+  @Override
+  public boolean members(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
+      throws IOException {
+    try (EtcdGateway leader = leader(nodes, ports)) {
+      Map<String, String> ids = new HashMap<>();
+      for (JsonNode member :
+          leader
+              .administer(
+                  "list the members", "/v3/cluster/member/list", Requests.object(), ADMIN_TIMEOUT)
+              .path("members")) {
+        if (!removedIds.contains(member.path("ID").asText())) {
+          ids.put(member.path("peerURLs").path(0).asText(), member.path("ID").asText());
+        }
+      }
+      for (NodeId node : nodes) {
+        String id = ids.get(peerUrls.get(node));
+        if (id != null && !members.contains(node)) {
+          leader.administer(
+              "remove " + node,
+              "/v3/cluster/member/remove",
+              Requests.object().put("ID", id),
+              ADMIN_TIMEOUT);
+          removedIds.add(id);
+        } else if (id == null && members.contains(node)) {
+          ObjectNode request = Requests.object();
+          request.putArray("peerURLs").add(peerUrls.get(node));
+          joined.put(node, List.copyOf(members));
+          leader.administer("add " + node, "/v3/cluster/member/add", request, ADMIN_TIMEOUT);
+        }
+      }
+    }
+    return true;
   }
 
   @Override
@@ -200,17 +264,21 @@ public final class Etcd implements Program, Closeable {
     EtcdStatus targetStatus =
         status(ports.apply(target, CLIENT_PORT))
             .orElseThrow(() -> new IOException("cannot get the member ID of %s".formatted(target)));
+    try (EtcdGateway leader = leader(nodes, ports)) {
+      leader.administer(
+          "transfer leadership to " + target,
+          "/v3/maintenance/transfer-leadership",
+          Requests.object().put("targetID", targetStatus.member()),
+          ADMIN_TIMEOUT);
+    }
+  }
+
+  private EtcdGateway leader(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports)
+      throws IOException {
     for (NodeId node : nodes) {
       Address client = ports.apply(node, CLIENT_PORT);
       if (status(client).filter(EtcdStatus::isLeader).isPresent()) {
-        try (EtcdGateway gateway = new EtcdGateway(client, access)) {
-          gateway.administer(
-              "transfer leadership from %s to %s".formatted(node, target),
-              "/v3/maintenance/transfer-leadership",
-              Requests.object().put("targetID", targetStatus.member()),
-              ADMIN_TIMEOUT);
-        }
-        return;
+        return new EtcdGateway(client, access);
       }
     }
     throw new IOException("no leader among %s".formatted(nodes));

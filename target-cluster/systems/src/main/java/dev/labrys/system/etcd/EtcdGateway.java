@@ -92,13 +92,14 @@ final class EtcdGateway implements AutoCloseable {
   /// Sends a request whose response is empty.
   ///
   /// @param description what the request does, for the error message
-  void administer(String description, String path, JsonNode json, Duration timeout)
+  JsonNode administer(String description, String path, JsonNode json, Duration timeout)
       throws IOException {
     try {
       Response response = exchange(path, json, timeout);
       if (response.status() != OK) {
         throw new IOException(response.error());
       }
+      return response.json();
     } catch (IOException e) {
       throw new IOException("cannot %s: %s".formatted(description, e.getMessage()), e);
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// applied entry, which would make a new leader appear to lead its predecessor's term.
 ///
 /// @param member the member ID in decimal, as the API expects it
-record EtcdStatus(String member, boolean isLeader, long term, long committed) {
+record EtcdStatus(String member, boolean isLeader, long term, long committed, long applied) {
 
   private static final int HEXADECIMAL = 16;
 
@@ -25,10 +25,11 @@ record EtcdStatus(String member, boolean isLeader, long term, long committed) {
                 Long.toUnsignedString(Long.parseUnsignedLong(id, HEXADECIMAL)),
                 raft.path("raftState").asText().equals("StateLeader"),
                 raft.path("term").asLong(),
-                raft.path("commit").asLong()));
+                raft.path("commit").asLong(),
+                raft.path("applied").asLong(-1)));
   }
 
   NodeStatus status() {
-    return new NodeStatus(isLeader, term, committed);
+    return new NodeStatus(isLeader, term, new NodeStatus.Log(committed, -1, -1, applied, -1));
   }
 }

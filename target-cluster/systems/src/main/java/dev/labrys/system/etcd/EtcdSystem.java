@@ -8,12 +8,15 @@ import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.keyvalue.KeyValueClient;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -75,6 +78,30 @@ public final class EtcdSystem implements SystemUnderTest {
   @Override
   public Duration electionTimeout(SystemSettings settings) {
     return EtcdOptions.parse(settings.options()).electionTimeout();
+  }
+
+  @Override
+  public List<VariedSetting> variedSettings(SystemSettings settings) {
+    List<VariedSetting> varied =
+        new ArrayList<>(
+            List.of(
+                VariedSetting.of("pre-vote", "true", "false"),
+                VariedSetting.of("snapshot-count", "100", "100000")));
+    // The two timeouts depend on each other, so setting one disables both.
+    List<VariedSetting> timeouts =
+        List.of(
+            VariedSetting.of("heartbeat-interval", "50"),
+            VariedSetting.of("election-timeout", "300"));
+    if (timeouts.stream()
+        .noneMatch(timeout -> settings.options().stream().anyMatch(timeout::isSetBy))) {
+      varied.addAll(timeouts);
+    }
+    return varied;
+  }
+
+  @Override
+  public Set<Tolerance> tolerances(SystemSettings settings) {
+    return Set.of(Tolerance.MEMBERSHIP_CHANGES);
   }
 
   private Path installed(EtcdOptions options) {

@@ -34,6 +34,11 @@ public final class EtcdWatchSystem implements SystemUnderTest {
   }
 
   @Override
+  public boolean hasNativeWorkloads() {
+    return true;
+  }
+
+  @Override
   public List<String> workloads() {
     return List.of("append", "single-shot");
   }

@@ -97,6 +97,11 @@ public final class RaftSystem implements SystemUnderTest {
   }
 
   @Override
+  public boolean hasNativeWorkloads() {
+    return true;
+  }
+
+  @Override
   public Optional<String> framing() {
     return Optional.of(RaftProgram.FRAMING);
   }

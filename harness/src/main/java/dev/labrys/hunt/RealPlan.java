@@ -1,0 +1,164 @@
+package dev.labrys.hunt;
+
+import static dev.labrys.hunt.RandomPlan.begin;
+import static dev.labrys.hunt.RandomPlan.delay;
+import static dev.labrys.hunt.RandomPlan.fault;
+import static dev.labrys.hunt.RandomPlan.inject;
+import static dev.labrys.hunt.RandomPlan.isolate;
+import static dev.labrys.nemesis.FaultKind.DAMAGE;
+import static dev.labrys.nemesis.FaultKind.KILL;
+import static dev.labrys.nemesis.FaultKind.PAUSE;
+import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
+import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
+
+import dev.labrys.nemesis.Condition;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.Plan.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Draws a fault plan for a real cluster, where every second counts: most of the time is spent in
+/// elections, and a fault that is meant to cause one ends soon after it.
+record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
+  /// The longest wait for an election, in election timeouts.
+  private static final double MAX_FAILOVER = 5;
+
+  /// The percentage of phases that produce a stale leader. Real clusters are mostly observed only
+  /// through clients, for which stale reads are the likeliest symptom.
+  private static final int STALE_LEADER_PERCENT = 25;
+
+  /// The percentage of the other phases that depose one leader after another.
+  private static final int FAILOVER_PERCENT = 80;
+
+  /// The scenarios that have exposed the most bugs in other testers. A hunt begins with them.
+  enum Classic {
+    LEADER_IN_MINORITY,
+    ISOLATED_LEADER,
+    PAUSED_LEADER,
+    LAGGING_FOLLOWER,
+    KILLED_SUCCESSOR
+  }
+
+  /// Returns a plan that repeats a scenario for some election timeouts; empty if the cluster does
+  /// not support it.
+  Optional<Plan> classic(Classic scenario, double elections) {
+    Fault kill = fault(KILL, "leader");
+    Step step =
+        switch (scenario) {
+          case LEADER_IN_MINORITY ->
+              depose(isolate("minority-with-leader", "both"), delay(draw.range(1, 2)));
+          case ISOLATED_LEADER -> depose(isolate("leader", "both"), delay(draw.range(1, 2)));
+          case PAUSED_LEADER -> depose(fault(PAUSE, "leader"), delay(draw.range(1, 3)));
+          case LAGGING_FOLLOWER -> lagBehindSnapshot();
+          case KILLED_SUCCESSOR -> depose(kill, inject(kill, draw.range(0.2, 1)));
+        };
+    Plan plan =
+        plan(List.of(step.until(draw.nanos(elections), draw.range(1, 2))), elections, List.of());
+    return Optional.of(plan).filter(_ -> plan.faults().stream().allMatch(faults::isPossible));
+  }
+
+  private Step lagBehindSnapshot() {
+    Fault snapshot = fault(SNAPSHOT, "all");
+    Step[] meanwhile =
+        faults.isPossible(snapshot)
+            ? new Step[] {delay(draw.exactly(3)), begin(snapshot)}
+            : new Step[0];
+    return inject(fault(KILL, "minority"), draw.exactly(4), meanwhile);
+  }
+
+  /// Returns a plan that only removes nodes and adds them again.
+  Plan membershipChanges(double elections) {
+    Step step = inject(fault(REMOVE, "leader/one"), draw.range(2, 4));
+    return plan(List.of(step.until(draw.nanos(elections), draw.range(3, 6))), elections, List.of());
+  }
+
+  /// Returns a plan of consecutive phases, each with its own kinds of faults.
+  ///
+  /// @param elections the length of each phase, in election timeouts
+  /// @param allowsPermanentFault whether a minority of the nodes may fail permanently
+  /// @param damagesFile whether to damage a file of one node
+  Plan phases(int count, double elections, boolean allowsPermanentFault, boolean damagesFile) {
+    List<Step> phases = new ArrayList<>();
+    for (int phase = 1; phase <= count; phase++) {
+      long until = draw.nanos(phase * elections);
+      List<Step> steps = new ArrayList<>();
+      if (draw.chance(STALE_LEADER_PERCENT) && faults.canProduceStaleLeader()) {
+        steps.addAll(faults.staleLeader(elections, until));
+      } else {
+        Optional<Step> failovers = failover().filter(_ -> draw.chance(FAILOVER_PERCENT));
+        failovers.ifPresent(step -> steps.add(step.until(until, draw.range(0.1, 1.5))));
+        if (failovers.isEmpty() || draw.chance(70)) {
+          steps.addAll(faults.mixed(until));
+        }
+      }
+      // Damage on different nodes could add up to a majority.
+      Fault damage = fault(DAMAGE, "one").with("file", "log").with("how", "flipped");
+      if (damagesFile && phase == 1 && faults.isPossible(damage)) {
+        steps.add(
+            inject(damage, draw.range(1, 3)).at(draw.nanos(draw.between(0.2, 0.6) * elections)));
+      }
+      phases.add(Step.of(new Task.Batch(steps)));
+    }
+    return plan(
+        phases,
+        count * elections,
+        faults.permanentFaults(allowsPermanentFault && !damagesFile, phases));
+  }
+
+  /// A permanent fault may depose one leader after another, with service in between.
+  private Plan plan(List<Step> steps, double elections, List<Fault> permanent) {
+    return new Plan(
+        steps,
+        new Plan.Ending(
+            draw.nanos(elections),
+            permanent,
+            permanent.isEmpty() ? Plan.Ending.UNTIL_RECOVERED : 0));
+  }
+
+  /// Draws a step that deposes the leader in varying ways, and sometimes crashes a voter.
+  private Optional<Step> failover() {
+    List<Plan.Choice> choices =
+        Stream.of(
+                isolate("leader", "both"),
+                isolate("leader", "outbound"),
+                isolate("minority-with-leader", "both"),
+                fault(PAUSE, "leader"),
+                fault(KILL, "leader"),
+                fault(POWER_LOSS, "leader"))
+            .filter(fault -> faults.isPossible(fault) && draw.chance(60))
+            .map(fault -> new Plan.Choice(1, depose(fault, delay(draw.range(0, 0.7)))))
+            .toList();
+    if (choices.isEmpty()) {
+      return Optional.empty();
+    }
+    Step depose = Step.of(new Task.Mix(choices));
+    // Without a leader, the next messages are those of the election.
+    Fault crash = faults.heldMessageCrash(draw.any("one", "followers", "followers"));
+    Step crashVoter =
+        Step.of(
+            new Task.Sequence(List.of(delay(draw.exactly(0.2)), inject(crash, draw.exactly(1.5)))));
+    return Optional.of(
+        draw.chance(40) && faults.isPossible(crash)
+            ? Step.of(new Task.Batch(List.of(depose, crashVoter)))
+            : depose);
+  }
+
+  /// Returns a step that keeps `fault` in force until there is a new leader, and `then` is done.
+  private Step depose(Fault fault, Step then) {
+    Step wait =
+        reportsStatus
+            ? new Step(
+                0,
+                new Condition(Condition.Kind.ELECTION, 1),
+                draw.nanos(MAX_FAILOVER),
+                then.repetition(),
+                then.task())
+            : Step.of(new Task.Sequence(List.of(delay(draw.exactly(2)), then)));
+    return Step.of(new Task.Inject(fault, Plan.Length.Until.DONE, List.of(wait)));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.labrys.cluster.process;
+
+import dev.labrys.cluster.NodeAction;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.host.FileTrees;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/// Changes the membership of a system whose removed nodes exit, and [rejoin
+/// empty][Program#rejoinsEmpty].
+final class Rejoins {
+  private final ProcessCluster cluster;
+  private final Program program;
+
+  /// The nodes that are not full members, and how far each has come.
+  private final Map<NodeId, Stage> absent = new ConcurrentSkipListMap<>();
+
+  private enum Stage {
+    LEAVING,
+    REMOVED,
+    ADDED
+  }
+
+  Rejoins(ProcessCluster cluster, Program program) {
+    this.cluster = cluster;
+    this.program = program;
+  }
+
+  /// Returns whether a node must not be started, because it has been removed or may have been.
+  boolean isAbsent(NodeId node) {
+    return absent.getOrDefault(node, Stage.ADDED) != Stage.ADDED;
+  }
+
+  /// See [Cluster#members]. A removal that has begun is completed even if the node is wanted again,
+  /// because it is not known whether it has taken effect.
+  boolean change(SortedSet<NodeId> members) throws IOException {
+    for (NodeId node : cluster.nodes()) {
+      if (!members.contains(node) && !isAbsent(node)) {
+        cluster.process(node).expectExit();
+        absent.put(node, Stage.LEAVING);
+      }
+    }
+    for (NodeId node : List.copyOf(absent.keySet())) {
+      if (absent.get(node) == Stage.LEAVING) {
+        if (!request(Set.of())) {
+          return false;
+        }
+        cluster.act(NodeAction.KILL, node);
+        FileTrees.empty(cluster.process(node).data());
+        absent.put(node, Stage.REMOVED);
+      }
+    }
+    for (NodeId node : members) {
+      if (absent.get(node) == Stage.REMOVED) {
+        if (!request(Set.of(node))) {
+          return false;
+        }
+        absent.put(node, Stage.ADDED);
+      }
+      if (absent.containsKey(node)) {
+        cluster.act(NodeAction.START, node);
+        absent.remove(node);
+      }
+    }
+    return true;
+  }
+
+  private boolean request(Set<NodeId> joining) throws IOException {
+    SortedSet<NodeId> members = new TreeSet<>(cluster.nodes());
+    members.removeIf(node -> isAbsent(node) && !joining.contains(node));
+    return program.members(cluster.nodes(), cluster::directAddress, members);
+  }
+}

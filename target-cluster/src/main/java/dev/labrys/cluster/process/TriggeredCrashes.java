@@ -1,0 +1,130 @@
+package dev.labrys.cluster.process;
+
+import dev.labrys.cluster.CrashTrigger;
+import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Party;
+import dev.labrys.cluster.machine.Suspension;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Crashes a node while a proxy holds a message that it has just sent, and restarts it. The message
+/// is then delivered, although the node may not have stored what it claims.
+///
+/// A crash and the other actions on its node exclude each other.
+final class TriggeredCrashes {
+  private static final long MILLION = 1_000_000;
+
+  private final Crash crash;
+  private final Map<NodeId, Slot> slots = new ConcurrentHashMap<>();
+  private volatile Consumer<NodeId> listener = _ -> {};
+
+  /// The two halves of a crash.
+  interface Crash {
+    /// Stops a node at once, and returns whether it was running. The proxies wait meanwhile.
+    boolean begin(NodeId node, CrashTrigger.Loss loss) throws IOException;
+
+    /// Kills and restarts the node.
+    void finish(NodeId node, CrashTrigger.Loss loss) throws IOException;
+  }
+
+  /// The trigger of one node. Its fields are guarded by the lock.
+  private static final class Slot {
+    /// A semaphore, because one thread begins a crash and another finishes it.
+    private final Semaphore lock = new Semaphore(1);
+
+    private Optional<CrashTrigger> trigger = Optional.empty();
+
+    /// The sum of the trigger's chances so far. Real messages are timed randomly enough.
+    private long chances;
+
+    private boolean hasFired;
+    private @Nullable IOException failure;
+  }
+
+  TriggeredCrashes(Crash crash) {
+    this.crash = crash;
+  }
+
+  void listen(Consumer<NodeId> onCrash) {
+    listener = onCrash;
+  }
+
+  private Slot slot(NodeId node) {
+    return slots.computeIfAbsent(node, _ -> new Slot());
+  }
+
+  /// Waits for a crash in progress, and prevents others until the result is closed.
+  Closeable lock(NodeId node) {
+    Semaphore lock = slot(node).lock;
+    lock.acquireUninterruptibly();
+    return lock::release;
+  }
+
+  /// Sets or removes the trigger of a node whose [#lock] the caller holds. Setting the same trigger
+  /// again does not make it fire twice.
+  ///
+  /// @throws IOException if the last crash could not be injected
+  void set(NodeId node, Optional<CrashTrigger> trigger) throws IOException {
+    Slot slot = slot(node);
+    if (!slot.trigger.equals(trigger)) {
+      trigger.ifPresent(_ -> Suspension.prepare());
+      slot.trigger = trigger;
+      slot.chances = 0;
+      slot.hasFired = false;
+    }
+    IOException failure = slot.failure;
+    slot.failure = null;
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /// Called by a proxy before it forwards data.
+  void onData(DirectedLink link) {
+    if (link.from() instanceof Party.Member(NodeId node) && slots.containsKey(node)) {
+      Slot slot = slot(node);
+      if (slot.lock.tryAcquire() && !fire(node, slot, link.to() instanceof Party.Clients)) {
+        slot.lock.release();
+      }
+    }
+  }
+
+  /// Returns whether a crash has begun, which releases the lock when it has finished.
+  private boolean fire(NodeId node, Slot slot, boolean isReply) {
+    CrashTrigger trigger = slot.trigger.orElse(null);
+    if (trigger == null
+        || slot.hasFired
+        || isReply != (trigger.after() == CrashTrigger.After.REPLY)) {
+      return false;
+    }
+    slot.chances += trigger.chanceMillionths();
+    try {
+      if (slot.chances < MILLION || !crash.begin(node, trigger.loss())) {
+        return false;
+      }
+    } catch (IOException e) {
+      slot.failure = e;
+    }
+    slot.hasFired = true;
+    Thread.ofPlatform().name("crash-" + node).start(() -> finish(node, slot, trigger.loss()));
+    return true;
+  }
+
+  private void finish(NodeId node, Slot slot, CrashTrigger.Loss loss) {
+    try {
+      listener.accept(node);
+      crash.finish(node, loss);
+    } catch (IOException e) {
+      slot.failure = e;
+    } finally {
+      slot.lock.release();
+    }
+  }
+}
