@@ -25,8 +25,10 @@ import dev.labrys.cli.run.SuiteCommand;
 import dev.labrys.cli.run.SuiteInitCommand;
 import dev.labrys.cli.run.SuiteWhyCommand;
 import dev.labrys.cli.run.SystemsCommand;
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
+import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
@@ -53,6 +55,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -64,7 +67,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = "labrys",
     header = "Test Raft implementations for correctness under faults.",
-    descriptionHeading = "%n",
     description =
         "Labrys starts a cluster, runs clients against it while injecting faults, and"
             + " records every request and response in a history. It then checks that the"
@@ -73,8 +75,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             + " Jepsen.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Test the built-in Raft implementation for 30 seconds",
       "  labrys run",
@@ -254,11 +254,30 @@ public final class Labrys implements Runnable {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setParameterExceptionHandler((error, _) -> reportUsage(error));
     commandLine.setExecutionExceptionHandler((error, _, _) -> report(error));
-    listExitCodes(commandLine);
+    configure(commandLine);
     return commandLine;
   }
 
-  private static void listExitCodes(CommandLine commandLine) {
+  /// Sets the argument parsers and the help sections that `command` and its subcommands share.
+  private static void configure(CommandLine command) {
+    command.registerConverter(Duration.class, new DurationArgument());
+    for (OptionSpec option : command.getCommandSpec().options()) {
+      if (option.type().isEnum()) {
+        Choice.register(command, option.type());
+      }
+    }
+    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+    usage
+        .descriptionHeading(usage.description().length == 0 ? "" : "%n")
+        .parameterListHeading("%nArguments:%n")
+        .optionListHeading("%nOptions:%n")
+        .exitCodeListHeading("%nExit codes:%n")
+        .exitCodeList(exitCodes())
+        .footerHeading(usage.footer().length == 0 ? "" : "%nExamples:%n");
+    command.getSubcommands().values().forEach(Labrys::configure);
+  }
+
+  private static Map<String, String> exitCodes() {
     Map<String, String> codes = new LinkedHashMap<>();
     for (ExitCode code : ExitCode.byCode()) {
       codes.put(Integer.toString(code.code()), code.meaning());
@@ -269,9 +288,7 @@ public final class Labrys implements Runnable {
     codes.put(
         Integer.toString(ExitCode.TERMINATED),
         "terminated by SIGTERM; partial results are printed");
-    commandLine.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n");
-    commandLine.getCommandSpec().usageMessage().exitCodeList(codes);
-    commandLine.getSubcommands().values().forEach(Labrys::listExitCodes);
+    return codes;
   }
 
   @Override

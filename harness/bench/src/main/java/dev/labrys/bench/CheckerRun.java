@@ -40,7 +40,6 @@ final class CheckerRun implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "OBJECT",
-      defaultValue = "register",
       description = "Type of object, as in 'labrys gen --model'. Default: register.")
   private List<String> objects = List.of("register");
 
@@ -52,20 +51,18 @@ final class CheckerRun implements Callable<Integer> {
       description = "History lengths to measure. Default: ${DEFAULT-VALUE}.")
   private List<Integer> lengths = List.of(1_000, 10_000, 100_000);
 
-  @Option(names = "--clients", defaultValue = "10", description = "Number of clients. Default: 10.")
+  @Option(names = "--clients", description = "Number of clients. Default: 10.")
   private int clients = 10;
 
   @Option(
       names = "--unknown",
       paramLabel = "FRACTION",
-      defaultValue = "0",
       description = "Fraction of operations whose outcome is unknown. Default: 0.")
   private double unknown;
 
   @Option(
       names = "--distinct-values",
       paramLabel = "N",
-      defaultValue = "0",
       description = "Number of distinct values to write, or 0 for unique values. Default: 0.")
   private int distinctValues;
 
@@ -78,16 +75,12 @@ final class CheckerRun implements Callable<Integer> {
   @Option(names = "--streaming", description = "Measure the streaming checker.")
   private boolean isStreaming;
 
-  @Option(
-      names = "--rounds",
-      defaultValue = "9",
-      description = "Number of rounds; the median is reported. Default: 9.")
+  @Option(names = "--rounds", description = "Number of rounds; the median is reported. Default: 9.")
   private int rounds = 9;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      defaultValue = "60",
       description = "Time limit per history. Default: 60.")
   private int timeoutSeconds = 60;
 

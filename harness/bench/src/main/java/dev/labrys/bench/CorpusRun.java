@@ -41,20 +41,15 @@ final class CorpusRun implements Callable<Integer> {
 
   @Option(
       names = "--rounds",
-      defaultValue = "15",
       description = "Number of rounds; the median is reported. Default: 15.")
   private int rounds = 15;
 
-  @Option(
-      names = "--warmups",
-      defaultValue = "100",
-      description = "Number of warm-up rounds. Default: 100.")
+  @Option(names = "--warmups", description = "Number of warm-up rounds. Default: 100.")
   private int warmups = 100;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
-      defaultValue = "60",
       description = "Time limit per history, after which the verdict is unknown. Default: 60.")
   private int timeoutSeconds = 60;
 

@@ -32,41 +32,32 @@ final class LoadRun implements Callable<Integer> {
 
   @Mixin private Results results = new Results();
 
-  @Option(
-      names = "--system",
-      defaultValue = "labrys-raft",
-      description = "System to test. Default: labrys-raft.")
+  @Option(names = "--system", description = "System to test. Default: labrys-raft.")
   private String system = "labrys-raft";
 
   @Option(
       names = "--deploy",
-      defaultValue = "PROCESSES",
       description = "How to run the nodes: ${COMPLETION-CANDIDATES}. Default: PROCESSES.")
   private Deployment deployment = Deployment.PROCESSES;
 
-  @Option(names = "--nodes", defaultValue = "5", description = "Number of nodes. Default: 5.")
+  @Option(names = "--nodes", description = "Number of nodes. Default: 5.")
   private int nodes = 5;
 
-  @Option(names = "--clients", defaultValue = "16", description = "Number of clients. Default: 16.")
+  @Option(names = "--clients", description = "Number of clients. Default: 16.")
   private int clients = 16;
 
   @Option(
       names = "--rate",
-      defaultValue = "0",
       description = "Operations per second across all clients, or 0 for no limit. Default: 0.")
   private double rate;
 
   @Option(
       names = "--time",
       paramLabel = "SECONDS",
-      defaultValue = "10",
       description = "Duration of the workload. Default: 10.")
   private int seconds = 10;
 
-  @Option(
-      names = "--workload",
-      defaultValue = "register",
-      description = "Workload to run. Default: register.")
+  @Option(names = "--workload", description = "Workload to run. Default: register.")
   private String workload = "register";
 
   @Override

@@ -9,9 +9,6 @@ import dev.labrys.cli.output.JsonOutput;
 import dev.labrys.cli.output.Tally;
 import dev.labrys.cli.output.TextOutput;
 import dev.labrys.cli.output.VerdictOutput;
-import dev.labrys.cli.terminal.Choice;
-import dev.labrys.cli.terminal.DurationArgument;
-import dev.labrys.cli.terminal.FormatArgument;
 import dev.labrys.cli.terminal.HistoryFiles;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.SizeArgument;
@@ -26,7 +23,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,7 +30,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     header = "Check recorded histories for linearizability.",
-    descriptionHeading = "%n",
     description = {
       "Checks each history against a model, such as a register or a queue. For a"
           + " single history, prints the verdict with an explanation. For several, prints"
@@ -45,9 +40,6 @@ import picocli.CommandLine.Parameters;
           + " and report. This also works if the run was killed. Given a directory of runs,"
           + " checks each of them."
     },
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Check a history and explain the verdict",
       "  labrys check run.jsonl --model cas-register",
@@ -88,7 +80,6 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
-      converter = FormatArgument.class,
       description =
           "Input format: jsonl, edn, etcd-log or kv-log. Default: detected from the" + " content.")
   private @Nullable HistoryFormat format;
@@ -96,8 +87,6 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--keys",
       paramLabel = "WHERE",
-      converter = KeyRuleArgument.class,
-      defaultValue = "auto",
       description =
           "Where to find each operation's key: 'field' (a key field), 'tuple' (values are"
               + " [key value] pairs), 'none' (all operations apply to one object) or 'auto'."
@@ -119,8 +108,6 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "TIME",
-      converter = DurationArgument.class,
-      defaultValue = "1m",
       description =
           "Time limit per history, such as 500ms, 30s or 2m. If it is exceeded, the"
               + " verdict is unknown. Default: 1m.")
@@ -138,8 +125,6 @@ public final class CheckCommand implements Callable<Integer> {
   @Option(
       names = {"-a", "--algorithm"},
       paramLabel = "NAME",
-      converter = AlgorithmArgument.class,
-      defaultValue = "auto",
       description =
           "Algorithm to use: 'auto'; 'generic' for the general-purpose searches only;"
               + " 'depth-first' or 'frontier' for one particular search; or 'specialized' for"
@@ -241,20 +226,6 @@ public final class CheckCommand implements Callable<Integer> {
       return threads == null ? budget : budget.withThreads(threads);
     } catch (IllegalArgumentException e) {
       throw new InvalidInputException(e);
-    }
-  }
-
-  private static final class KeyRuleArgument implements ITypeConverter<KeyRule> {
-    @Override
-    public KeyRule convert(String text) {
-      return Choice.parse(KeyRule.values(), text);
-    }
-  }
-
-  private static final class AlgorithmArgument implements ITypeConverter<Algorithm> {
-    @Override
-    public Algorithm convert(String text) {
-      return Choice.parse(Algorithm.values(), text);
     }
   }
 }

@@ -1,9 +1,7 @@
 package dev.labrys.cli.history;
 
-import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.ExitCode;
-import dev.labrys.cli.terminal.FormatArgument;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.history.JournalRules;
@@ -19,7 +17,6 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,14 +25,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "convert",
     header = "Convert a history to another format.",
-    descriptionHeading = "%n",
     description =
         "The supported formats are jsonl (.jsonl), Jepsen's edn (.edn), etcd-log (.log)"
             + " and kv-log (.txt). Files ending in .gz are compressed. If the target format"
             + " cannot represent an event, the conversion fails rather than dropping it.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Convert a Jepsen history to compressed JSON Lines",
       "  labrys convert store/history.edn run.jsonl.gz",
@@ -61,22 +54,18 @@ public final class ConvertCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "FORMAT",
-      converter = FormatArgument.class,
       description = "Input format. Default: detected from the content.")
   private @Nullable HistoryFormat from;
 
   @Option(
       names = "--to",
       paramLabel = "FORMAT",
-      converter = FormatArgument.class,
       description = "Output format. Default: inferred from the file extension, or jsonl.")
   private @Nullable HistoryFormat to;
 
   @Option(
       names = "--keys",
       paramLabel = "WHERE",
-      converter = KeysArgument.class,
-      defaultValue = "field",
       description =
           "Where to find the keys in the input: field, tuple ([key value] pairs) or none."
               + " Default: field.")
@@ -130,13 +119,6 @@ public final class ConvertCommand implements Callable<Integer> {
               events,
               reader.format().title(),
               output.format().title()));
-    }
-  }
-
-  private static final class KeysArgument implements ITypeConverter<Keys> {
-    @Override
-    public Keys convert(String text) {
-      return Choice.parse(Keys.values(), text);
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.labrys.cli.history;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cli.terminal.ExitCode;
-import dev.labrys.cli.terminal.FormatArgument;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -25,14 +24,11 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "gen",
     header = "Generate a synthetic history with a known verdict.",
-    descriptionHeading = "%n",
     description =
         "Simulates concurrent clients of a linearizable object, which yields a valid"
             + " history. Use --corrupt to insert a single anomaly that makes it invalid, or"
             + " --adversary to generate a short history that is expensive to check. The same"
             + " options and seed always produce the same history.",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Generate a valid register history",
       "  labrys gen --model register -o run.jsonl",
@@ -64,7 +60,6 @@ public final class GenCommand implements Callable<Integer> {
       names = {"-n", "--ops"},
       paramLabel = "N",
       converter = CountArgument.class,
-      defaultValue = "1000",
       description = "Number of operations, such as 1000, 100k or 2M. Default: 1000.")
   private long operations = 1000;
 
@@ -72,7 +67,6 @@ public final class GenCommand implements Callable<Integer> {
       names = {"-c", "--clients"},
       paramLabel = "N",
       converter = CountArgument.class,
-      defaultValue = "5",
       description = "Number of concurrent clients. Default: 5.")
   private long clients = 5;
 
@@ -86,21 +80,18 @@ public final class GenCommand implements Callable<Integer> {
   @Option(
       names = "--key-skew",
       paramLabel = "X",
-      defaultValue = "0",
       description = "Skew of the key distribution: 0 is uniform, 1 is Zipfian. Default: 0.")
   private double keySkew;
 
   @Option(
       names = "--crash",
       paramLabel = "FRACTION",
-      defaultValue = "0",
       description = "Fraction of operations whose outcome is unknown. Default: 0.")
   private double crashFraction;
 
   @Option(
       names = "--fail",
       paramLabel = "FRACTION",
-      defaultValue = "0",
       description = "Fraction of operations that fail without taking effect. Default: 0.")
   private double failFraction;
 
@@ -116,7 +107,6 @@ public final class GenCommand implements Callable<Integer> {
       names = "--values",
       paramLabel = "unique|N",
       converter = ValuesArgument.class,
-      defaultValue = "unique",
       description =
           "Number of distinct values to write, or 'unique' to never repeat a value."
               + " Default: unique.")
@@ -149,7 +139,6 @@ public final class GenCommand implements Callable<Integer> {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
-      converter = FormatArgument.class,
       description =
           "Output format: jsonl, edn, etcd-log or kv-log. Default: inferred from the file"
               + " extension, or jsonl.")

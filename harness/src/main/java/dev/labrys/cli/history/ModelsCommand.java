@@ -15,14 +15,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "models",
     header = "List the available models, or describe one.",
-    descriptionHeading = "%n",
     description =
         "A model is the sequential specification of an object, such as a register or a"
             + " queue. To check a history, choose a model that supports all of the functions"
             + " used in it.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # List all models",
       "  labrys models",

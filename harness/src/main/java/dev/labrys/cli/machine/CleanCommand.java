@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "clean",
     header = "Remove resources left behind by killed runs.",
-    descriptionHeading = "%n",
     description = {
       "A run cleans up after itself unless it is killed. This command removes any"
           + " remaining processes, network namespaces, containers, networks, volumes, node"
@@ -51,8 +50,6 @@ import picocli.CommandLine.Option;
       "Runs in progress are skipped unless --all is given. Containers are skipped"
           + " with a warning if Docker is not available."
     },
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # List what would be removed",
       "  labrys clean --dry-run",

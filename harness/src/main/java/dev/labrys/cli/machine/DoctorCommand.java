@@ -2,7 +2,6 @@ package dev.labrys.cli.machine;
 
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Capabilities;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     header = "Check that this machine is set up to run Labrys.",
-    descriptionHeading = "%n",
     description = {
       "Checks for the programs, permissions and resources that Labrys uses. For each"
           + " one that is missing, prints which features are unavailable. Exits with 69 if"
@@ -43,8 +41,6 @@ import picocli.CommandLine.Option;
           + " garbage collection, cgroup throttling or CPU steal. Long stalls are rare, so"
           + " measure for several minutes under typical load."
     },
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Check the prerequisites",
       "  labrys doctor",
@@ -65,14 +61,12 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "runs",
       description = "Output directory to check for free space. Default: runs.")
   private String out = "runs";
 
   @Option(
       names = "--stalls",
       paramLabel = "TIME",
-      converter = DurationArgument.class,
       description =
           "Measure timer delays for this long instead of running the checks. Press Ctrl-C"
               + " to stop early and print the results.")

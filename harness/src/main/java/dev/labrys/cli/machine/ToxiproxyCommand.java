@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "toxiproxy",
     header = "Run a Toxiproxy-compatible server for injecting network faults.",
-    descriptionHeading = "%n",
     description = {
       "Serves the Toxiproxy HTTP API until interrupted. Works with any Toxiproxy"
           + " client, and supports the eight standard toxics as well as hold, delay,"
@@ -31,8 +30,6 @@ import picocli.CommandLine.Option;
           + " machine connect to any address. Listen on a non-loopback address only in a"
           + " trusted network."
     },
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Start the server",
       "  labrys toxiproxy",
@@ -50,14 +47,12 @@ public final class ToxiproxyCommand implements Callable<Integer> {
   @Option(
       names = "--host",
       paramLabel = "HOST",
-      defaultValue = ToxiproxyOptions.DEFAULT_HOST,
       description = "Address to listen on. Default: ${DEFAULT-VALUE}.")
   private String host = ToxiproxyOptions.DEFAULT_HOST;
 
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      defaultValue = "" + ToxiproxyOptions.DEFAULT_PORT,
       description = "Port to listen on, or 0 for any free port. Default: ${DEFAULT-VALUE}.")
   private int port = ToxiproxyOptions.DEFAULT_PORT;
 

@@ -22,7 +22,6 @@ public final class OutputOptions {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "runs",
       description = "Directory in which to save runs. Default: runs.")
   private String out = "runs";
 

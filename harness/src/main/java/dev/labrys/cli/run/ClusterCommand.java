@@ -33,13 +33,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     header = "Inspect a cluster that is already running.",
-    descriptionHeading = "%n",
     description =
         "A cluster file describes how to reach the nodes of an existing cluster, so"
             + " that 'labrys run --cluster' can test it. See docs/guide/running-cluster.md.",
     synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nCommands:%n",
-    optionListHeading = "%nOptions:%n")
+    commandListHeading = "%nCommands:%n")
 public final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -67,14 +65,10 @@ public final class ClusterCommand implements Runnable {
   @Command(
       name = "check",
       header = "Check a cluster file and list the faults that can be injected.",
-      descriptionHeading = "%n",
       description =
           "Sends a request to each node and checks that its shell and the required tools are"
               + " available. No data is modified. Exits with 69 if a request fails, and reports"
               + " the cause, such as an expired certificate or missing rights.",
-      parameterListHeading = "%nArguments:%n",
-      optionListHeading = "%nOptions:%n",
-      footerHeading = "%nExamples:%n",
       footer = {"  # Check a cluster before testing it", "  labrys cluster check staging.yaml"})
   public static final class Check implements Callable<Integer> {
 

@@ -1,6 +1,5 @@
 package dev.labrys.cli.run;
 
-import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.DeploymentArgument;
 import dev.labrys.cli.terminal.Terminal;
@@ -57,7 +56,6 @@ final class ClusterOptions {
   @Option(
       names = "--image",
       paramLabel = "NAME",
-      defaultValue = "",
       description =
           "Container image for the nodes, pulled if it is not present, or the path of a Dockerfile,"
               + " starting with . or /. Default: the image in the system file, or locally installed"
@@ -98,8 +96,6 @@ final class ClusterOptions {
   @Option(
       names = "--links",
       paramLabel = "KIND",
-      converter = LinkMechanismArgument.class,
-      defaultValue = "proxies",
       description =
           "How to inject network faults: 'proxies' uses TCP proxies; 'kernel' drops"
               + " packets on the bridge between the nodes, runs processes in network namespaces,"
@@ -199,13 +195,6 @@ final class ClusterOptions {
   private enum LinkMechanism {
     PROXIES,
     KERNEL
-  }
-
-  private static final class LinkMechanismArgument implements ITypeConverter<LinkMechanism> {
-    @Override
-    public LinkMechanism convert(String text) {
-      return Choice.parse(LinkMechanism.values(), text);
-    }
   }
 
   private static final class LinksArgument implements ITypeConverter<LinkPlan> {

@@ -12,8 +12,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     header = "Print a completion script for bash and zsh.",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {"  # Enable completion in the current shell", "  source <(labrys completion)"})
 public final class CompletionCommand implements Callable<Integer> {
   private final Terminal terminal;

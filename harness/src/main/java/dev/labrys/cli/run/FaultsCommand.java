@@ -35,13 +35,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "faults",
     header = "List the faults that can be injected on this machine.",
-    descriptionHeading = "%n",
     description =
         "Probes this machine and prints one line per deployment and fault. The third"
             + " column shows whether the fault is supported and, if not, the reason or the"
             + " missing requirement: support from the system, or the option '--links kernel'.",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # List the faults for all deployments",
       "  labrys faults",

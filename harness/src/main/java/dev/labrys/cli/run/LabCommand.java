@@ -1,7 +1,6 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CountArgument;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
@@ -23,13 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "lab",
     header = "Run the tests of an MIT Raft lab many times, in virtual time.",
-    descriptionHeading = "%n",
     description =
         "Prints the passes and failures of each test in your tree, and commands that replay the"
             + " failures. This runs the tree's code with your rights. See docs/guide/labs.md.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {"  # Run each test of part 3B 1,000 times", "  labrys lab ~/6.5840 3B --runs 1000"})
 public final class LabCommand implements Callable<Integer> {
   /// The tool adds this to the exit code of a result, to distinguish it from its own failures.
@@ -67,7 +62,6 @@ public final class LabCommand implements Callable<Integer> {
   @Option(
       names = "--cpu-limit",
       paramLabel = "TIME",
-      converter = DurationArgument.class,
       description = "CPU time after which a run is aborted. Default: 1m.")
   private Duration cpuLimit = Duration.ofMinutes(1);
 

@@ -1,14 +1,11 @@
 package dev.labrys.cli.run;
 
-import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cli.terminal.CountArgument;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cluster.Client;
 import dev.labrys.experiment.spec.ExperimentBuilder;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
 /// The workload options of `labrys run`.
@@ -25,7 +22,6 @@ final class LoadOptions {
   @Option(
       names = {"-t", "--time"},
       paramLabel = "TIME",
-      converter = DurationArgument.class,
       description = "Minimum duration of the workload, such as 30s or 5m. Default: 30s.")
   private @Nullable Duration time;
 
@@ -49,7 +45,6 @@ final class LoadOptions {
   @Option(
       names = "--route",
       paramLabel = "TARGET",
-      converter = RoutingArgument.class,
       description =
           "Where clients send requests: 'leader', or 'own-node' to assign each client a"
               + " node that it uses whenever possible. Default: own-node.")
@@ -58,7 +53,6 @@ final class LoadOptions {
   @Option(
       names = "--client-timeout",
       paramLabel = "TIME",
-      converter = DurationArgument.class,
       description =
           "Maximum time to wait for a response. The outcome of an operation that times"
               + " out is recorded as unknown. Default: 2s.")
@@ -72,12 +66,5 @@ final class LoadOptions {
     Optional.ofNullable(clients).ifPresent(builder::clients);
     Optional.ofNullable(routing).ifPresent(builder::routing);
     Optional.ofNullable(timeout).ifPresent(builder::timeout);
-  }
-
-  private static final class RoutingArgument implements ITypeConverter<Client.Routing> {
-    @Override
-    public Client.Routing convert(String text) {
-      return Choice.parse(Client.Routing.values(), text);
-    }
   }
 }

@@ -11,11 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /// `labrys manual`: prints the man page.
-@Command(
-    name = "manual",
-    header = "Print the man page.",
-    hidden = true,
-    optionListHeading = "%nOptions:%n")
+@Command(name = "manual", header = "Print the man page.", hidden = true)
 public final class ManualCommand implements Callable<Integer> {
   private static final int WIDTH = 78;
 

@@ -1,7 +1,6 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CommandFailure;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
@@ -48,7 +47,6 @@ final class NemesisOptions {
   @Option(
       names = "--recovery",
       paramLabel = "TIME",
-      converter = DurationArgument.class,
       description =
           "Report a violation if the cluster does not recover within this time after the"
               + " last fault. Default: 5s or three times the system's maximum election timeout,"

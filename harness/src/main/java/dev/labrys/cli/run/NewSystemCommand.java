@@ -22,7 +22,6 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,14 +29,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "new",
     header = "Create a system file and an example node.",
-    descriptionHeading = "%n",
     description =
         "Creates a directory with a system file and a minimal, working key-value node"
             + " that implements the Labrys client protocol. Replace the node's storage with"
             + " your Raft implementation.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {"  # Start from a node written in Go", "  labrys systems new mystore --language go"})
 public final class NewSystemCommand implements Callable<Integer> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,40}");
@@ -52,8 +47,6 @@ public final class NewSystemCommand implements Callable<Integer> {
   @Option(
       names = {"-l", "--language"},
       paramLabel = "LANGUAGE",
-      converter = LanguageArgument.class,
-      defaultValue = "python",
       description =
           "Language of the example node: python, go, java or, with --simulated, c."
               + " Default: python.")
@@ -84,13 +77,6 @@ public final class NewSystemCommand implements Callable<Integer> {
         case JAVA -> List.of("Node.java", "/systems/line-server/LineServer.java");
         case C -> throw CommandFailure.usage("--language c requires --simulated");
       };
-    }
-  }
-
-  private static final class LanguageArgument implements ITypeConverter<Language> {
-    @Override
-    public Language convert(String resource) {
-      return Choice.parse(Language.values(), resource);
     }
   }
 

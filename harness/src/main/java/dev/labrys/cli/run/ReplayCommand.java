@@ -29,13 +29,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "replay",
     header = "Repeat a saved run.",
-    descriptionHeading = "%n",
     description =
         "Starts a new run with the same system, workload, faults and seed. A simulated run"
             + " produces an identical history; on a real cluster, timing varies. The original"
             + " folder is not modified.",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  labrys replay runs/20261121T101500-mixed",
       "",
@@ -69,7 +66,6 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "runs",
       description = "Directory in which to save the new run. Default: runs.")
   private String out = "runs";
 

@@ -10,8 +10,7 @@ import picocli.CommandLine.Spec;
     name = "repro",
     header = "Reproduce a known failure scenario on a real cluster.",
     synopsisSubcommandLabel = "SCENARIO",
-    commandListHeading = "%nScenarios:%n",
-    optionListHeading = "%nOptions:%n")
+    commandListHeading = "%nScenarios:%n")
 public final class ReproCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

@@ -26,7 +26,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "run",
     header = "Test a cluster under faults and check the resulting history.",
-    descriptionHeading = "%n",
     description = {
       "By default, starts five nodes of labrys-raft, the built-in Raft implementation,"
           + " as local"
@@ -39,8 +38,6 @@ import picocli.CommandLine.Command;
           + " deterministic. On a real cluster, the same seed produces the same operations"
           + " and faults, but their timing varies."
     },
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Test the built-in Raft implementation with the default settings",
       "  labrys run",

@@ -1,7 +1,6 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CommandFailure;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.experiment.spec.JsonFiles;
@@ -22,12 +21,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "runs",
     header = "List saved runs, or delete old ones.",
-    descriptionHeading = "%n",
     description =
         "Prints one line per run, oldest first, with its verdict, workload, deployment,"
             + " system, seed, start time, size and folder.",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # List the runs under runs/",
       "  labrys runs",
@@ -45,7 +41,6 @@ public final class RunsCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "runs",
       description = "Directory that holds the runs. Default: runs.")
   private String out = "runs";
 
@@ -115,12 +110,9 @@ public final class RunsCommand implements Callable<Integer> {
   @Command(
       name = "prune",
       header = "Delete saved runs.",
-      descriptionHeading = "%n",
       description =
           "Deletes the runs that match all of the given options. Either --keep or"
               + " --older-than is required. Runs in progress are never deleted.",
-      optionListHeading = "%nOptions:%n",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  # Delete valid runs that are more than a week old",
         "  labrys runs prune --older-than 168h --valid"
@@ -131,7 +123,6 @@ public final class RunsCommand implements Callable<Integer> {
     @Option(
         names = {"-o", "--out"},
         paramLabel = "DIR",
-        defaultValue = "runs",
         description = "Directory that holds the runs. Default: runs.")
     private String out = "runs";
 
@@ -141,7 +132,6 @@ public final class RunsCommand implements Callable<Integer> {
     @Option(
         names = "--older-than",
         paramLabel = "TIME",
-        converter = DurationArgument.class,
         description = "Delete only runs older than this, such as 30m or 24h.")
     private @Nullable Duration olderThan;
 

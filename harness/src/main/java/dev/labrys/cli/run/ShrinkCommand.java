@@ -1,7 +1,6 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CommandFailure;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.process.Registry;
@@ -28,7 +27,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "shrink",
     header = "Reduce a failing run to a minimal reproduction.",
-    descriptionHeading = "%n",
     description = {
       "Truncates the run at the violation, then repeatedly removes faults, clients,"
           + " nodes and options and shortens the run, as long as the same violation still"
@@ -39,9 +37,6 @@ import picocli.CommandLine.Option;
           + " each step requires several real-time runs. Press Ctrl-C to stop and keep the"
           + " smallest run found so far."
     },
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Shrink a run for up to 30 minutes",
       "  labrys shrink runs/20261121T101500-mixed --for 30m"
@@ -54,15 +49,12 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "runs",
       description = "Directory in which to save the result. Default: runs.")
   private String out = "runs";
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
-      converter = DurationArgument.class,
-      defaultValue = "10m",
       description = "Stop after this time and keep the smallest run found. Default: 10m.")
   private Duration time = Duration.ofMinutes(10);
 

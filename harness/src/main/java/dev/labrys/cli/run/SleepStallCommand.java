@@ -45,7 +45,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sleep-stall",
     header = "Show how one late timer can stall a correct Raft implementation.",
-    descriptionHeading = "%n",
     description = {
       "Starts three-node clusters configured like a solution to the MIT labs"
           + " (no-op=false, pre-vote=false, check-quorum=false), sends the leader a command,"
@@ -60,8 +59,6 @@ import picocli.CommandLine.Parameters;
           + " logs are saved under runs/. Exits with 0 if the stall was reproduced in every"
           + " round, and with 4 otherwise. See docs/guide/sleep-stall.md."
     },
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Reproduce the stall and try each fix",
       "  labrys repro sleep-stall",
@@ -93,14 +90,12 @@ public final class SleepStallCommand implements Callable<Integer> {
       names = "--deploy",
       paramLabel = "KIND",
       converter = KindArgument.class,
-      defaultValue = "processes",
       description = "How to run the nodes: processes or containers. Default: processes.")
   private Deployment deployment = Deployment.PROCESSES;
 
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "runs",
       description = "Directory in which to save the results. Default: runs.")
   private String out = "runs";
 

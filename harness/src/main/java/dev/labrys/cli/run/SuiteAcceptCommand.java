@@ -22,13 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "accept",
     header = "Mark a finding as known, so that it does not fail the suite.",
-    descriptionHeading = "%n",
     description =
         "Adds the finding to the 'known' list in the suite file. After the given date,"
             + " it fails the suite again.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Accept a finding until its fix is released",
       "  labrys suite accept stale-read-3a9c nightly.yaml --issue etcd#20418 --until 2027-03-01"
@@ -62,7 +58,6 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "suite-runs",
       description = "Directory that holds the results of suite runs. Default: suite-runs.")
   private String out = "suite-runs";
 

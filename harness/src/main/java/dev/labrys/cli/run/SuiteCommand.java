@@ -4,7 +4,6 @@ import dev.labrys.checker.Status;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.DeploymentArgument;
 import dev.labrys.cli.terminal.Diagnosis;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
@@ -46,15 +45,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "suite",
     header = "Run a matrix of tests, typically every night.",
-    descriptionHeading = "%n",
     description =
         "A suite file lists systems, workloads and faults. Labrys tests every"
             + " combination, compares the results with earlier runs of the suite, and writes"
             + " an HTML report of new and known violations. See docs/guide/nightly.md.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Create a suite file, then run it",
       "  labrys suite init nightly.yaml",
@@ -106,13 +102,9 @@ public final class SuiteCommand implements Runnable {
   @Command(
       name = "run",
       header = "Run a suite.",
-      descriptionHeading = "%n",
       description =
           "Runs each combination once, or repeatedly until the time budget is used up."
               + " Exits with 0 only if every combination ran and had the expected result.",
-      parameterListHeading = "%nArguments:%n",
-      optionListHeading = "%nOptions:%n",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  # Run for six hours",
         "  labrys suite run nightly.yaml --budget 6h",
@@ -129,7 +121,6 @@ public final class SuiteCommand implements Runnable {
     @Option(
         names = "--budget",
         paramLabel = "TIME",
-        converter = DurationArgument.class,
         description =
             "Total time for all runs. Default: 'budget' from the suite file; if unset, each"
                 + " combination runs once.")
@@ -153,7 +144,6 @@ public final class SuiteCommand implements Runnable {
     @Option(
         names = {"-p", "--parallel"},
         paramLabel = "N",
-        defaultValue = "1",
         description = "Number of concurrent runs. Default: 1.")
     private int parallel = 1;
 
@@ -165,7 +155,6 @@ public final class SuiteCommand implements Runnable {
     @Option(
         names = {"-o", "--out"},
         paramLabel = "DIR",
-        defaultValue = "suite-runs",
         description = "Directory that holds the results of suite runs. Default: suite-runs.")
     private String out = "suite-runs";
 
@@ -327,13 +316,9 @@ public final class SuiteCommand implements Runnable {
   @Command(
       name = "merge",
       header = "Merge the results of a sharded suite run.",
-      descriptionHeading = "%n",
       description =
           "Combines the results of all shards into one report. The suite fails if a shard"
               + " is missing.",
-      parameterListHeading = "%nArguments:%n",
-      optionListHeading = "%nOptions:%n",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  # Merge the results copied from two machines",
         "  labrys suite merge nightly.yaml shard-1/nightly/* shard-2/nightly/*"
@@ -354,7 +339,6 @@ public final class SuiteCommand implements Runnable {
     @Option(
         names = {"-o", "--out"},
         paramLabel = "DIR",
-        defaultValue = "suite-runs",
         description = "Directory that holds the results of suite runs. Default: suite-runs.")
     private String out = "suite-runs";
 

@@ -19,10 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     header = "Create a suite file.",
-    descriptionHeading = "%n",
-    description = "Writes a starter suite that tests labrys-raft and, if it is installed, etcd.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n")
+    description = "Writes a starter suite that tests labrys-raft and, if it is installed, etcd.")
 public final class SuiteInitCommand implements Callable<Integer> {
   private final Terminal terminal;
 

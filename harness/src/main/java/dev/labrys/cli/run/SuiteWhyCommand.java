@@ -19,9 +19,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "why",
     header = "Show the details of a finding and how to reproduce it.",
-    parameterListHeading = "%nArguments:%n",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Look up a finding from the report",
       "  labrys suite why stale-read-3a9c nightly.yaml"
@@ -41,7 +38,6 @@ public final class SuiteWhyCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      defaultValue = "suite-runs",
       description = "Directory that holds the results of suite runs. Default: suite-runs.")
   private String out = "suite-runs";
 

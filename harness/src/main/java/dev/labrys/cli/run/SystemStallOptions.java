@@ -2,7 +2,6 @@ package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cli.terminal.CommandFailure;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
@@ -57,7 +56,6 @@ final class SystemStallOptions {
   @Option(
       names = "--stall",
       paramLabel = "TIME",
-      converter = DurationArgument.class,
       description =
           "Duration of the stall. Default: twice the system's election timeout, but at"
               + " least 1.4s.")

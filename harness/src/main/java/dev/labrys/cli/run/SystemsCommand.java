@@ -36,12 +36,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "systems",
     header = "List the supported systems, or add your own.",
-    descriptionHeading = "%n",
     description =
         "Lists the values accepted by --system, and any prerequisites that are missing"
             + " on this machine. To add a system, see docs/guide/test-your-raft.md.",
-    optionListHeading = "%nOptions:%n",
-    footerHeading = "%nExamples:%n",
     footer = {
       "  # Create a system file and an example node",
       "  labrys systems new mystore",
@@ -97,16 +94,13 @@ public final class SystemsCommand implements Callable<Integer> {
   @Command(
       name = "check",
       header = "Check that a system starts and reports operation outcomes correctly.",
-      descriptionHeading = "%n",
       description =
           "Starts three nodes, then isolates, pauses and kills them while clients write."
               + " Afterwards, reads the data back to confirm that each response matched what"
               + " happened. Run this before testing a new system: reporting a failure for a write"
               + " that took effect makes a correct implementation look broken. For a simulated"
               + " system, checks that it is deterministic instead. Exits with 1 if a problem is"
-              + " found.",
-      parameterListHeading = "%nArguments:%n",
-      optionListHeading = "%nOptions:%n")
+              + " found.")
   public static final class Check implements Callable<Integer> {
     private final Terminal terminal;
     private boolean allPassed = true;
@@ -123,7 +117,6 @@ public final class SystemsCommand implements Callable<Integer> {
     @Option(
         names = {"-o", "--out"},
         paramLabel = "DIR",
-        defaultValue = "runs",
         description =
             "Directory in which to save the node logs if a problem is found. Default: runs.")
     private String out = "runs";
@@ -184,13 +177,10 @@ public final class SystemsCommand implements Callable<Integer> {
   @Command(
       name = "verify",
       header = "Verify that tests of a system produce the expected verdicts.",
-      descriptionHeading = "%n",
       description =
           "Runs each configuration listed under 'verify' in the system file. These"
               + " usually include a deliberately broken one, to confirm that violations are"
-              + " detected. Exits with 1 if any verdict differs from the expected one.",
-      parameterListHeading = "%nArguments:%n",
-      optionListHeading = "%nOptions:%n")
+              + " detected. Exits with 1 if any verdict differs from the expected one.")
   public static final class Verify implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -202,14 +192,12 @@ public final class SystemsCommand implements Callable<Integer> {
     @Option(
         names = {"-s", "--seed"},
         paramLabel = "SEED",
-        defaultValue = "1",
         description = "Seed for all random choices. Default: 1.")
     private long seed = 1;
 
     @Option(
         names = {"-o", "--out"},
         paramLabel = "DIR",
-        defaultValue = "runs",
         description = "Directory in which to save runs. Default: runs.")
     private String out = "runs";
 

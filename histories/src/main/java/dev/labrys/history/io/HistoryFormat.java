@@ -42,16 +42,6 @@ public enum HistoryFormat {
     return title;
   }
 
-  /// Returns the format with this [#title].
-  public static Optional<HistoryFormat> titled(String title) {
-    for (HistoryFormat format : values()) {
-      if (format.title.equals(title)) {
-        return Optional.of(format);
-      }
-    }
-    return Optional.empty();
-  }
-
   /// Returns the format implied by a file name's extension, ignoring a `.gz` suffix.
   public static Optional<HistoryFormat> ofName(String fileName) {
     String name = fileName.toLowerCase(Locale.ROOT);
