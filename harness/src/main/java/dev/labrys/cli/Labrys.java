@@ -50,6 +50,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine;
@@ -59,8 +61,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// The entry point of the `labrys` command.
@@ -90,10 +92,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "",
       "Run 'labrys COMMAND --help' for more information on a command."
     })
-public final class Labrys implements Runnable {
+public final class Labrys {
   private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   // Read by picocli only.
   @SuppressWarnings("UnusedVariable")
@@ -254,6 +254,7 @@ public final class Labrys implements Runnable {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setParameterExceptionHandler((error, _) -> reportUsage(error));
     commandLine.setExecutionExceptionHandler((error, _, _) -> report(error));
+    commandLine.setExecutionStrategy(Labrys::execute);
     configure(commandLine);
     return commandLine;
   }
@@ -291,11 +292,24 @@ public final class Labrys implements Runnable {
     return codes;
   }
 
-  @Override
-  public void run() {
+  /// Runs the selected command. One that only groups subcommands is a usage error, unless help was
+  /// requested.
+  private static int execute(ParseResult parsed) {
+    Integer helpCode = CommandLine.executeHelpRequest(parsed);
+    if (helpCode != null) {
+      return helpCode;
+    }
+    CommandLine command = parsed.asCommandLineList().getLast();
+    if (command.getCommand() instanceof Callable<?>) {
+      return new CommandLine.RunLast().execute(parsed);
+    }
+    String kind =
+        command.getCommandSpec().usageMessage().synopsisSubcommandLabel().toLowerCase(Locale.ROOT);
+    Set<String> names = command.getSubcommands().keySet();
     throw new ParameterException(
-        spec.commandLine(),
-        "missing command; expected one of: " + String.join(", ", spec.subcommands().keySet()));
+        command,
+        "missing %s; expected%s: %s"
+            .formatted(kind, names.size() == 1 ? "" : " one of", String.join(", ", names)));
   }
 
   private int reportUsage(ParameterException error) {

@@ -24,10 +24,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `labrys cluster`: commands for clusters that are already running.
 @Command(
@@ -38,13 +35,7 @@ import picocli.CommandLine.Spec;
             + " that 'labrys run --cluster' can test it. See docs/guide/running-cluster.md.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n")
-public final class ClusterCommand implements Runnable {
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "missing command; expected: check");
-  }
+public final class ClusterCommand {
 
   /// Reads a cluster file and checks its system and settings. A bad file is a usage error.
   public static Experiment.ClusterPlan read(Terminal terminal, String name) throws IOException {

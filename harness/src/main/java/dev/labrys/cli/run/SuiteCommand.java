@@ -35,11 +35,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `labrys suite`: runs a test matrix and compares the results with earlier suite runs.
 @Command(
@@ -56,18 +53,9 @@ import picocli.CommandLine.Spec;
       "  labrys suite init nightly.yaml",
       "  labrys suite run nightly.yaml"
     })
-public final class SuiteCommand implements Runnable {
+public final class SuiteCommand {
   /// The maximum time between results that count as the same suite run.
   private static final Duration MAX_RUN_AGE = Duration.ofHours(16);
-
-  @Spec private CommandSpec spec = CommandSpec.create();
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(),
-        "missing command; expected one of: " + String.join(", ", spec.subcommands().keySet()));
-  }
 
   static Suite read(Terminal terminal, String file) throws IOException {
     return read(terminal, file, Optional.empty());
