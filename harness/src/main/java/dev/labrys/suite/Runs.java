@@ -65,16 +65,12 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     RunFolder folder = RunFolder.create(runs, experiment.name(), Instant.now());
     boolean isViolationExpected = cell.expectation() != Cell.Expectation.VALID;
     Run run = Run.of(experiment, folder, registry).endingAtViolation(isViolationExpected);
-    Runnable stop = run::stop;
-    stops.add(stop);
     long start = System.nanoTime();
-    try {
+    try (Closeable _ = register(run::stop)) {
       RunReport report = run.perform();
       return result(cell, folder, report, 1, start, "");
     } catch (IOException | RuntimeException e) {
       return Result.failed(cell, seed, "the run failed: " + e.getMessage(), relative(folder), "");
-    } finally {
-      stops.remove(stop);
     }
   }
 
@@ -84,9 +80,7 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     Trials trials = new Trials(runs, registry);
     Hunt hunt =
         new Hunt(cell.swarm(), trials, new Seed(seed), maxRuns, start + time.toNanos(), false);
-    Runnable stop = trials::stop;
-    stops.add(stop);
-    try {
+    try (Closeable _ = register(trials::stop)) {
       Hunt.State state = hunt.perform(1, _ -> {});
       List<Result.Found> found = new ArrayList<>();
       List<RunFolder> retainedFolders = new ArrayList<>();
@@ -123,8 +117,6 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
-    } finally {
-      stops.remove(stop);
     }
   }
 
@@ -135,10 +127,8 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     long start = System.nanoTime();
     Experiment experiment = finding.experiment();
     Trials trials = new Trials(runs, registry);
-    Runnable stop = trials::stop;
-    stops.add(stop);
     long judged = 0;
-    try {
+    try (Closeable _ = register(trials::stop)) {
       for (int i = 0;
           i < MAX_RERUNS
               && !trials.isStopped()
@@ -154,8 +144,6 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
         judged += status == Status.VALID || status == Status.VACUOUS ? 1 : 0;
         experiment = experiment.toBuilder().seed(seed + i).build();
       }
-    } finally {
-      stops.remove(stop);
     }
     Cell cell = finding.cell();
     return new Result(
@@ -199,15 +187,13 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
       return original;
     }
     Trials trials = new Trials(Objects.requireNonNull(folder.path().getParent()), registry, 1);
-    Runnable stop = trials::stop;
-    stops.add(stop);
-    try (Closeable _ = trials.stopAt(System.nanoTime() + RUNS_PER_FINDING * time.toNanos())) {
+    try (Closeable _ = register(trials::stop);
+        Closeable _ = trials.stopAt(System.nanoTime() + RUNS_PER_FINDING * time.toNanos())) {
       return new Shrinker(trials, original, trial, violation.id()).shrink().orElse(original);
     } catch (IOException _) {
       // The finding stands even if its run can't be repeated.
       return original;
     } finally {
-      stops.remove(stop);
       trials.deleteAllBut(List.of());
     }
   }
@@ -280,6 +266,12 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
         report.run().replay(),
         folder.readVersion(),
         rerunOf);
+  }
+
+  /// Makes [#stop] run `action` until the result is closed.
+  private Closeable register(Runnable action) {
+    stops.add(action);
+    return () -> stops.remove(action);
   }
 
   /// Stops all runs in progress.

@@ -44,7 +44,7 @@ final class HistoryOutput {
   /// Writes a history. If that fails, no incomplete file remains.
   void write(EventSource source) throws IOException {
     if (isStandardOutput()) {
-      try (HistoryWriter writer = HistoryWriter.to(unclosable(terminal.data()), format)) {
+      try (HistoryWriter writer = HistoryWriter.to(unclosable(terminal.out()), format)) {
         write(source, writer);
       }
       return;

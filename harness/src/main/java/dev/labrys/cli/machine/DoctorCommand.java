@@ -13,6 +13,7 @@ import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.process.ProcessCapabilities;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.host.StallWatch;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,18 +100,15 @@ public final class DoctorCommand implements Callable<Integer> {
     return (isUsable ? ExitCode.SUCCESS : ExitCode.UNAVAILABLE).code();
   }
 
-  private void measureStalls(Duration time) throws InterruptedException {
+  private void measureStalls(Duration time) throws IOException, InterruptedException {
     if (time.compareTo(MAX_MEASUREMENT) > 0) {
       throw CommandFailure.usage("--stalls must be at most " + MAX_MEASUREMENT.toHours() + "h");
     }
     CountDownLatch stop = new CountDownLatch(1);
-    CountDownLatch done = new CountDownLatch(1);
-    terminal.onInterrupt(stop::countDown, done);
-    try (StallWatch watch = StallWatch.start()) {
+    try (Closeable _ = terminal.stopOnInterrupt(stop::countDown);
+        StallWatch watch = StallWatch.start()) {
       stop.await(time.toNanos(), TimeUnit.NANOSECONDS);
       terminal.print(MeasuredStalls.text(watch.report()));
-    } finally {
-      done.countDown();
     }
   }
 

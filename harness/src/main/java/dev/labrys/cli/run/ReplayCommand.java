@@ -16,10 +16,10 @@ import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -89,17 +89,13 @@ public final class ReplayCommand implements Callable<Integer> {
     if (isTraced) {
       run.tracing(this::print);
     }
-    CountDownLatch finished = new CountDownLatch(1);
-    terminal.onInterrupt(run::stop, finished);
-    try {
+    try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
       RunReport report = new RunScreen(terminal, experiment, isTraced).watch(run);
       Consumer<String> verdict = isTraced ? terminal::warn : terminal::print;
       verdict.accept(RunText.of(report, terminal.displayPath(folder.path())));
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
-    } finally {
-      finished.countDown();
     }
   }
 

@@ -12,13 +12,13 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentBuilder;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 
@@ -97,10 +97,9 @@ public final class RunCommand implements Callable<Integer> {
         Run.of(experiment, folder, Registry.ofUser())
             .keepingData(output.keepsData())
             .endingAtViolation(output.endsAtViolation());
-    CountDownLatch done = new CountDownLatch(1);
+
     // An interrupted run still prints a verdict for the partial history.
-    terminal.onInterrupt(run::stop, done);
-    try {
+    try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
       RunReport report = new RunScreen(terminal, experiment, output.isQuiet()).watch(run);
       if (!output.isQuiet()) {
         terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
@@ -111,8 +110,6 @@ public final class RunCommand implements Callable<Integer> {
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw unsupported(e);
-    } finally {
-      done.countDown();
     }
   }
 

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,12 +81,9 @@ public final class ShrinkCommand implements Callable<Integer> {
     Experiment failing = stored.authorize(folder.readExperiment(), terminal);
     int parallelism = Hunt.parallel(failing.cluster(), parallel);
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
-    CountDownLatch done = new CountDownLatch(1);
-    terminal.onInterrupt(trials::stop, done);
-    try (Closeable _ = trials.stopAt(deadlineNanos)) {
+    try (Closeable _ = terminal.stopOnInterrupt(trials::stop);
+        Closeable _ = trials.stopAt(deadlineNanos)) {
       return shrink(trials, failing, original, violation).code();
-    } finally {
-      done.countDown();
     }
   }
 

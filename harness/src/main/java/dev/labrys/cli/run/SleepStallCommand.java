@@ -24,6 +24,7 @@ import dev.labrys.repro.StallSeries;
 import dev.labrys.repro.StallText;
 import dev.labrys.repro.StalledCommand;
 import dev.labrys.repro.SystemStall;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -33,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -128,12 +128,8 @@ public final class SleepStallCommand implements Callable<Integer> {
         systemOptions == null
             ? builtInTask(new StallPlan(runs(DEFAULT_RUNS)))
             : systemTask(systemOptions);
-    CountDownLatch done = new CountDownLatch(1);
-    terminal.onInterrupt(Thread.currentThread()::interrupt, done);
-    try {
+    try (Closeable _ = terminal.stopOnInterrupt(Thread.currentThread()::interrupt)) {
       return runTask(task).code();
-    } finally {
-      done.countDown();
     }
   }
 

@@ -19,6 +19,7 @@ import dev.labrys.suite.Result;
 import dev.labrys.suite.Runs;
 import dev.labrys.suite.Suite;
 import dev.labrys.suite.SuiteRun;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -185,14 +185,12 @@ public final class SuiteCommand {
               runs,
               result -> logResult(suite, night, earlier, result),
               remainingBudget(night, time));
-      CountDownLatch done = new CountDownLatch(1);
-      terminal.onInterrupt(
+      Runnable stop =
           () -> {
             run.stop();
             runs.stop();
-          },
-          done);
-      try {
+          };
+      try (Closeable _ = terminal.stopOnInterrupt(stop)) {
         run.perform(parallel);
         if (!night.isOver()) {
           terminal.warn(
@@ -203,8 +201,6 @@ public final class SuiteCommand {
                       deployment == null ? "" : " --deploy " + deployment));
         }
         return conclude(terminal, suite, parent, night, earlier);
-      } finally {
-        done.countDown();
       }
     }
 

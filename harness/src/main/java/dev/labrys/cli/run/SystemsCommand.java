@@ -248,29 +248,23 @@ public final class SystemsCommand implements Callable<Integer> {
     }
 
     private RunReport run(String name, SystemUnderTest system, Control control) throws IOException {
-      Experiment experiment;
       try {
-        experiment = experiment(name, system, control);
+        Experiment experiment = experiment(name, system, control);
         // Validate before starting the cluster.
         Run.check(experiment);
+        RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
+        Run run =
+            Run.of(experiment, folder, Registry.ofUser()).endingAtViolation(!control.isValid());
+        Runnable stop =
+            () -> {
+              isInterrupted = true;
+              run.stop();
+            };
+        try (Closeable _ = terminal.stopOnInterrupt(stop)) {
+          return run.perform();
+        }
       } catch (UnsupportedOperationException e) {
         throw CommandFailure.unavailable(Diagnosis.messageOf(e));
-      }
-      RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
-      CountDownLatch done = new CountDownLatch(1);
-      Run run = Run.of(experiment, folder, Registry.ofUser()).endingAtViolation(!control.isValid());
-      terminal.onInterrupt(
-          () -> {
-            isInterrupted = true;
-            run.stop();
-          },
-          done);
-      try {
-        return run.perform();
-      } catch (UnsupportedOperationException e) {
-        throw CommandFailure.unavailable(Diagnosis.messageOf(e));
-      } finally {
-        done.countDown();
       }
     }
   }

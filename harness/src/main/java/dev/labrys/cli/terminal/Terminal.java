@@ -2,12 +2,12 @@ package dev.labrys.cli.terminal;
 
 import dev.labrys.cluster.SystemUnderTest;
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -141,11 +141,6 @@ public final class Terminal {
     return features.contains(Feature.PROGRESS);
   }
 
-  /// Returns standard output for binary data.
-  public OutputStream data() {
-    return streams.out();
-  }
-
   /// Prints escaped text to standard output.
   public void print(String text) {
     streams.out().print(Printable.of(text));
@@ -170,7 +165,7 @@ public final class Terminal {
     streams.err().flush();
   }
 
-  /// Returns standard output for the help, which picocli may color.
+  /// Returns standard output, for binary data and for the help, which picocli may color.
   public PrintStream out() {
     return streams.out();
   }
@@ -215,6 +210,13 @@ public final class Terminal {
         Thread.currentThread().interrupt();
       }
     });
+  }
+
+  /// Like [#onInterrupt(Runnable, CountDownLatch)]; the command finishes by closing the result.
+  public Closeable stopOnInterrupt(Runnable handler) {
+    CountDownLatch done = new CountDownLatch(1);
+    onInterrupt(handler, done);
+    return done::countDown;
   }
 
   /// Runs the interrupt handler.
