@@ -1,7 +1,9 @@
 package dev.labrys.report;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
 import dev.labrys.history.History;
+import java.util.Locale;
 
 /// A verdict and the history it applies to. This is the input of a report.
 ///
@@ -9,12 +11,17 @@ import dev.labrys.history.History;
 /// @param checker the name of the checker, such as `linearizable register`
 public record CheckResult(String source, String checker, History history, Verdict verdict) {
 
+  /// Returns the status of the verdict.
+  public Status status() {
+    return switch (verdict) {
+      case Verdict.Valid valid -> Status.VALID;
+      case Verdict.Invalid invalid -> Status.INVALID;
+      case Verdict.Undecided undecided -> Status.UNKNOWN;
+    };
+  }
+
   /// Returns the name of the verdict, as used in text, JSON and HTML output.
   String word() {
-    return switch (verdict) {
-      case Verdict.Valid valid -> "valid";
-      case Verdict.Invalid invalid -> "invalid";
-      case Verdict.Undecided undecided -> "unknown";
-    };
+    return status().name().toLowerCase(Locale.ROOT);
   }
 }

@@ -194,11 +194,7 @@ public record RunReport(
 
       @Override
       public Status status() {
-        return switch (checkResult.verdict()) {
-          case Verdict.Valid valid -> Status.VALID;
-          case Verdict.Invalid invalid -> Status.INVALID;
-          case Verdict.Undecided undecided -> Status.UNKNOWN;
-        };
+        return checkResult.status();
       }
 
       @Override

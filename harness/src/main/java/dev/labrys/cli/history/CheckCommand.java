@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -153,12 +152,12 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    SavedRunChecker runs = new SavedRunChecker(terminal, budget(), json, quiet, explain);
+    SearchBudget budget = budget();
+    SavedRunChecker runs = new SavedRunChecker(terminal, budget, json, quiet, explain);
     List<String> runFolders = model == null ? runs.runs(files) : List.of();
     if (!runFolders.isEmpty()) {
       return runs.check(runFolders).code();
     }
-    SearchBudget budget = budget();
     ModelChoice models = ModelChoice.of(model, keys);
     HistoryFiles histories = HistoryFiles.of(terminal, files);
     ReadOptions standard = ReadOptions.standard();
@@ -176,35 +175,24 @@ public final class CheckCommand implements Callable<Integer> {
       progress.clear();
       output.end(VerdictOutput.Ending.INTERRUPTED);
     });
-    HtmlPages pages =
-        html == null ? HtmlPages.none(terminal) : HtmlPages.in(terminal, html, histories);
-    checkAll(
-        judge,
-        histories.names(),
-        progress,
-        verdict -> {
-          output.add(verdict);
-          pages.add(verdict, tally);
-        });
-    output.end(VerdictOutput.Ending.COMPLETE);
-    return tally.exitCode().code();
-  }
-
-  private void checkAll(
-      FileChecker judge, List<String> names, ProgressLine progress, Consumer<FileVerdict> sink) {
+    HtmlPages pages = html == null ? null : HtmlPages.in(terminal, html, histories);
     int done = 0;
-    for (String name : names) {
+    for (String name : histories.names()) {
       if (!quiet) {
-        progress.show(done, name);
+        progress.show(done++, name);
       }
-      done++;
       FileVerdict verdict = judge.check(name);
       progress.clear();
-      sink.accept(verdict);
-      if (verdict instanceof FileVerdict.Failed refused) {
-        terminal.trace(refused.diagnosis(), refused.error());
+      output.add(verdict);
+      if (pages != null) {
+        pages.add(verdict, tally);
+      }
+      if (verdict instanceof FileVerdict.Failed failed) {
+        terminal.trace(failed.diagnosis(), failed.error());
       }
     }
+    output.end(VerdictOutput.Ending.COMPLETE);
+    return tally.exitCode().code();
   }
 
   private VerdictOutput output(HistoryFiles histories, Tally tally) throws IOException {
@@ -214,9 +202,7 @@ public final class CheckCommand implements Callable<Integer> {
     if (quiet) {
       return VerdictOutput.silent(terminal);
     }
-    TextOutput.Detail detail =
-        explain || !histories.isMultiple() ? TextOutput.Detail.EXPLANATION : TextOutput.Detail.LINE;
-    return new TextOutput(terminal, detail, tally, histories);
+    return new TextOutput(terminal, explain || !histories.isMultiple(), tally, histories);
   }
 
   private SearchBudget budget() {

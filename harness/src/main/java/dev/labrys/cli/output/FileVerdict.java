@@ -1,6 +1,5 @@
 package dev.labrys.cli.output;
 
-import dev.labrys.checker.Verdict;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.report.CheckResult;
@@ -17,11 +16,7 @@ public sealed interface FileVerdict {
   record Checked(String name, CheckResult judgement) implements FileVerdict {
     @Override
     public ExitCode exitCode() {
-      return switch (judgement.verdict()) {
-        case Verdict.Valid _ -> ExitCode.SUCCESS;
-        case Verdict.Invalid _ -> ExitCode.VIOLATION;
-        case Verdict.Undecided _ -> ExitCode.UNKNOWN;
-      };
+      return ExitCode.of(judgement.status());
     }
   }
 

@@ -19,23 +19,13 @@ import java.util.Set;
 public final class HtmlPages {
   private final Terminal terminal;
   private final Path path;
-  private final Target target;
+  private final boolean isFolder;
   private final Set<String> used = new HashSet<>();
 
-  private enum Target {
-    NONE,
-    FILE,
-    FOLDER
-  }
-
-  private HtmlPages(Terminal terminal, Path path, Target target) {
+  private HtmlPages(Terminal terminal, Path path, boolean isFolder) {
     this.terminal = terminal;
     this.path = path;
-    this.target = target;
-  }
-
-  public static HtmlPages none(Terminal terminal) {
-    return new HtmlPages(terminal, Path.of(""), Target.NONE);
+    this.isFolder = isFolder;
   }
 
   /// Creates pages in the folder `name`, or in the file `name` for a single history.
@@ -43,26 +33,24 @@ public final class HtmlPages {
       throws IOException {
     Path path = terminal.path(name);
     if (!histories.isMultiple() && !Files.isDirectory(path)) {
-      return new HtmlPages(terminal, terminal.newFile(name), Target.FILE);
+      return new HtmlPages(terminal, terminal.newFile(name), false);
     }
     if (Files.exists(path) && !Files.isDirectory(path)) {
       throw CommandFailure.usage(
           "--html %s is a file, but multiple histories require a directory".formatted(name));
     }
     Files.createDirectories(path);
-    return new HtmlPages(terminal, path, Target.FOLDER);
+    return new HtmlPages(terminal, path, true);
   }
 
   /// Writes the page of a verdict. An error is reported and does not stop the check.
   ///
   /// @param tally counts errors
   public void add(FileVerdict verdict, Tally tally) {
-    if (target == Target.NONE
-        || !(verdict instanceof FileVerdict.Checked(_, CheckResult judgement))) {
+    if (!(verdict instanceof FileVerdict.Checked(_, CheckResult judgement))) {
       return;
     }
-    Path page =
-        target == Target.FOLDER ? path.resolve(uniqueName(judgement.source()) + ".html") : path;
+    Path page = isFolder ? path.resolve(uniqueName(judgement.source()) + ".html") : path;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(page))) {
       VerdictPage.write(judgement, out);
     } catch (IOException e) {

@@ -15,20 +15,15 @@ public final class TextOutput implements VerdictOutput {
   private static final int MAX_REASON_LENGTH = 160;
 
   private final Terminal terminal;
-  private final Detail detail;
+  private final boolean explain;
   private final Tally tally;
   private final HistoryFiles histories;
   private final long startedAt = System.nanoTime();
 
-  /// The level of detail for each history.
-  public enum Detail {
-    LINE,
-    EXPLANATION
-  }
-
-  public TextOutput(Terminal terminal, Detail detail, Tally tally, HistoryFiles histories) {
+  /// @param explain whether to explain each verdict, instead of printing one line
+  public TextOutput(Terminal terminal, boolean explain, Tally tally, HistoryFiles histories) {
     this.terminal = terminal;
-    this.detail = detail;
+    this.explain = explain;
     this.tally = tally;
     this.histories = histories;
   }
@@ -49,7 +44,7 @@ public final class TextOutput implements VerdictOutput {
   }
 
   private void printChecked(FileVerdict.Checked judged) {
-    if (detail == Detail.LINE) {
+    if (!explain) {
       line(judged, judged.name(), summary(judged.judgement().verdict()));
       return;
     }

@@ -24,9 +24,4 @@ public final class CommandFailure extends RuntimeException {
   ExitCode exitCode() {
     return exitCode;
   }
-
-  String reason() {
-    String message = getMessage();
-    return message == null ? "" : message;
-  }
 }

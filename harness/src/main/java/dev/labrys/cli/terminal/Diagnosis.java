@@ -24,7 +24,7 @@ public record Diagnosis(ExitCode exitCode, String message) {
 
   public static Diagnosis of(Throwable error) {
     return switch (error) {
-      case CommandFailure failure -> new Diagnosis(failure.exitCode(), failure.reason());
+      case CommandFailure failure -> new Diagnosis(failure.exitCode(), messageOf(failure));
       case InvalidInputException invalid -> usage(messageOf(invalid));
       case IllFormedHistoryException malformed -> usage(messageOf(malformed));
       case MalformedHistoryException malformed -> usage(messageOf(malformed));

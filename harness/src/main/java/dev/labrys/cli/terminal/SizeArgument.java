@@ -17,16 +17,7 @@ public final class SizeArgument implements ITypeConverter<Long> {
       throw new TypeConversionException(
           "'%s' is not a memory size; expected a value such as 512M or 2G".formatted(text));
     }
-    double bytes = Double.parseDouble(size.group(1)) * bytesPer(size.group(2));
-    return Math.round(bytes);
-  }
-
-  private static long bytesPer(String unit) {
-    return switch (unit) {
-      case "K" -> 1L << 10;
-      case "M" -> 1L << 20;
-      case "G" -> 1L << 30;
-      default -> 1L << 40;
-    };
+    int exponent = 1 + "KMGT".indexOf(size.group(2));
+    return Math.round(Double.parseDouble(size.group(1)) * Math.pow(1024, exponent));
   }
 }
