@@ -38,7 +38,7 @@ public final class StallPage {
     StallPage page = new StallPage();
     page.addExplanation(report);
     page.section("In your own code", ADVICE);
-    page.section("Fixes, tested on real nodes", StallText.cureTable(report.cures()).html());
+    page.section("Fixes, tested on real nodes", cureTable(report.cures()));
     page.section(
         "What the nodes reported", exampleTimelines(StallReport.examples(report.rounds())));
     page.section("Run it again", pre(replayCommand));
@@ -64,6 +64,18 @@ public final class StallPage {
         .append("<p>")
         .append(Html.escape(StallText.rounds(report.rounds())).strip().replace("\n", "<br>"));
     section("What happens", steps.toString());
+  }
+
+  /// Returns a table of the fixes, in which the failures are shaded.
+  private static String cureTable(List<StallOutcome> cures) {
+    StringBuilder table = new StringBuilder("<table>\n<tr>");
+    StallText.CURE_COLUMNS.forEach(title -> table.append("<th>").append(title));
+    for (StallOutcome outcome : cures) {
+      String shade = outcome.recoveryNanos().isPresent() ? "cured" : "uncured";
+      String row = "\n<tr><td>%s<td>%s<td class=\"" + shade + "\">%s<td>%s";
+      table.append(row.formatted(StallText.cureRow(outcome).stream().map(Html::escape).toArray()));
+    }
+    return table.append("\n</table>\n").toString();
   }
 
   /// Returns the timeline of each example in a collapsed section.

@@ -7,8 +7,4 @@ public final class StallScriptException extends RuntimeException {
   StallScriptException(String message) {
     super(message);
   }
-
-  StallScriptException(String message, Throwable cause) {
-    super(message, cause);
-  }
 }

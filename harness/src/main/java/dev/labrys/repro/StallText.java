@@ -1,6 +1,5 @@
 package dev.labrys.repro;
 
-import dev.labrys.repro.Table.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +48,8 @@ public final class StallText {
       No data is lost, so safety holds. The combination of protocol, test and machine violates
       liveness.
       """;
+
+  static final List<String> CURE_COLUMNS = List.of("fix", "stall", "command", "drawback");
 
   private StallText() {}
 
@@ -102,20 +103,26 @@ public final class StallText {
 
   /// Returns the outcome for each fix.
   public static String cures(List<StallOutcome> cures) {
-    return cureTable(cures).text();
+    List<List<String>> rows = new ArrayList<>(List.of(CURE_COLUMNS));
+    cures.forEach(outcome -> rows.add(cureRow(outcome)));
+    StringBuilder format = new StringBuilder();
+    for (int i = 0; i < CURE_COLUMNS.size(); i++) {
+      int column = i;
+      int width = rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
+      format.append("%-").append(width).append("s  ");
+    }
+    return rows.stream()
+        .map(row -> format.toString().formatted(row.toArray()).stripTrailing())
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 
-  static Table cureTable(List<StallOutcome> cures) {
-    return new Table(
-        List.of("fix", "stall", "command", "drawback"),
-        cures.stream()
-            .map(outcome ->
-                List.of(
-                    Cell.of(outcome.setting().cure().title()),
-                    Cell.of("%.1f s".formatted(outcome.setting().stallNanos() / NANOS_PER_SECOND)),
-                    Cell.shaded(result(outcome), outcome.recoveryNanos().isPresent() ? 0 : 1),
-                    Cell.of(outcome.setting().cure().drawback())))
-            .toList());
+  /// Returns the cells of a fix in the order of [#CURE_COLUMNS].
+  static List<String> cureRow(StallOutcome outcome) {
+    return List.of(
+        outcome.setting().cure().title(),
+        "%.1f s".formatted(outcome.setting().stallNanos() / NANOS_PER_SECOND),
+        result(outcome),
+        outcome.setting().cure().drawback());
   }
 
   private static String result(StallOutcome outcome) {
