@@ -357,19 +357,15 @@ public final class NightlyComparison {
       coverage.add("Tested %s.".formatted(String.join(", ", versions(night))));
     }
     detectionPower().ifPresent(coverage::add);
-    long canaries =
+    List<Outcome> canaries =
         outcomes.stream()
             .filter(outcome -> outcome.cell().expectation() == Cell.Expectation.CANARY)
-            .count();
-    long found =
-        outcomes.stream()
-            .filter(outcome -> outcome.cell().expectation() == Cell.Expectation.CANARY)
-            .filter(Outcome::isGood)
-            .count();
+            .toList();
+    long found = canaries.stream().filter(Outcome::isGood).count();
     coverage.add(
-        canaries == 0
+        canaries.isEmpty()
             ? "No canary (a known violation that must be detected) was run."
-            : "%d of %d canaries were found.".formatted(found, canaries));
+            : "%d of %d canaries were found.".formatted(found, canaries.size()));
     return coverage;
   }
 

@@ -35,12 +35,8 @@ public final class NightlyRun {
   private static final String RESULTS = "results.jsonl";
 
   private final Path folder;
-  private final Instant startTime;
-  private final String suite;
-  private final String suiteText;
-  private final List<String> cells;
-  private final List<Result> results;
-  private boolean isFinished;
+  private final List<Result> results = new ArrayList<>();
+  private Header header;
 
   /// The lock file, if this process is running the night.
   private @Nullable FileChannel lock;
@@ -52,16 +48,15 @@ public final class NightlyRun {
       String suiteText,
       long beganMillis,
       List<String> cells,
-      boolean finished) {}
+      boolean finished) {
+    Header asFinished() {
+      return new Header(labrysNight, suite, suiteText, beganMillis, cells, true);
+    }
+  }
 
-  private NightlyRun(
-      Path folder, Instant startTime, String suite, String suiteText, List<String> cells) {
+  private NightlyRun(Path folder, Header header) {
     this.folder = folder;
-    this.startTime = startTime;
-    this.suite = suite;
-    this.suiteText = suiteText;
-    this.cells = List.copyOf(cells);
-    this.results = new ArrayList<>();
+    this.header = header;
   }
 
   /// Creates the folder for a new suite run.
@@ -75,7 +70,11 @@ public final class NightlyRun {
   public static NightlyRun merge(Path parent, Suite suite, Instant now, List<NightlyRun> shards)
       throws IOException {
     NightlyRun merged =
-        begin(parent, suite, now, shards.stream().flatMap(shard -> shard.cells.stream()).toList());
+        begin(
+            parent,
+            suite,
+            now,
+            shards.stream().flatMap(shard -> shard.header.cells().stream()).toList());
     for (int i = 0; i < shards.size(); i++) {
       for (Result result : shards.get(i).results()) {
         merged.add(result.copyTo(merged.folder, shards.get(i).folder, i + 1));
@@ -98,22 +97,15 @@ public final class NightlyRun {
       throw new IOException(folder + " already exists: another night started in the same second");
     }
     Files.createDirectories(folder);
-    NightlyRun night =
-        new NightlyRun(
-            folder, Instant.ofEpochMilli(now.toEpochMilli()), suite.name(), suite.text(), cells);
+    Header header = new Header(1, suite.name(), suite.text(), now.toEpochMilli(), cells, false);
+    NightlyRun night = new NightlyRun(folder, header);
     night.lock();
-    night.writeHeader();
+    JsonFiles.write(folder.resolve(HEADER), header);
     return night;
   }
 
   private static List<String> ids(Suite suite) {
     return suite.cells().stream().map(Cell::id).toList();
-  }
-
-  private void writeHeader() throws IOException {
-    JsonFiles.write(
-        folder.resolve(HEADER),
-        new Header(1, suite, suiteText, startTime.toEpochMilli(), cells, isFinished));
   }
 
   /// Resumes an interrupted night, discarding an incomplete last line of results.
@@ -153,15 +145,7 @@ public final class NightlyRun {
 
   /// Reads the folder of a night, ignoring an incomplete last line of results.
   public static NightlyRun read(Path folder) throws IOException {
-    Header header = JsonFiles.read(folder.resolve(HEADER), Header.class);
-    NightlyRun night =
-        new NightlyRun(
-            folder,
-            Instant.ofEpochMilli(header.beganMillis()),
-            header.suite(),
-            header.suiteText(),
-            header.cells());
-    night.isFinished = header.finished();
+    NightlyRun night = new NightlyRun(folder, JsonFiles.read(folder.resolve(HEADER), Header.class));
     Path results = folder.resolve(RESULTS);
     if (Files.exists(results)) {
       String text = Files.readString(results);
@@ -214,8 +198,8 @@ public final class NightlyRun {
 
   /// Marks the night as finished, so that it is not resumed.
   public void end() throws IOException {
-    isFinished = true;
-    writeHeader();
+    header = header.asFinished();
+    JsonFiles.write(folder.resolve(HEADER), header);
     if (lock != null) {
       lock.close();
     }
@@ -250,25 +234,25 @@ public final class NightlyRun {
   }
 
   public String suite() {
-    return suite;
+    return header.suite();
   }
 
   public Instant began() {
-    return startTime;
+    return Instant.ofEpochMilli(header.beganMillis());
   }
 
   /// Returns whether this night was started from a file with the same content as that of `other`.
   public boolean hasSameFile(Suite other) {
-    return suiteText.lines().toList().equals(other.text().lines().toList());
+    return header.suiteText().lines().toList().equals(other.text().lines().toList());
   }
 
   /// Returns whether this night runs the same shard of the same file as `other`.
   public boolean hasSameShard(Suite other) {
-    return hasSameFile(other) && cells.equals(ids(other));
+    return hasSameFile(other) && header.cells().equals(ids(other));
   }
 
   public boolean isOver() {
-    return isFinished;
+    return header.finished();
   }
 
   public synchronized List<Result> results() {
@@ -284,7 +268,7 @@ public final class NightlyRun {
 
   /// Returns whether this night was to run a combination. It wasn't if its shard was not merged.
   boolean includes(Cell cell) {
-    return cells.contains(cell.id());
+    return header.cells().contains(cell.id());
   }
 
   /// Returns the rerun of an earlier finding.
@@ -311,7 +295,7 @@ public final class NightlyRun {
   }
 
   LocalDate date() {
-    return LocalDate.ofInstant(startTime, ZoneOffset.UTC);
+    return LocalDate.ofInstant(began(), ZoneOffset.UTC);
   }
 
   /// Returns the last of `nights` that reports and reruns consider.

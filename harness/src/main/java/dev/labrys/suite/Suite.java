@@ -59,15 +59,10 @@ public record Suite(
   /// An entry in a suite's list of systems.
   private record Target(ClusterPlan cluster, String name, Expectation expectation) {}
 
-  /// Reads a file.
+  /// Reads a file, replacing its field `deploy` if `deployment` is present.
   ///
   /// @throws InvalidInputException if the file is invalid; the message includes the line number
   /// @throws IOException if it can't be read
-  public static Suite read(Path file) throws IOException {
-    return read(file, Optional.empty());
-  }
-
-  /// Reads a file, replacing its field `deploy` if `deployment` is present.
   public static Suite read(Path file, Optional<Deployment> deployment) throws IOException {
     return parse(file.toAbsolutePath().normalize(), Files.readString(file), deployment);
   }
@@ -260,26 +255,16 @@ public record Suite(
   }
 
   private static String workload(Yaml yaml) {
-    String name = YamlFields.text(yaml);
-    try {
-      Workloads.named(name);
-      return name;
-    } catch (IllegalArgumentException e) {
-      throw yaml.error(String.valueOf(e.getMessage()));
-    }
+    YamlFields.parse(yaml, Workloads::named);
+    return YamlFields.text(yaml);
   }
 
   private static String faults(Yaml yaml, Target target) {
     String faults = YamlFields.text(yaml);
-    if (faults.equals(Cell.HUNT)) {
-      return faults;
+    if (!faults.equals(Cell.HUNT)) {
+      YamlFields.parse(yaml, text -> RandomFaults.parse(text, target.cluster().electionTimeout()));
     }
-    try {
-      RandomFaults.parse(faults, target.cluster().electionTimeout());
-      return faults;
-    } catch (IllegalArgumentException e) {
-      throw yaml.error(String.valueOf(e.getMessage()));
-    }
+    return faults;
   }
 
   /// Checks that this machine supports all combinations. Existing clusters are not contacted until

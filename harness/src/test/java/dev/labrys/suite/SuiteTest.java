@@ -89,7 +89,7 @@ final class SuiteTest {
 
   @Test
   void theSuiteOfKnownBugsHuntsForEachOnItsOwnClusterSize() throws IOException {
-    Suite suite = Suite.read(Path.of("../docs/findings/known-bugs.yaml"));
+    Suite suite = Suite.read(Path.of("../docs/findings/known-bugs.yaml"), Optional.empty());
 
     assertThat(suite.cells())
         .allMatch(cell -> cell.faults().equals(Cell.HUNT))
@@ -129,7 +129,7 @@ final class SuiteTest {
   void theShippedSuiteRunsInContainersUnlessOverridden() throws IOException {
     Path file = Path.of("../nightly.yaml");
 
-    assertThat(Suite.read(file).cells())
+    assertThat(Suite.read(file, Optional.empty()).cells())
         .extracting(cell -> cell.cluster().deployment())
         .containsOnly(Deployment.CONTAINERS);
     assertThat(Suite.read(file, Optional.of(Deployment.PROCESSES)).cells())

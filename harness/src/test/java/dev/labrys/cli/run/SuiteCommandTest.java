@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -105,7 +106,9 @@ final class SuiteCommandTest {
     Path shorter = folder.resolve("shorter.yaml");
     Files.writeString(shorter, SUITE.replace("time: 5s", "time: 1s"));
     Files.writeString(folder.resolve("nightly.yaml"), SUITE);
-    NightlyRun shard = NightlyRun.begin(folder.resolve("one"), Suite.read(shorter), Instant.now());
+    NightlyRun shard =
+        NightlyRun.begin(
+            folder.resolve("one"), Suite.read(shorter, Optional.empty()), Instant.now());
     shard.end();
 
     Typed merged = labrys("suite", "merge", "nightly.yaml", shard.folder().toString());

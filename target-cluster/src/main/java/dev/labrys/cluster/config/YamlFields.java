@@ -73,15 +73,21 @@ public record YamlFields(Yaml mapping, Map<String, Yaml> fields) {
     throw yaml.error("expected a string");
   }
 
-  /// Parses a positive duration.
-  public static Duration duration(Yaml yaml) {
+  /// Parses a string with `parser`, adding the line number to its [IllegalArgumentException].
+  public static <T> T parse(Yaml yaml, Function<String, T> parser) {
+    String text = text(yaml);
     try {
-      long nanos = Durations.parse(text(yaml));
-      if (nanos > 0) {
-        return Duration.ofNanos(nanos);
-      }
+      return parser.apply(text);
     } catch (IllegalArgumentException e) {
       throw yaml.error(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Parses a positive duration.
+  public static Duration duration(Yaml yaml) {
+    long nanos = parse(yaml, Durations::parse);
+    if (nanos > 0) {
+      return Duration.ofNanos(nanos);
     }
     throw yaml.error("expected a positive duration");
   }
