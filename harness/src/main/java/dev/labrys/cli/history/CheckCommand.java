@@ -158,7 +158,7 @@ public final class CheckCommand implements Callable<Integer> {
     if (!runFolders.isEmpty()) {
       return runs.check(runFolders).code();
     }
-    ModelChoice models = ModelChoice.of(model, keys);
+    ModelChoice models = new ModelChoice(model, keys);
     HistoryFiles histories = HistoryFiles.of(terminal, files);
     ReadOptions standard = ReadOptions.standard();
     ReadOptions options = format == null ? standard : standard.withFormat(format);

@@ -36,7 +36,7 @@ record GeneratedHistory(
         recipe.kind(),
         describe(recipe),
         "valid by construction",
-        origin("valid", recipe.kind().label(), "seed", Value.of(recipe.seed().number())),
+        origin("valid", recipe.kind(), recipe.seed()),
         recipe.events());
   }
 
@@ -50,9 +50,8 @@ record GeneratedHistory(
         "invalid by construction (%s): %s".formatted(corruption.label(), corrupted.change()),
         origin(
             "invalid",
-            recipe.kind().label(),
-            "seed",
-            Value.of(recipe.seed().number()),
+            recipe.kind(),
+            recipe.seed(),
             "corruption",
             Value.of(corruption.label()),
             "change",
@@ -70,9 +69,8 @@ record GeneratedHistory(
         verdict + " by construction",
         origin(
             verdict,
-            adversary.kind().label(),
-            "seed",
-            Value.of(seed.number()),
+            adversary.kind(),
+            seed,
             "adversary",
             Value.of(adversary.label()),
             "size",
@@ -95,10 +93,11 @@ record GeneratedHistory(
     return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
   }
 
-  private static Value.MapOf origin(String verdict, String kind, Object... details) {
+  private static Value.MapOf origin(String verdict, ObjectKind kind, Seed seed, Object... details) {
     Map<Value, Value> origin = new LinkedHashMap<>();
     origin.put(Value.of("verdict"), Value.of(verdict));
-    origin.put(Value.of("kind"), Value.of(kind));
+    origin.put(Value.of("kind"), Value.of(kind.label()));
+    origin.put(Value.of("seed"), Value.of(seed.number()));
     for (int i = 0; i < details.length; i += 2) {
       origin.put(Value.of((String) details[i]), (Value) details[i + 1]);
     }

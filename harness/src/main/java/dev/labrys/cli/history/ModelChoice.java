@@ -26,14 +26,10 @@ final class ModelChoice {
 
   private final KeyRule keys;
 
-  private ModelChoice(@Nullable Model<?> selectedModel, KeyRule keys) {
-    this.selectedModel = selectedModel;
-    this.keys = keys;
-  }
-
   /// @param name the name of a model, or null to use the model that each history declares
-  static ModelChoice of(@Nullable String name, KeyRule keys) {
-    return new ModelChoice(name == null ? null : named(name), keys);
+  ModelChoice(@Nullable String name, KeyRule keys) {
+    this.selectedModel = name == null ? null : named(name);
+    this.keys = keys;
   }
 
   static Model<?> named(String name) {

@@ -91,11 +91,9 @@ public final class DoctorCommand implements Callable<Integer> {
     checkRegistry();
     checkTimers();
     checkContainers();
-    checkProgram("nft", findOnPath("nft"), "--links kernel is unavailable; install nftables");
-    checkProgram(
-        "etcd", findOnPath("etcd"), "etcd cannot be tested; install it (Debian: etcd-server)");
-    checkProgram(
-        "losetup", findOnPath("losetup"), "disk faults are unavailable; install the mount package");
+    checkProgram("nft", "--links kernel is unavailable; install nftables");
+    checkProgram("etcd", "etcd cannot be tested; install it (Debian: etcd-server)");
+    checkProgram("losetup", "disk faults are unavailable; install the mount package");
     checkRoot();
     return (isUsable ? ExitCode.SUCCESS : ExitCode.UNAVAILABLE).code();
   }
@@ -224,9 +222,10 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  private void checkProgram(String name, Optional<Path> found, String consequence) {
-    found.ifPresentOrElse(
-        file -> ok(name, file.toString()), () -> missing(name, "not found", consequence));
+  private void checkProgram(String name, String consequence) {
+    findOnPath(name)
+        .ifPresentOrElse(
+            file -> ok(name, file.toString()), () -> missing(name, "not found", consequence));
   }
 
   private static Optional<Path> findOnPath(String program) {

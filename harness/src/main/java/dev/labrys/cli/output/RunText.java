@@ -1,6 +1,6 @@
 package dev.labrys.cli.output;
 
-import dev.labrys.checker.Status;
+import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.StoryText;
@@ -70,13 +70,10 @@ public final class RunText {
     for (RunReport.Finding finding : worstFirst) {
       lines.add(
           ("  %-12s %-" + Math.max(1, width) + "s  %s")
-              .formatted(word(finding.status()), finding.checker(), finding.reason()));
+              .formatted(
+                  ExitCode.of(finding.status()).word(), finding.checker(), finding.reason()));
     }
     lines.add("");
-  }
-
-  private static String word(Status status) {
-    return status.name().toLowerCase(Locale.ROOT);
   }
 
   private void addStatistics() {

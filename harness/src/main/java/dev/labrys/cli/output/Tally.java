@@ -1,11 +1,11 @@
 package dev.labrys.cli.output;
 
 import dev.labrys.cli.terminal.ExitCode;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Counts histories by verdict.
 public final class Tally {
@@ -50,17 +50,16 @@ public final class Tally {
 
   /// Returns a summary such as `3 histories: 1 valid, 2 invalid`.
   String summary() {
-    String parts =
-        VERDICTS.stream()
-            .filter(code -> count(code) > 0)
-            .map(code -> String.format(Locale.ROOT, "%,d %s", count(code), code.word()))
-            .collect(Collectors.joining(", "));
-    String failed = errors() == 0 ? "" : "%s%,d not checked".formatted(separator(parts), errors());
-    return "%s: %s%s".formatted(histories(histories()), parts, failed);
-  }
-
-  private static String separator(String parts) {
-    return parts.isEmpty() ? "" : ", ";
+    List<String> parts = new ArrayList<>();
+    for (ExitCode code : VERDICTS) {
+      if (count(code) > 0) {
+        parts.add(String.format(Locale.ROOT, "%,d %s", count(code), code.word()));
+      }
+    }
+    if (errors() > 0) {
+      parts.add(String.format(Locale.ROOT, "%,d not checked", errors()));
+    }
+    return histories(histories()) + ": " + String.join(", ", parts);
   }
 
   /// Formats a count: `1 history`, `3 histories`.
