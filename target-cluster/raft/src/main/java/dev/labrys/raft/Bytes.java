@@ -45,14 +45,6 @@ public final class Bytes {
     return length;
   }
 
-  /// Returns the byte at the zero-based `position`.
-  public byte at(int position) {
-    if (position < 0 || position >= length) {
-      throw new IndexOutOfBoundsException("byte %d of %d".formatted(position, length));
-    }
-    return array[from + position];
-  }
-
   /// Returns a view of the bytes from `start` (inclusive) to `end` (exclusive).
   public Bytes slice(int start, int end) {
     if (start < 0 || end < start || end > length) {

@@ -1,7 +1,7 @@
 package dev.labrys.raft.wire;
 
 import dev.labrys.raft.Bytes;
-import dev.labrys.raft.Configuration;
+import dev.labrys.raft.Content;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.HardState;
 import dev.labrys.raft.Message;
@@ -17,17 +17,15 @@ public final class Wire {
   /// The version of the encoding.
   public static final int VERSION = 1;
 
+  /// The bytes that suffice for the numbers of a typical message or entry.
+  private static final int OVERHEAD = 24;
+
   private Wire() {}
 
   public static Bytes encode(Message message) {
-    WireWriter writer = new WireWriter(size(message)).octet(VERSION);
+    WireWriter writer = new WireWriter(estimateSize(message)).octet(VERSION);
     WireMessages.write(message, writer);
     return writer.toBytes();
-  }
-
-  /// Returns the number of bytes that [#encode] produces, without encoding the message.
-  public static int size(Message message) {
-    return 1 + WireMessages.size(message);
   }
 
   /// Decodes a message. It may share memory with `bytes`, unless that would retain a much larger
@@ -40,14 +38,9 @@ public final class Wire {
   }
 
   public static Bytes encode(Entry entry) {
-    WireWriter writer = new WireWriter(size(entry)).octet(VERSION);
+    WireWriter writer = new WireWriter(estimateSize(entry)).octet(VERSION);
     WireParts.write(entry, writer);
     return writer.toBytes();
-  }
-
-  /// Returns the number of bytes that [#encode] produces, without encoding the entry.
-  public static int size(Entry entry) {
-    return 1 + WireParts.size(entry);
   }
 
   public static Entry entry(Bytes bytes) throws WireFormatException {
@@ -72,19 +65,6 @@ public final class Wire {
     return state;
   }
 
-  public static Bytes encode(Configuration configuration) {
-    WireWriter writer = new WireWriter(16).octet(VERSION);
-    WireParts.write(configuration, writer);
-    return writer.toBytes();
-  }
-
-  public static Configuration configuration(Bytes bytes) throws WireFormatException {
-    WireReader reader = open(bytes);
-    Configuration configuration = WireParts.configuration(reader);
-    reader.end();
-    return configuration;
-  }
-
   public static Bytes encode(Snapshot snapshot) {
     WireWriter writer = new WireWriter(64 + snapshot.state().length()).octet(VERSION);
     WireParts.write(snapshot.last(), writer);
@@ -96,6 +76,21 @@ public final class Wire {
   public static Snapshot snapshot(Bytes bytes) throws WireFormatException {
     WireReader reader = open(bytes);
     return new Snapshot(WireParts.position(reader), WireParts.configuration(reader), reader.rest());
+  }
+
+  /// Returns a capacity that usually spares the writer from copying large contents as it grows.
+  private static int estimateSize(Message message) {
+    return switch (message) {
+      case Message.AppendEntries append ->
+          OVERHEAD + append.entries().stream().mapToInt(Wire::estimateSize).sum();
+      case Message.InstallSnapshot install -> 2 * OVERHEAD + install.chunk().length();
+      default -> OVERHEAD;
+    };
+  }
+
+  private static int estimateSize(Entry entry) {
+    return OVERHEAD
+        + (entry.content() instanceof Content.Command(Bytes command) ? command.length() : 0);
   }
 
   private static WireReader open(Bytes bytes) throws WireFormatException {

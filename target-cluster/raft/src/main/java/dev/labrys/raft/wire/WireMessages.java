@@ -1,6 +1,6 @@
 package dev.labrys.raft.wire;
 
-import static dev.labrys.raft.wire.WireWriter.sizeOfNumber;
+import static dev.labrys.raft.wire.WireParts.natural;
 
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.LogPosition;
@@ -109,63 +109,6 @@ final class WireMessages {
     return index - Message.ReadIndexReply.REFUSED;
   }
 
-  static int size(Message message) {
-    return switch (message) {
-      case Message.RequestVote(long term, LogPosition last, Message.Campaign _) ->
-          2 + sizeOfNumber(term) + WireParts.size(last);
-      case Message.VoteReply(long term, long requestTerm, Message.Campaign _, boolean _) ->
-          3 + sizeOfNumber(term) + sizeOfNumber(requestTerm);
-      case Message.AppendEntries append -> size(append);
-      case Message.AppendAccepted(long term, long round, long matchIndex) ->
-          1 + sizeOfNumber(term) + sizeOfNumber(round) + sizeOfNumber(matchIndex);
-      case Message.AppendRejected(
-              long term,
-              long round,
-              long previousIndex,
-              Message.Conflict(long conflictTerm, long firstIndex, long lastIndex)) ->
-          1
-              + sizeOfNumber(term)
-              + sizeOfNumber(round)
-              + sizeOfNumber(previousIndex)
-              + sizeOfNumber(conflictTerm)
-              + sizeOfNumber(firstIndex)
-              + sizeOfNumber(lastIndex);
-      case Message.InstallSnapshot install ->
-          1
-              + sizeOfNumber(install.term())
-              + WireParts.size(install.last())
-              + WireParts.size(install.configuration())
-              + sizeOfNumber(install.offset())
-              + WireWriter.sizeOfBytes(install.chunk())
-              + sizeOfNumber(install.size())
-              + sizeOfNumber(install.round());
-      case Message.SnapshotReply(long term, LogPosition last, int nextOffset, long round) ->
-          1
-              + sizeOfNumber(term)
-              + WireParts.size(last)
-              + sizeOfNumber(nextOffset)
-              + sizeOfNumber(round);
-      case Message.TimeoutNow(long term) -> 1 + sizeOfNumber(term);
-      case Message.ReadIndex(long term, long read) -> 1 + sizeOfNumber(term) + sizeOfNumber(read);
-      case Message.ReadIndexReply(long term, long read, long index) ->
-          1 + sizeOfNumber(term) + sizeOfNumber(read) + sizeOfNumber(encodeReadIndex(index));
-    };
-  }
-
-  private static int size(Message.AppendEntries append) {
-    int size =
-        1
-            + sizeOfNumber(append.term())
-            + WireParts.size(append.previous())
-            + sizeOfNumber(append.commitIndex())
-            + sizeOfNumber(append.round())
-            + sizeOfNumber(append.entries().size());
-    for (Entry entry : append.entries()) {
-      size += WireParts.size(entry);
-    }
-    return size;
-  }
-
   static Message read(WireReader reader) throws WireFormatException {
     int position = reader.position();
     int kind = reader.octet();
@@ -238,9 +181,5 @@ final class WireMessages {
       case 1 -> true;
       default -> throw reader.malformedAt(position, "expected 0 or 1");
     };
-  }
-
-  private static long natural(WireReader reader) throws WireFormatException {
-    return WireParts.natural(reader);
   }
 }

@@ -29,15 +29,6 @@ final class WireParts {
     }
   }
 
-  static int size(Entry entry) {
-    int header = WireWriter.sizeOfNumber(entry.index()) + WireWriter.sizeOfNumber(entry.term()) + 1;
-    return switch (entry.content()) {
-      case Content.Noop _ -> header;
-      case Content.Command(Bytes command) -> header + WireWriter.sizeOfBytes(command);
-      case Content.Membership(Configuration configuration) -> header + size(configuration);
-    };
-  }
-
   /// Reads an entry. Entries are long-lived, so the result does not retain the buffer of a large
   /// message.
   static Entry entry(WireReader reader) throws WireFormatException {
@@ -58,10 +49,6 @@ final class WireParts {
     writer.number(position.index()).number(position.term());
   }
 
-  static int size(LogPosition position) {
-    return WireWriter.sizeOfNumber(position.index()) + WireWriter.sizeOfNumber(position.term());
-  }
-
   static LogPosition position(WireReader reader) throws WireFormatException {
     return new LogPosition(natural(reader), natural(reader));
   }
@@ -77,20 +64,6 @@ final class WireParts {
     for (ServerId server : servers) {
       writer.number(server.number());
     }
-  }
-
-  static int size(Configuration configuration) {
-    return size(configuration.voters())
-        + size(configuration.outgoing())
-        + size(configuration.learners());
-  }
-
-  private static int size(List<ServerId> servers) {
-    int size = WireWriter.sizeOfNumber(servers.size());
-    for (ServerId server : servers) {
-      size += WireWriter.sizeOfNumber(server.number());
-    }
-    return size;
   }
 
   static Configuration configuration(WireReader reader) throws WireFormatException {

@@ -90,11 +90,6 @@ public final class WireWriter {
     return (70 - Long.numberOfLeadingZeros(number | 1)) / 7;
   }
 
-  /// Returns the number of bytes that [#bytes] writes.
-  public static int sizeOfBytes(Bytes bytes) {
-    return sizeOfNumber(bytes.length()) + bytes.length();
-  }
-
   private static long zigzag(long number) {
     return (number << 1) ^ (number >> 63);
   }

@@ -85,7 +85,6 @@ final class WireTest {
   @MethodSource("everyMessage")
   void theFormatOfMessagesStays(Message message, String hex) throws WireFormatException {
     assertThat(Wire.encode(message)).isEqualTo(bytes(hex));
-    assertThat(Wire.size(message)).isEqualTo(bytes(hex).length());
     assertThat(Wire.message(bytes(hex))).isEqualTo(message);
   }
 
@@ -98,12 +97,13 @@ final class WireTest {
         .isEqualTo(bytes("01 ae02 05 01 03 616263"));
     assertThat(Wire.encode(new HardState(300, new ServerId(2)))).isEqualTo(bytes("01 ac02 02"));
     assertThat(Wire.encode(HardState.INITIAL)).isEqualTo(bytes("01 00 00"));
-    assertThat(Wire.encode(JOINT)).isEqualTo(bytes("01 02 01 02 02 02 ac02 01 04"));
+    assertThat(Wire.encode(new Entry(1, 1, new Content.Membership(JOINT))))
+        .isEqualTo(bytes("01 01 01 02 02 01 02 02 02 ac02 01 04"));
     assertThat(Wire.encode(snapshot)).isEqualTo(bytes("01 ac02 04 02 01 02 00 00 7879"));
   }
 
   @Test
-  void everyMessageComesBackAndHasTheSizeThatWasCounted() throws WireFormatException {
+  void everyMessageComesBack() throws WireFormatException {
     WireSamples samples = new WireSamples(new Seed(1).stream("messages"));
 
     for (int run = 0; run < RUNS; run++) {
@@ -111,7 +111,6 @@ final class WireTest {
       Bytes encoded = Wire.encode(message);
 
       assertThat(Wire.message(encoded)).isEqualTo(message);
-      assertThat(Wire.size(message)).as(message.toString()).isEqualTo(encoded.length());
     }
   }
 
@@ -122,13 +121,11 @@ final class WireTest {
     for (int run = 0; run < RUNS; run++) {
       Entry entry = samples.entry();
       HardState state = samples.hardState();
-      Configuration configuration = samples.configuration();
+
       Snapshot snapshot = samples.snapshot();
 
       assertThat(Wire.entry(Wire.encode(entry))).isEqualTo(entry);
-      assertThat(Wire.size(entry)).isEqualTo(Wire.encode(entry).length());
       assertThat(Wire.hardState(Wire.encode(state))).isEqualTo(state);
-      assertThat(Wire.configuration(Wire.encode(configuration))).isEqualTo(configuration);
       assertThat(Wire.snapshot(Wire.encode(snapshot))).isEqualTo(snapshot);
     }
   }
@@ -156,8 +153,8 @@ final class WireTest {
       accepted += damaged(random, Wire.encode(samples.message()), Wire::message, Wire::encode);
       accepted += damaged(random, Wire.encode(samples.entry()), Wire::entry, Wire::encode);
       accepted += damaged(random, Wire.encode(samples.hardState()), Wire::hardState, Wire::encode);
-      accepted +=
-          damaged(random, Wire.encode(samples.configuration()), Wire::configuration, Wire::encode);
+      Entry membership = new Entry(1, 1, new Content.Membership(samples.configuration()));
+      accepted += damaged(random, Wire.encode(membership), Wire::entry, Wire::encode);
       accepted += damaged(random, Wire.encode(samples.snapshot()), Wire::snapshot, Wire::encode);
       accepted += damaged(random, samples.bytes(), Wire::message, Wire::encode);
     }
