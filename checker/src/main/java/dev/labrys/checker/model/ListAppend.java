@@ -50,12 +50,7 @@ record ListAppend() implements Model<ValueMap<PersistentList>> {
 
   @Override
   public boolean isReadOnly(Call call) {
-    for (MicroOperation step : steps(call)) {
-      if (!step.isRead()) {
-        return false;
-      }
-    }
-    return true;
+    return steps(call).stream().allMatch(MicroOperation::isRead);
   }
 
   /// Lists are append-only, so their current contents are a prefix of every later read, even a read

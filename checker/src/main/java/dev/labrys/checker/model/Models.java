@@ -27,12 +27,12 @@ public final class Models {
 
   private static void registers() {
     add(
-        new Register(),
+        new Register("register", /* hasCas= */ false),
         "a read/write register, initially nil",
         function("read", "", "value"),
         function("write", "value", ""));
     add(
-        new CasRegister(),
+        new Register("cas-register", /* hasCas= */ true),
         "a register with compare-and-set",
         function("read", "", "value"),
         function("write", "value", ""),

@@ -72,12 +72,7 @@ record MultiRegister() implements Model<ValueMap<Value>> {
 
   @Override
   public boolean isReadOnly(Call call) {
-    for (MicroOperation step : steps(call)) {
-      if (!step.isRead()) {
-        return false;
-      }
-    }
-    return true;
+    return steps(call).stream().allMatch(MicroOperation::isRead);
   }
 
   @Override

@@ -5,15 +5,13 @@ import java.util.List;
 import java.util.Set;
 
 /// A read/write register whose initial value is nil.
-record Register() implements Model<Value> {
-  @Override
-  public String name() {
-    return "register";
-  }
+///
+/// @param hasCas whether it also supports compare-and-set
+record Register(String name, boolean hasCas) implements Model<Value> {
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write");
+    return hasCas ? Set.of("read", "write", "cas") : Set.of("read", "write");
   }
 
   @Override
@@ -26,25 +24,34 @@ record Register() implements Model<Value> {
     return switch (call.function()) {
       case "read" -> call.mayReturn(state) ? List.of(state) : List.of();
       case "write" -> List.of(call.input());
-      default -> throw Arguments.unknownFunction(this, call);
+      default -> {
+        if (!isCas(call)) {
+          throw Arguments.unknownFunction(this, call);
+        }
+        yield CompareAndSet.step(state, call);
+      }
     };
   }
 
   @Override
   public boolean isReadOnly(Call call) {
-    return call.function().equals("read");
+    return call.function().equals("read") || (isCas(call) && CompareAndSet.isReadOnly(call));
+  }
+
+  private boolean isCas(Call call) {
+    return hasCas && call.function().equals("cas");
   }
 
   @Override
   public Shape shape() {
-    return new Shape.Cell(initial(), Register::access);
+    return new Shape.Cell(initial(), this::access);
   }
 
-  private static Shape.Cell.Access access(Call call) {
+  private Shape.Cell.Access access(Call call) {
     return switch (call.function()) {
       case "read" -> read(call);
       case "write" -> new Shape.Cell.Write(call.input());
-      default -> new Shape.Cell.Other();
+      default -> isCas(call) ? CompareAndSet.access(call) : new Shape.Cell.Other();
     };
   }
 
