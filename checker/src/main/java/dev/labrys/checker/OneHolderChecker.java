@@ -1,6 +1,5 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.internal.EventOrder;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// Checks that a lock or leader role never has two holders at once, and that each new holder gets a
 /// larger token or term.
@@ -132,10 +130,16 @@ public final class OneHolderChecker implements Checker {
     }
 
     private Optional<Verdict.Counterexample> findTokenRegression() {
-      TokenOrder order = new TokenOrder();
-      EventOrder.visit(acquisitions, order);
-      return Optional.ofNullable(order.violation);
+      return Regression.find(acquisitions, OneHolderChecker::token, /* isStrict= */ true)
+          .map(found -> staleToken(found.earlier(), found.later()));
     }
+  }
+
+  private static Verdict.Counterexample staleToken(Operation first, Operation second) {
+    String reason =
+        "%s received token %d after %s had received token %d"
+            .formatted(second.input(), token(second), first.input(), token(first));
+    return counterexample(first, second, reason);
   }
 
   private static Verdict.Counterexample overlap(Operation first, Operation second) {
@@ -157,7 +161,6 @@ public final class OneHolderChecker implements Checker {
 
   /// The releases of one owner that may have taken effect.
   private static final class Releases {
-    private final TreeMap<Integer, Operation> byCall = new TreeMap<>();
 
     /// For each call, the latest time at which any release called so far may take effect.
     private final TreeMap<Integer, Integer> latest = new TreeMap<>();
@@ -168,7 +171,6 @@ public final class OneHolderChecker implements Checker {
           release.outcome() instanceof Outcome.Unknown ? Operation.NEVER : release.returnPosition();
       int previous = latest.isEmpty() ? -1 : latest.lastEntry().getValue();
       latest.put(release.callPosition(), Math.max(previous, end));
-      byCall.put(release.callPosition(), release);
     }
 
     Hold hold(Operation acquisition) {
@@ -177,37 +179,8 @@ public final class OneHolderChecker implements Checker {
       if (earlier != null && earlier.getValue() > acquisition.callPosition()) {
         return new Hold(acquisition, from, from);
       }
-      Integer until = byCall.higherKey(from);
+      Integer until = latest.higherKey(from);
       return new Hold(acquisition, from, until == null ? Operation.NEVER : until);
-    }
-  }
-
-  /// Detects a token that is not larger than one returned earlier.
-  private static final class TokenOrder implements EventOrder.Visitor {
-    private final Map<Integer, Operation> previous = new LinkedHashMap<>();
-    private @Nullable Operation largest;
-    private Verdict.@Nullable Counterexample violation;
-
-    @Override
-    public void called(Operation acquisition) {
-      if (largest != null) {
-        previous.put(acquisition.callPosition(), largest);
-      }
-    }
-
-    @Override
-    public void returned(Operation acquisition) {
-      Operation earlier = previous.remove(acquisition.callPosition());
-      if (violation == null && earlier != null && token(acquisition) <= token(earlier)) {
-        String reason =
-            "%s received token %d after %s had received token %d"
-                .formatted(
-                    acquisition.input(), token(acquisition), earlier.input(), token(earlier));
-        violation = counterexample(earlier, acquisition, reason);
-      }
-      if (largest == null || token(acquisition) > token(largest)) {
-        largest = acquisition;
-      }
     }
   }
 }

@@ -81,12 +81,7 @@ public final class PartitionedCheck<S> {
   private void runOnThreads(int threads, int[] order, long effortPerPartition) {
     ExecutorService pool =
         Executors.newFixedThreadPool(
-            threads,
-            task -> {
-              Thread thread = new Thread(task, "labrys-checker");
-              thread.setDaemon(true);
-              return thread;
-            });
+            threads, Thread.ofPlatform().daemon().name("labrys-checker").factory());
     try {
       List<Future<?>> tasks = new ArrayList<>();
       for (int index : order) {
@@ -130,18 +125,15 @@ public final class PartitionedCheck<S> {
     Status status = Status.VALID;
     for (int i = 0; i < partitions.size(); i++) {
       Decision decision = decisions.get(i);
-      if (decision == null) {
-        status = status.worse(Status.UNKNOWN);
-      } else {
-        status =
-            status.worse(
-                switch (decision.answer()) {
-                  case Answer.Linearizable valid -> Status.VALID;
-                  case Answer.Contradiction invalid -> Status.INVALID;
-                  case Answer.Undecided none -> Status.UNKNOWN;
-                  case Answer.Aborted none -> Status.UNKNOWN;
-                });
-      }
+      Answer answer = decision == null ? Answer.Undecided.INSTANCE : decision.answer();
+      status =
+          status.worse(
+              switch (answer) {
+                case Answer.Linearizable valid -> Status.VALID;
+                case Answer.Contradiction invalid -> Status.INVALID;
+                case Answer.Undecided none -> Status.UNKNOWN;
+                case Answer.Aborted none -> Status.UNKNOWN;
+              });
     }
     return status;
   }
