@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A journal backed by a file in the native format.
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Events are appended to a buffer, which a background thread writes to the file a few milliseconds
 /// later. Buffered events are lost if the process is killed. Writes are sequential, so only the
 /// last line can be torn.
-final class JournalFile implements Journal {
+final class JournalFile implements AutoCloseable {
   private static final long FLUSH_NANOS = 2_000_000;
   private static final int FLUSH_THRESHOLD_BYTES = 1 << 18;
   private static final int MAX_PENDING_BYTES = 1 << 23;
@@ -56,8 +57,8 @@ final class JournalFile implements Journal {
     return new JournalFile(file, out);
   }
 
-  @Override
-  public synchronized void append(Event event) {
+  /// Appends the next event, unless it contradicts earlier events.
+  synchronized void append(Event event) {
     awaitWhile(() -> pending.size() >= MAX_PENDING_BYTES && failure == null);
     requireUsable();
     int sizeBefore = pending.size();
@@ -75,8 +76,8 @@ final class JournalFile implements Journal {
     }
   }
 
-  @Override
-  public synchronized void flush() {
+  /// Blocks until all appended events would survive a crash of this process.
+  synchronized void flush() {
     long target = appended;
     isFlushRequested = true;
     notifyAll();
@@ -97,14 +98,10 @@ final class JournalFile implements Journal {
     return failure instanceof IOException io ? io : new IOException(failure);
   }
 
-  private interface Condition {
-    boolean holds();
-  }
-
   /// Waits on the monitor, which the caller must hold. Preserves the thread's interrupt status.
-  private void awaitWhile(Condition condition) {
+  private void awaitWhile(BooleanSupplier condition) {
     boolean isInterrupted = false;
-    while (condition.holds()) {
+    while (condition.getAsBoolean()) {
       try {
         wait();
       } catch (InterruptedException e) {

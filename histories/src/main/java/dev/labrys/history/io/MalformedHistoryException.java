@@ -7,11 +7,6 @@ import dev.labrys.history.Limits;
 public final class MalformedHistoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final String source;
-  private final long line;
-  private final long column;
-  private final String problem;
-
   /// Creates an exception for an error at the given location.
   ///
   /// @param source the name of the file or stream
@@ -20,25 +15,5 @@ public final class MalformedHistoryException extends RuntimeException {
   /// @param problem what was found and what was expected
   public MalformedHistoryException(String source, long line, long column, String problem) {
     super(Limits.message("%s:%d:%d: %s".formatted(source, line, column, problem)));
-    this.source = source;
-    this.line = line;
-    this.column = column;
-    this.problem = Limits.message(problem);
-  }
-
-  public String source() {
-    return source;
-  }
-
-  public long line() {
-    return line;
-  }
-
-  public long column() {
-    return column;
-  }
-
-  public String problem() {
-    return problem;
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,15 +30,21 @@ import org.jspecify.annotations.Nullable;
 /// Timestamps never decrease, even if the clock moves backwards.
 public final class Recorder implements AutoCloseable {
   private final LongSupplier clock;
-  private final Journal journal;
+  private final Consumer<Event> journal;
+  private final @Nullable JournalFile file;
   private final @Nullable HistoryBuilder builder;
   private final ReentrantLock lock = new ReentrantLock();
   private long lastTime = Long.MIN_VALUE;
   private long lastFault;
 
-  private Recorder(LongSupplier clock, Journal journal, @Nullable HistoryBuilder builder) {
+  private Recorder(
+      LongSupplier clock,
+      Consumer<Event> journal,
+      @Nullable JournalFile file,
+      @Nullable HistoryBuilder builder) {
     this.clock = clock;
     this.journal = journal;
+    this.file = file;
     this.builder = builder;
   }
 
@@ -46,14 +53,14 @@ public final class Recorder implements AutoCloseable {
   /// @param clock supplies nanoseconds since the start of the run
   public static Recorder inMemory(LongSupplier clock) {
     HistoryBuilder builder = new HistoryBuilder();
-    return new Recorder(clock, new Tap(builder::add), builder);
+    return new Recorder(clock, builder::add, null, builder);
   }
 
   /// Creates a recorder that passes each event to `events`, in order, on the recording thread.
   ///
   /// @param clock supplies nanoseconds since the start of the run
   public static Recorder to(Consumer<Event> events, LongSupplier clock) {
-    return new Recorder(clock, new Tap(events), null);
+    return new Recorder(clock, events, null, null);
   }
 
   /// Creates a recorder that writes [HistoryFormat#JSONL] to `file`, which must not exist.
@@ -64,45 +71,16 @@ public final class Recorder implements AutoCloseable {
   ///
   /// @param clock supplies nanoseconds since the start of the run
   public static Recorder toFile(Path file, LongSupplier clock) throws IOException {
-    return new Recorder(clock, JournalFile.create(file), null);
+    return toFile(file, clock, event -> {});
   }
 
   /// Like [#toFile(Path, LongSupplier)], but also passes each appended event to `tap`, in order.
   /// `tap` runs on the recording thread and must return quickly.
   public static Recorder toFile(Path file, LongSupplier clock, Consumer<Event> tap)
       throws IOException {
-    return new Recorder(clock, new TappedJournal(JournalFile.create(file), tap), null);
-  }
-
-  private record TappedJournal(Journal journal, Consumer<Event> tap) implements Journal {
-    @Override
-    public void append(Event event) {
-      journal.append(event);
-      tap.accept(event);
-    }
-
-    @Override
-    public void flush() {
-      journal.flush();
-    }
-
-    @Override
-    public void close() throws IOException {
-      journal.close();
-    }
-  }
-
-  private record Tap(Consumer<Event> events) implements Journal {
-    @Override
-    public void append(Event event) {
-      events.accept(event);
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {}
+    JournalFile journal = JournalFile.create(file);
+    Consumer<Event> append = journal::append;
+    return new Recorder(clock, append.andThen(tap), journal, null);
   }
 
   /// Records that `process` is about to send a request.
@@ -112,14 +90,7 @@ public final class Recorder implements AutoCloseable {
 
   /// Records that `process` is about to send a request, with `extras`. Returns the recorded time.
   public long invoke(int process, String function, Value key, Value input, Value.MapOf extras) {
-    lock.lock();
-    try {
-      long time = now();
-      journal.append(new Event.Invoked(process, function, key, input, time, extras));
-      return time;
-    } finally {
-      lock.unlock();
-    }
+    return append(time -> new Event.Invoked(process, function, key, input, time, extras));
   }
 
   /// Records that `process` received a successful response.
@@ -145,14 +116,7 @@ public final class Recorder implements AutoCloseable {
   /// Records the completion of the pending operation of `process`, with `extras` such as an error.
   /// Returns the recorded time.
   public long complete(int process, Outcome outcome, Value.MapOf extras) {
-    lock.lock();
-    try {
-      long time = now();
-      journal.append(new Event.Completed(process, outcome, time, extras));
-      return time;
-    } finally {
-      lock.unlock();
-    }
+    return append(time -> new Event.Completed(process, outcome, time, extras));
   }
 
   /// Records that a fault is about to start. Returns the id to pass to [#faultHealed].
@@ -171,7 +135,7 @@ public final class Recorder implements AutoCloseable {
   public void faultStarted(long id, String fault, Value targets) {
     lock.lock();
     try {
-      journal.append(new Event.FaultStarted(id, fault, targets, now(), Value.MapOf.empty()));
+      append(time -> new Event.FaultStarted(id, fault, targets, time, Value.MapOf.empty()));
       lastFault = Math.max(lastFault, id);
     } finally {
       lock.unlock();
@@ -185,32 +149,31 @@ public final class Recorder implements AutoCloseable {
 
   /// Records that the fault `id` was healed, with `extras`.
   public void faultHealed(long id, Value.MapOf extras) {
-    lock.lock();
-    try {
-      journal.append(new Event.FaultHealed(id, now(), extras));
-    } finally {
-      lock.unlock();
-    }
+    append(time -> new Event.FaultHealed(id, time, extras));
   }
 
   /// Records any other event.
   public void note(String source, String label, Value value) {
+    append(time -> new Event.Note(source, label, value, time, Value.MapOf.empty()));
+  }
+
+  /// Appends the event for the current time, and returns that time.
+  private long append(LongFunction<Event> event) {
     lock.lock();
     try {
-      journal.append(new Event.Note(source, label, value, now(), Value.MapOf.empty()));
+      lastTime = Math.max(lastTime, clock.getAsLong());
+      journal.accept(event.apply(lastTime));
+      return lastTime;
     } finally {
       lock.unlock();
     }
   }
 
-  private long now() {
-    lastTime = Math.max(lastTime, clock.getAsLong());
-    return lastTime;
-  }
-
   /// Blocks until all recorded events would survive a crash of this process.
   public void flush() {
-    journal.flush();
+    if (file != null) {
+      file.flush();
+    }
   }
 
   /// Returns the history so far.
@@ -231,6 +194,8 @@ public final class Recorder implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    journal.close();
+    if (file != null) {
+      file.close();
+    }
   }
 }
