@@ -4,7 +4,6 @@ import dev.labrys.history.Event;
 import dev.labrys.history.Value;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Parses Jepsen histories: either one operation map per line, or a single vector or list of maps.
@@ -20,7 +19,6 @@ final class EdnParser implements EventSource {
   private boolean isStarted;
   private boolean isAtEnd;
   private long line;
-  private @Nullable Event event;
 
   EdnParser(InputStream stream, String source) {
     in = new TextInput(stream, source);
@@ -30,7 +28,7 @@ final class EdnParser implements EventSource {
   }
 
   @Override
-  public boolean advance() throws IOException {
+  public @Nullable Event next() throws IOException {
     JepsenOp op = order.poll();
     while (op == null && !isAtEnd) {
       JepsenOp read = read();
@@ -43,11 +41,10 @@ final class EdnParser implements EventSource {
       op = order.poll();
     }
     if (op == null) {
-      return false;
+      return null;
     }
     line = op.line;
-    event = events.event(op);
-    return true;
+    return events.event(op);
   }
 
   /// Reads the next operation, or returns null at the end of the file.
@@ -190,11 +187,6 @@ final class EdnParser implements EventSource {
     if (!op.addExtra(key, value)) {
       throw in.malformed("the key " + key + " occurs twice");
     }
-  }
-
-  @Override
-  public Event event() {
-    return Objects.requireNonNull(event);
   }
 
   @Override

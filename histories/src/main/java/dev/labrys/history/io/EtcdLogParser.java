@@ -4,7 +4,6 @@ import dev.labrys.history.Event;
 import dev.labrys.history.Value;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Parses the logs of Jepsen's original etcd test. Each line has a process, a type, a function and
@@ -19,7 +18,6 @@ final class EtcdLogParser implements EventSource {
   private final EdnReader reader;
   private final JepsenEvents events;
   private long line;
-  private @Nullable Event event;
 
   EtcdLogParser(InputStream stream, String source) {
     in = new TextInput(stream, source);
@@ -28,10 +26,10 @@ final class EtcdLogParser implements EventSource {
   }
 
   @Override
-  public boolean advance() throws IOException {
+  public @Nullable Event next() throws IOException {
     while (atLineEnd()) {
       if (in.next() == TextInput.END) {
-        return false;
+        return null;
       }
     }
     reader.startEvent();
@@ -50,8 +48,7 @@ final class EtcdLogParser implements EventSource {
     if (!atLineEnd()) {
       throw in.malformed("expected the end of the line");
     }
-    event = events.event(op);
-    return true;
+    return events.event(op);
   }
 
   /// Skips blanks, and returns whether the line ends there.
@@ -83,11 +80,6 @@ final class EtcdLogParser implements EventSource {
       throw in.malformed("expected " + what + " within line " + line);
     }
     return value;
-  }
-
-  @Override
-  public Event event() {
-    return Objects.requireNonNull(event);
   }
 
   @Override

@@ -143,17 +143,16 @@ public final class HistoryReader implements AutoCloseable {
   ///
   /// @throws MalformedHistoryException if the input has a syntax error
   public boolean advance() throws IOException {
+    Event next;
     try {
-      if (!events.advance()) {
-        return false;
-      }
+      next = events.next();
     } catch (ZipException | EOFException e) {
       throw corruptGzip(source, events.line() + 1, e);
     }
-    event = events.event();
-    if (keys != Keys.FIELD) {
-      event = keys.applyTo(event, openKeys, place());
+    if (next == null) {
+      return false;
     }
+    event = keys == Keys.FIELD ? next : keys.applyTo(next, openKeys, place());
     return true;
   }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Reads values from JSON. Types that JSON lacks are read from their `$…` encodings.
 final class JsonValues {
@@ -99,10 +100,18 @@ final class JsonValues {
       parser.nextToken();
       return special(parser, name, depth);
     }
+    return fields(parser, Value::of, depth);
+  }
+
+  /// Reads the fields of a plain object, with `parser` at its first name or at its end.
+  private Value.MapOf fields(JsonParser parser, Function<String, Value> key, int depth)
+      throws IOException {
     Map<Value, Value> entries = new LinkedHashMap<>();
-    for (; name != null; name = parser.nextFieldName()) {
+    while (parser.currentToken() == JsonToken.FIELD_NAME) {
+      Value name = key.apply(parser.currentName());
       parser.nextToken();
-      put(parser, entries, Value.of(name), value(parser, depth + 1));
+      put(parser, entries, name, value(parser, depth + 1));
+      parser.nextToken();
     }
     return new Value.MapOf(entries);
   }
@@ -120,12 +129,7 @@ final class JsonValues {
       }
       throw malformed(parser, "expected an object or a \"$map\"");
     }
-    Map<Value, Value> entries = new LinkedHashMap<>();
-    for (; name != null; name = parser.nextFieldName()) {
-      parser.nextToken();
-      put(parser, entries, Value.keyword(name), value(parser, 1));
-    }
-    return new Value.MapOf(entries);
+    return fields(parser, Value::keyword, 0);
   }
 
   private void put(JsonParser parser, Map<Value, Value> entries, Value key, Value value) {
@@ -218,7 +222,8 @@ final class JsonValues {
     throw malformed(parser, "expected [tag, value]");
   }
 
-  private MalformedHistoryException malformed(JsonParser parser, String problem) {
+  /// Returns an exception for an error at the current token.
+  MalformedHistoryException malformed(JsonParser parser, String problem) {
     JsonLocation at = parser.currentTokenLocation();
     return new MalformedHistoryException(source, at.getLineNr(), at.getColumnNr(), problem);
   }

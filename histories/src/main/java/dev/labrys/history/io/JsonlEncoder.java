@@ -35,7 +35,8 @@ final class JsonlEncoder implements EventEncoder {
     }
     out.ascii(",\"time\":").number(event.time());
     if (!event.extras().entries().isEmpty()) {
-      extras(out.ascii(",\"extras\":"), event.extras());
+      // The keys of extras are almost always keywords, which are written as plain field names.
+      map(out.ascii(",\"extras\":"), event.extras(), Value.Keyword.class, 0);
     }
     out.ascii("}\n");
   }
@@ -66,23 +67,6 @@ final class JsonlEncoder implements EventEncoder {
     }
   }
 
-  /// Writes the extras of an event. Their keys are almost always keywords, which are written as
-  /// plain field names.
-  private static void extras(Utf8Buffer out, Value.MapOf extras) {
-    if (!extras.entries().keySet().stream().allMatch(Value.Keyword.class::isInstance)
-        || needsPairEncoding(extras)) {
-      pairs(out, extras, 0);
-      return;
-    }
-    char separator = '{';
-    for (Map.Entry<Value, Value> entry : extras.entries().entrySet()) {
-      out.ascii(separator).quoted(name(entry.getKey())).ascii(':');
-      value(out, entry.getValue(), 1);
-      separator = ',';
-    }
-    out.ascii('}');
-  }
-
   static void value(Utf8Buffer out, Value value, int depth) {
     if (depth > Limits.NESTING) {
       throw new IllegalArgumentException("values nested deeper than " + Limits.NESTING);
@@ -104,7 +88,7 @@ final class JsonlEncoder implements EventEncoder {
         items(out.ascii("{\"$set\":"), set.items(), depth);
         out.ascii('}');
       }
-      case Value.MapOf map -> map(out, map, depth);
+      case Value.MapOf map -> map(out, map, Value.Text.class, depth);
       case Value.Tagged tagged -> {
         out.ascii("{\"$tagged\":[").quoted(tagged.tag()).ascii(',');
         value(out, tagged.value(), depth + 1);
@@ -133,9 +117,10 @@ final class JsonlEncoder implements EventEncoder {
     out.ascii(']');
   }
 
-  private static void map(Utf8Buffer out, Value.MapOf map, int depth) {
-    if (!map.entries().keySet().stream().allMatch(Value.Text.class::isInstance)
-        || needsPairEncoding(map)) {
+  /// Writes a map, as a plain object if all its keys are of type `names`.
+  private static void map(
+      Utf8Buffer out, Value.MapOf map, Class<? extends Value> names, int depth) {
+    if (!map.entries().keySet().stream().allMatch(names::isInstance) || needsPairEncoding(map)) {
       pairs(out, map, depth);
       return;
     }

@@ -1,6 +1,5 @@
 package dev.labrys.history.io;
 
-import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import dev.labrys.history.Event;
 import dev.labrys.history.Outcome;
@@ -25,7 +24,6 @@ final class JsonlFields {
   private static final int LABEL = 1 << 10;
   private static final int EXTRAS = 1 << 11;
 
-  private final String file;
   private final JsonParser parser;
   private final JsonValues values;
   private final EventTimes times = new EventTimes();
@@ -45,7 +43,7 @@ final class JsonlFields {
   private final Map<Value, Value> extras = new LinkedHashMap<>();
 
   JsonlFields(String file, JsonParser parser) {
-    this.file = file;
+
     this.parser = parser;
     values = new JsonValues(file, new TextPool());
   }
@@ -200,8 +198,7 @@ final class JsonlFields {
     }
   }
 
-  private MalformedHistoryException malformed(String problem) {
-    JsonLocation at = parser.currentTokenLocation();
-    return new MalformedHistoryException(file, at.getLineNr(), at.getColumnNr(), problem);
+  MalformedHistoryException malformed(String problem) {
+    return values.malformed(parser, problem);
   }
 }

@@ -47,7 +47,6 @@ final class JsonlParser implements EventSource {
   private boolean isHeaderRead;
   private boolean isTorn;
   private long line;
-  private @Nullable Event event;
 
   JsonlParser(InputStream in, String source, Tail tail) throws IOException {
     this.source = source;
@@ -58,9 +57,9 @@ final class JsonlParser implements EventSource {
   }
 
   @Override
-  public boolean advance() throws IOException {
+  public @Nullable Event next() throws IOException {
     if (isTorn) {
-      return false;
+      return null;
     }
     long previousLine = line;
     try {
@@ -68,11 +67,11 @@ final class JsonlParser implements EventSource {
         readHeader();
       }
       if (!startLine()) {
-        return false;
+        return null;
       }
-      event = fields.event();
+      Event event = fields.event();
       requireSameLine();
-      return true;
+      return event;
     } catch (JsonProcessingException e) {
       JsonLocation at = Objects.requireNonNullElse(e.getLocation(), JsonLocation.NA);
       // An event that starts before the last line is not torn, even if the error is on that line.
@@ -89,16 +88,16 @@ final class JsonlParser implements EventSource {
     }
     if (!HEADER.equals(parser.nextFieldName())
         || parser.nextToken() != JsonToken.VALUE_NUMBER_INT) {
-      throw malformed("expected the header " + header());
+      throw fields.malformed("expected the header " + header());
     }
     String version = parser.getText();
     if (!version.equals(Integer.toString(JsonlEncoder.VERSION))) {
-      throw malformed(
+      throw fields.malformed(
           "is written in version %s of the format; this program reads version %d"
               .formatted(version, JsonlEncoder.VERSION));
     }
     if (parser.nextToken() != JsonToken.END_OBJECT) {
-      throw malformed("expected the end of the header " + header());
+      throw fields.malformed("expected the end of the header " + header());
     }
     requireSameLine();
     isHeaderRead = true;
@@ -115,11 +114,11 @@ final class JsonlParser implements EventSource {
       return false;
     }
     if (token != JsonToken.START_OBJECT) {
-      throw malformed("expected a JSON object");
+      throw fields.malformed("expected a JSON object");
     }
     long start = parser.currentTokenLocation().getLineNr();
     if (start == line) {
-      throw malformed("expected the end of the line after the object");
+      throw fields.malformed("expected the end of the line after the object");
     }
     line = start;
     return true;
@@ -127,11 +126,11 @@ final class JsonlParser implements EventSource {
 
   private void requireSameLine() {
     if (parser.currentTokenLocation().getLineNr() != line) {
-      throw malformed("expected the whole object in one line, line " + line);
+      throw fields.malformed("expected the whole object in one line, line " + line);
     }
   }
 
-  private boolean recover(long errorLine, JsonLocation at, String problem) throws IOException {
+  private Event recover(long errorLine, JsonLocation at, String problem) throws IOException {
     if (!lines.isUnterminatedLastLine(errorLine)) {
       throw new MalformedHistoryException(source, at.getLineNr(), at.getColumnNr(), problem);
     }
@@ -144,27 +143,15 @@ final class JsonlParser implements EventSource {
     }
     isTorn = true;
     line = errorLine;
-    event =
-        new Event.Note(
-            "labrys",
-            "torn-tail",
-            new Value.MapOf(
-                Map.of(
-                    Value.of("dropped-line"), Value.of(errorLine),
-                    Value.of("dropped-bytes"), Value.of(lines.bytesSinceLineEnd()))),
-            fields.lastTime(),
-            Value.MapOf.empty());
-    return true;
-  }
-
-  private MalformedHistoryException malformed(String problem) {
-    JsonLocation at = parser.currentTokenLocation();
-    return new MalformedHistoryException(source, at.getLineNr(), at.getColumnNr(), problem);
-  }
-
-  @Override
-  public Event event() {
-    return Objects.requireNonNull(event);
+    return new Event.Note(
+        "labrys",
+        "torn-tail",
+        new Value.MapOf(
+            Map.of(
+                Value.of("dropped-line"), Value.of(errorLine),
+                Value.of("dropped-bytes"), Value.of(lines.bytesSinceLineEnd()))),
+        fields.lastTime(),
+        Value.MapOf.empty());
   }
 
   @Override

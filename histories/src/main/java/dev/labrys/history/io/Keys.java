@@ -35,7 +35,7 @@ public enum Keys {
     }
     List<Operation> operations = new ArrayList<>(history.size());
     for (Operation operation : history.operations()) {
-      operations.add(this == TUPLE ? unpackTuple(operation) : withKey(operation, Value.nil()));
+      operations.add(this == TUPLE ? unpackTuple(operation) : withoutKey(operation));
     }
     return new History(operations, history.annotations());
   }
@@ -50,27 +50,21 @@ public enum Keys {
         operation.outcome() instanceof Outcome.Ok(Value output)
             ? Outcome.ok(stripKey(output, pair.item(0), location))
             : operation.outcome();
-    return new Operation(
-        operation.index(),
-        operation.process(),
-        operation.function(),
-        pair.item(0),
-        pair.item(1),
-        outcome,
-        operation.callTime(),
-        operation.returnTime(),
-        operation.callPosition(),
-        operation.returnPosition());
+    return with(operation, pair.item(0), pair.item(1), outcome);
   }
 
-  private static Operation withKey(Operation operation, Value key) {
+  private static Operation withoutKey(Operation operation) {
+    return with(operation, Value.nil(), operation.input(), operation.outcome());
+  }
+
+  private static Operation with(Operation operation, Value key, Value input, Outcome outcome) {
     return new Operation(
         operation.index(),
         operation.process(),
         operation.function(),
         key,
-        operation.input(),
-        operation.outcome(),
+        input,
+        outcome,
         operation.callTime(),
         operation.returnTime(),
         operation.callPosition(),

@@ -35,10 +35,6 @@ final class TextInput implements Closeable {
     this.source = source;
   }
 
-  String source() {
-    return source;
-  }
-
   /// Returns the 1-based line number of the next byte.
   long line() {
     return line;

@@ -1,10 +1,6 @@
 package dev.labrys.history.io;
 
 import dev.labrys.history.Value;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 
 /// Encodes values as JSON in the native history format, for use in other documents such as verdicts
 /// and logs.
@@ -15,12 +11,6 @@ public final class ValueJson {
   public static String of(Value value) {
     Utf8Buffer buffer = new Utf8Buffer();
     JsonlEncoder.value(buffer, value, 0);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(buffer.size());
-    try {
-      buffer.writeTo(bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toString(StandardCharsets.UTF_8);
+    return buffer.toString();
   }
 }
