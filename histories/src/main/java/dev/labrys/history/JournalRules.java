@@ -1,7 +1,7 @@
 package dev.labrys.history;
 
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// [dev.labrys.history.io.Recorder] already apply these rules. This class is not thread-safe.
 public final class JournalRules {
   private final String source;
-  private final ProcessTable<ProcessState> states = new ProcessTable<>();
+  private final Map<Integer, ProcessState> states = new HashMap<>();
   private final Map<Long, Long> activeFaultLines = new HashMap<>();
   private long lastTime = Long.MIN_VALUE;
   private long lastLine;
@@ -50,11 +50,7 @@ public final class JournalRules {
 
   ProcessState checkInvocation(Event.Invoked invoked, long line) {
     checkTime(invoked, line);
-    ProcessState state = states.find(invoked.process());
-    if (state == null) {
-      state = new ProcessState();
-      states.put(invoked.process(), state);
-    }
+    ProcessState state = states.computeIfAbsent(invoked.process(), process -> new ProcessState());
     Event.Invoked earlier = state.open;
     if (earlier != null) {
       throw new IllFormedHistoryException(
@@ -75,7 +71,7 @@ public final class JournalRules {
   /// operation.
   ProcessState checkCompletion(Event.Completed completed, long line) {
     checkTime(completed, line);
-    ProcessState state = states.find(completed.process());
+    ProcessState state = states.get(completed.process());
     if (state == null) {
       throw new IllFormedHistoryException(
           "%s: process %d completes an operation, but it never invoked one"
@@ -119,8 +115,8 @@ public final class JournalRules {
   }
 
   /// Returns the states of all processes, in no particular order.
-  List<ProcessState> states() {
-    return states.entries();
+  Collection<ProcessState> states() {
+    return states.values();
   }
 
   String location(long line) {

@@ -75,7 +75,7 @@ final class EdnEncoder implements EventEncoder {
   }
 
   private void invoked(Utf8Buffer out, Event.Invoked invoked) {
-    calls.open(invoked, index);
+    calls.open(invoked);
     writePrefix(out, invoked.process(), ":invoke", invoked);
     field(out, ", :value ", invoked.input());
     end(out, invoked, invoked.extras().entries());
@@ -83,10 +83,7 @@ final class EdnEncoder implements EventEncoder {
 
   private void completed(Utf8Buffer out, Event.Completed completed) {
     Event.Invoked call = calls.close(completed.process());
-    if (call == null) {
-      throw new IllegalArgumentException(
-          "process %d completes an operation it has not invoked".formatted(completed.process()));
-    }
+
     Map<Value, Value> extras = completed.extras().entries();
     switch (completed.outcome()) {
       case Outcome.Ok ok -> {

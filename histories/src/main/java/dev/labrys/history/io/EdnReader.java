@@ -230,12 +230,10 @@ final class EdnReader {
   private String token() throws IOException {
     in.mark();
     in.skipToken(KIND);
-    int length = in.markLength();
-    if (length == 0) {
+    if (in.markLength() == 0) {
       throw in.malformed("expected a name");
     }
-    String token =
-        in.isMarkedAscii() ? pool.ofAscii(in.buffer(), in.markStart(), length).text() : in.marked();
+    String token = pool.of(in.marked()).text();
     in.unmark();
     return token;
   }

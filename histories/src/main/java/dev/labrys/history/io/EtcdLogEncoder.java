@@ -18,7 +18,7 @@ final class EtcdLogEncoder implements EventEncoder {
         if (!invoked.key().isNil()) {
           throw unsupported("keys");
         }
-        calls.open(invoked, 0);
+        calls.open(invoked);
         client(out, "invoke", invoked, invoked.input(), invoked.extras().entries());
       }
       case Event.Completed completed -> completed(out, completed);
@@ -34,10 +34,7 @@ final class EtcdLogEncoder implements EventEncoder {
 
   private void completed(Utf8Buffer out, Event.Completed completed) {
     Event.Invoked call = calls.close(completed.process());
-    if (call == null) {
-      throw new IllegalArgumentException(
-          "process %d completes an operation it has not invoked".formatted(completed.process()));
-    }
+
     Map<Value, Value> extras = completed.extras().entries();
     Value detail = extras.getOrDefault(JepsenEvents.VALUE, call.input());
     switch (completed.outcome()) {

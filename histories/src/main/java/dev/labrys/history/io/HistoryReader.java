@@ -3,7 +3,6 @@ package dev.labrys.history.io;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
-import dev.labrys.history.ProcessTable;
 import dev.labrys.history.Value;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -12,6 +11,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -43,7 +44,7 @@ public final class HistoryReader implements AutoCloseable {
   private final HistoryFormat format;
   private final EventSource events;
   private final Keys keys;
-  private final ProcessTable<Value> openKeys = new ProcessTable<>();
+  private final Map<Integer, Value> openKeys = new HashMap<>();
   private Event event = new Event.Note("", "", Value.nil(), 0, Value.MapOf.empty());
 
   private HistoryReader(String source, HistoryFormat format, EventSource events, Keys keys) {

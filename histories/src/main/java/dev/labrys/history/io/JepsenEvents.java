@@ -4,6 +4,8 @@ import dev.labrys.history.Event;
 import dev.labrys.history.IllFormedHistoryException;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Converts Jepsen operations to events.
@@ -16,7 +18,9 @@ final class JepsenEvents {
 
   private final String source;
   private final EventTimes times = new EventTimes();
-  private final OpenCalls calls = new OpenCalls();
+
+  /// The pending invocation of each process.
+  private final Map<Integer, JepsenOp> calls = new HashMap<>();
 
   JepsenEvents(String source) {
     this.source = source;
@@ -55,15 +59,13 @@ final class JepsenEvents {
     if (function == null) {
       throw malformed(op, "the operation has no :f");
     }
-    Event.Invoked invoked =
-        new Event.Invoked(process, function, op.key, op.value, time(op), op.extras());
-    calls.open(invoked, op.line);
-    return invoked;
+    calls.put(process, op);
+    return new Event.Invoked(process, function, op.key, op.value, time(op), op.extras());
   }
 
   private Event withoutResult(JepsenOp op, int process, Outcome outcome) {
-    Event.Invoked call = matchingCall(op, process);
-    if (!op.value.isNil() && (call == null || !op.value.equals(call.input()))) {
+    JepsenOp call = matchingCall(op, process);
+    if (!op.value.isNil() && (call == null || !op.value.equals(call.value))) {
       op.addExtra(VALUE, op.value);
     }
     return new Event.Completed(process, outcome, time(op), op.extras());
@@ -71,25 +73,24 @@ final class JepsenEvents {
 
   /// Returns the invocation that `op` completes, after checking that the two match. A missing
   /// invocation is reported later, by the history builder.
-  private Event.@Nullable Invoked matchingCall(JepsenOp op, int process) {
-    Event.Invoked call = calls.close(process);
+  private @Nullable JepsenOp matchingCall(JepsenOp op, int process) {
+    JepsenOp call = calls.remove(process);
     if (call != null) {
-      if (op.function != null && !op.function.equals(call.function())) {
-        throw mismatch(op, process, op.function, call.function());
+      if (op.function != null && !op.function.equals(call.function)) {
+        throw mismatch(op, call, op.function, function(call));
       }
-      if (!op.key.isNil() && !op.key.equals(call.key())) {
-        throw mismatch(op, process, "key " + op.key, "key " + call.key());
+      if (!op.key.isNil() && !op.key.equals(call.key)) {
+        throw mismatch(op, call, "key " + op.key, "key " + call.key);
       }
     }
     return call;
   }
 
   private IllFormedHistoryException mismatch(
-      JepsenOp op, int process, String completed, String invoked) {
+      JepsenOp op, JepsenOp call, String completed, String invoked) {
     return new IllFormedHistoryException(
-        "%s:%d: process %d completes %s, but it invoked %s at %s:%d"
-            .formatted(
-                source, op.line, process, completed, invoked, source, calls.lineOf(process)));
+        "%s:%d: process %s completes %s, but it invoked %s at %s:%d"
+            .formatted(source, op.line, op.process, completed, invoked, source, call.line));
   }
 
   /// Converts an operation whose process is not a number, such as a nemesis operation.

@@ -17,11 +17,10 @@ import java.util.function.Function;
 /// Reads values from JSON. Types that JSON lacks are read from their `$…` encodings.
 final class JsonValues {
   private final String source;
-  private final TextPool pool;
+  private final TextPool pool = new TextPool();
 
-  JsonValues(String source, TextPool pool) {
+  JsonValues(String source) {
     this.source = source;
-    this.pool = pool;
   }
 
   /// Reads the value that starts at the current token.
@@ -39,7 +38,7 @@ final class JsonValues {
     if (parser.currentToken() != JsonToken.VALUE_STRING) {
       throw malformed(parser, "expected a string");
     }
-    return pool.of(parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
+    return pool.of(parser.getText());
   }
 
   /// Reads the current token as an integer.

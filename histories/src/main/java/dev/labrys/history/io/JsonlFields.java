@@ -45,7 +45,7 @@ final class JsonlFields {
   JsonlFields(String file, JsonParser parser) {
 
     this.parser = parser;
-    values = new JsonValues(file, new TextPool());
+    values = new JsonValues(file);
   }
 
   long lastTime() {

@@ -5,7 +5,6 @@ import dev.labrys.history.History;
 import dev.labrys.history.IllFormedHistoryException;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
-import dev.labrys.history.ProcessTable;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,7 +73,7 @@ public enum Keys {
   /// Returns the same event, with its key moved to [Event.Invoked#key].
   ///
   /// @param open the keys of pending operations; updated by this method
-  Event applyTo(Event event, ProcessTable<Value> open, String location) {
+  Event applyTo(Event event, Map<Integer, Value> open, String location) {
     return switch (this) {
       case FIELD -> event;
       case TUPLE -> unpackTuple(event, open, location);
@@ -82,7 +81,7 @@ public enum Keys {
     };
   }
 
-  private static Event unpackTuple(Event event, ProcessTable<Value> open, String location) {
+  private static Event unpackTuple(Event event, Map<Integer, Value> open, String location) {
     if (event instanceof Event.Invoked invoked) {
       requireNoKey(invoked.key(), location);
       Value.Sequence pair = pair(invoked.input(), location);
@@ -97,7 +96,7 @@ public enum Keys {
     }
     if (event instanceof Event.Completed completed
         && completed.outcome() instanceof Outcome.Ok(Value output)) {
-      Value key = open.find(completed.process());
+      Value key = open.get(completed.process());
       return key == null
           ? event
           : new Event.Completed(

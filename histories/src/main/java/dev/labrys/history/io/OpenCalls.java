@@ -1,42 +1,26 @@
 package dev.labrys.history.io;
 
 import dev.labrys.history.Event;
-import dev.labrys.history.ProcessTable;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
 /// Tracks the pending invocation of each process, for formats that repeat it in the completion.
 final class OpenCalls {
-  private final ProcessTable<Call> calls = new ProcessTable<>();
+  private final Map<Integer, Event.Invoked> calls = new HashMap<>();
 
-  private static final class Call {
-    Event.@Nullable Invoked invocation;
-    long line;
+  void open(Event.Invoked invocation) {
+    calls.put(invocation.process(), invocation);
   }
 
-  void open(Event.Invoked invocation, long line) {
-    Call call = calls.find(invocation.process());
+  /// Removes and returns the pending invocation of `process`.
+  ///
+  /// @throws IllegalArgumentException if there is none
+  Event.Invoked close(int process) {
+    Event.Invoked call = calls.remove(process);
     if (call == null) {
-      call = new Call();
-      calls.put(invocation.process(), call);
+      throw new IllegalArgumentException(
+          "process %d completes an operation it has not invoked".formatted(process));
     }
-    call.invocation = invocation;
-    call.line = line;
-  }
-
-  /// Removes and returns the pending invocation of `process`, or null if there is none.
-  Event.@Nullable Invoked close(int process) {
-    Call call = calls.find(process);
-    if (call == null) {
-      return null;
-    }
-    Event.Invoked invocation = call.invocation;
-    call.invocation = null;
-    return invocation;
-  }
-
-  /// Returns the line of the last invocation of `process`.
-  long lineOf(int process) {
-    Call call = calls.find(process);
-    return call == null ? 0 : call.line;
+    return call;
   }
 }

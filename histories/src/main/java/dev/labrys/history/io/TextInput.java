@@ -109,7 +109,7 @@ final class TextInput implements Closeable {
     return position - mark;
   }
 
-  boolean isMarkedAscii() {
+  private boolean isMarkedAscii() {
     for (int i = mark; i < position; i++) {
       if (bytes[i] < 0) {
         return false;
