@@ -2,8 +2,8 @@ package dev.labrys.report;
 
 import dev.labrys.history.Operation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Divides a run into equal time buckets whose length is a round number.
 ///
@@ -45,20 +45,15 @@ record Buckets(long nanos, int count) {
   /// Returns the latency percentiles of successful operations, bucketed by invocation time. Empty
   /// buckets have the value -1.
   List<long[]> percentiles(List<Operation> operations, List<Integer> perMille) {
-    List<List<Long>> latencies = new ArrayList<>(Collections.nCopies(count, List.of()));
+    List<List<Long>> latencies = Stream.<List<Long>>generate(ArrayList::new).limit(count).toList();
     for (Operation operation : operations) {
       if (operation.isOk()) {
-        int bucket = indexOf(operation.callTime());
-        if (latencies.get(bucket).isEmpty()) {
-          latencies.set(bucket, new ArrayList<>());
-        }
-        latencies.get(bucket).add(operation.returnTime() - operation.callTime());
+        latencies
+            .get(indexOf(operation.callTime()))
+            .add(operation.returnTime() - operation.callTime());
       }
     }
-    List<long[]> lines = new ArrayList<>();
-    for (int i = 0; i < perMille.size(); i++) {
-      lines.add(new long[count]);
-    }
+    List<long[]> lines = Stream.generate(() -> new long[count]).limit(perMille.size()).toList();
     for (int bucket = 0; bucket < count; bucket++) {
       long[] sorted = latencies.get(bucket).stream().mapToLong(Long::longValue).sorted().toArray();
       for (int line = 0; line < lines.size(); line++) {

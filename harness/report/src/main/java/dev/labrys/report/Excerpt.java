@@ -8,7 +8,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// The operations of a history that a page shows. A history too large for a browser is cut down to
 /// the operations near the counterexample. Operations that the verdict refers to are always
@@ -29,11 +31,12 @@ record Excerpt(List<Operation> operations, Map<Integer, Integer> indices, int to
       return of(history.operations(), history.size());
     }
     List<Operation> all = history.operations();
-    int from =
-        checkResult.verdict() instanceof Verdict.Invalid invalid
-            ? startAround(all, invalid.counterexample().culprit(), limit)
-            : 0;
-    TreeSet<Integer> referenced = referenced(checkResult.verdict());
+    int from = 0;
+    Set<Integer> referenced = Set.of();
+    if (checkResult.verdict() instanceof Verdict.Invalid invalid) {
+      from = startAround(all, invalid.counterexample().culprit(), limit);
+      referenced = referenced(invalid.counterexample()).keySet();
+    }
     List<Operation> included = new ArrayList<>(limit + referenced.size());
     for (int i = 0; i < all.size(); i++) {
       if ((i >= from && i - from < limit) || referenced.contains(all.get(i).index())) {
@@ -61,18 +64,15 @@ record Excerpt(List<Operation> operations, Map<Integer, Integer> indices, int to
     return Math.clamp(position - (long) limit / 4 * 3, 0, all.size() - limit);
   }
 
-  private static TreeSet<Integer> referenced(Verdict verdict) {
-    TreeSet<Integer> referenced = new TreeSet<>();
-    if (verdict
-        instanceof Verdict.Invalid(Verdict.Counterexample counterexample, Verdict.Effort effort)) {
-      referenced.add(counterexample.culprit().index());
-      counterexample
-          .minimal()
-          .forEach(contribution -> referenced.add(contribution.operation().index()));
-      for (Verdict.Attempt attempt : counterexample.attempts()) {
-        referenced.add(attempt.stuck().index());
-        LastSteps.of(attempt).order().forEach(operation -> referenced.add(operation.index()));
-      }
+  /// Returns the operations that a counterexample refers to, by index.
+  static Map<Integer, Operation> referenced(Verdict.Counterexample counterexample) {
+    Map<Integer, Operation> referenced = new TreeMap<>();
+    Consumer<Operation> add = operation -> referenced.put(operation.index(), operation);
+    add.accept(counterexample.culprit());
+    counterexample.minimal().stream().map(Verdict.Contribution::operation).forEach(add);
+    for (Verdict.Attempt attempt : counterexample.attempts()) {
+      add.accept(attempt.stuck());
+      LastSteps.of(attempt).order().forEach(add);
     }
     return referenced;
   }

@@ -4,20 +4,22 @@ package dev.labrys.report;
 public final class Html {
   private Html() {}
 
+  /// Returns an entry of a description list.
+  static String fact(String name, String html) {
+    return "<div><dt>" + name + "</dt><dd>" + html + "</dd></div>\n";
+  }
+
+  /// Returns a duration in a suitable unit: `125 µs`.
+  static String duration(long nanos) {
+    return DisplayText.duration(nanos).replace(" us", " µs");
+  }
+
   /// Returns the text escaped for an element or a quoted attribute.
   public static String escape(String text) {
-    StringBuilder escaped = new StringBuilder(text.length() + 16);
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '&' -> escaped.append("&amp;");
-        case '<' -> escaped.append("&lt;");
-        case '>' -> escaped.append("&gt;");
-        case '"' -> escaped.append("&quot;");
-        case '\'' -> escaped.append("&#39;");
-        default -> escaped.append(c);
-      }
-    }
-    return escaped.toString();
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("'", "&#39;");
   }
 }

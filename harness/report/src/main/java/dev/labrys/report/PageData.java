@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
 
 /// Writes the timeline data that `timeline-model.js` reads. The encoding is columnar, with a string
 /// table and delta-encoded numbers, so that 100,000 operations still make a small file.
@@ -20,6 +19,7 @@ final class PageData {
   private static final int NONE = -1;
 
   private final JsonGenerator json;
+  private final JsonArrays arrays;
   private final CheckResult checkResult;
   private final Excerpt excerpt;
   private final Map<String, Integer> texts = new LinkedHashMap<>();
@@ -27,6 +27,7 @@ final class PageData {
 
   private PageData(JsonGenerator json, CheckResult checkResult, Excerpt excerpt) {
     this.json = json;
+    this.arrays = new JsonArrays(json);
     this.checkResult = checkResult;
     this.excerpt = excerpt;
     this.epoch = excerpt.operations().stream().mapToLong(Operation::callTime).min().orElse(0L);
@@ -40,25 +41,25 @@ final class PageData {
     json.writeNumberField("epoch", data.epoch);
     data.operations();
     data.verdict();
-    data.faults();
-    data.notes();
-    data.texts();
+    data.marks();
+    data.arrays.values("texts", data.texts.keySet(), json::writeString);
     json.writeEndObject();
   }
 
   private void operations() throws IOException {
+    List<Operation> all = excerpt.operations();
     json.writeObjectFieldStart("operations");
-    deltas("index", Operation::index);
-    column("process", Operation::process);
-    column("function", operation -> text(operation.function()));
-    column("key", operation -> text(operation.key()));
-    column("input", operation -> text(operation.input()));
-    column("output", operation -> text(operation.output()));
-    column("outcome", operation -> OutcomeCode.of(operation.outcome()));
-    deltas("call", operation -> operation.callTime() - epoch);
-    column("took", PageData::latency);
-    deltas("position", Operation::callPosition);
-    column("span", PageData::span);
+    arrays.deltas("index", all, Operation::index);
+    arrays.numbers("process", all, Operation::process);
+    arrays.numbers("function", all, operation -> text(operation.function()));
+    arrays.numbers("key", all, operation -> text(operation.key()));
+    arrays.numbers("input", all, operation -> text(operation.input()));
+    arrays.numbers("output", all, operation -> text(operation.output()));
+    arrays.numbers("outcome", all, operation -> OutcomeCode.of(operation.outcome()));
+    arrays.deltas("call", all, operation -> operation.callTime() - epoch);
+    arrays.numbers("took", all, PageData::latency);
+    arrays.deltas("position", all, Operation::callPosition);
+    arrays.numbers("span", all, PageData::span);
     json.writeEndObject();
   }
 
@@ -106,11 +107,7 @@ final class PageData {
     json.writeEndArray();
     json.writeNumberField("key", text(counterexample.key()));
     json.writeNumberField("culprit", excerpt.indexOf(counterexample.culprit()));
-    json.writeArrayFieldStart("minimal");
-    for (Verdict.Contribution contribution : counterexample.minimal()) {
-      json.writeNumber(excerpt.indexOf(contribution.operation()));
-    }
-    json.writeEndArray();
+    arrays.numbers("minimal", counterexample.minimal(), part -> excerpt.indexOf(part.operation()));
   }
 
   private void order(
@@ -119,85 +116,41 @@ final class PageData {
     json.writeStartObject();
     json.writeNumberField("key", key);
     json.writeNumberField("skipped", skipped);
-    json.writeArrayFieldStart("steps");
-    int last = 0;
-    for (Operation operation : operations) {
-      int index = excerpt.indexOf(operation);
-      if (index != NONE) {
-        json.writeNumber(index - last);
-        last = index;
-      }
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("states");
-    for (String state : states) {
-      json.writeNumber(text(state));
-    }
-    json.writeEndArray();
+    arrays.deltas(
+        "steps",
+        operations.stream().map(excerpt::indexOf).filter(index -> index != NONE).toList(),
+        index -> index);
+    arrays.numbers("states", states, this::text);
     json.writeNumberField("stuck", stuck);
     json.writeEndObject();
   }
 
-  private void faults() throws IOException {
-    json.writeArrayFieldStart("faults");
-    for (FaultInterval fault : limit(FaultInterval.of(checkResult.history()))) {
-      json.writeStartObject();
-      json.writeNumberField("label", text(fault.fault()));
-      json.writeNumberField("targets", text(fault.targets()));
-      json.writeNumberField("from", fault.from() - epoch);
-      json.writeNumberField("to", fault.to() - epoch);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private void notes() throws IOException {
+  private void marks() throws IOException {
     List<Event.Note> notes =
         checkResult.history().annotations().stream()
             .filter(Event.Note.class::isInstance)
             .map(Event.Note.class::cast)
             .toList();
-    json.writeArrayFieldStart("notes");
-    for (Event.Note note : limit(notes)) {
-      json.writeStartObject();
-      json.writeNumberField("label", text(note.source() + " " + note.label()));
-      json.writeNumberField("value", text(note.value()));
-      json.writeNumberField("at", note.time() - epoch);
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    arrays.objects("faults", limit(FaultInterval.of(checkResult.history())), this::fault);
+    arrays.objects("notes", limit(notes), this::note);
+  }
+
+  private void fault(FaultInterval fault) throws IOException {
+    json.writeNumberField("label", text(fault.fault()));
+    json.writeNumberField("targets", text(fault.targets()));
+    json.writeNumberField("from", fault.from() - epoch);
+    json.writeNumberField("to", fault.to() - epoch);
+  }
+
+  private void note(Event.Note note) throws IOException {
+    json.writeNumberField("label", text(note.source() + " " + note.label()));
+    json.writeNumberField("value", text(note.value()));
+    json.writeNumberField("at", note.time() - epoch);
   }
 
   /// Limits the number of marks to what can be distinguished on screen.
   private static <T> List<T> limit(List<T> marks) {
     return marks.subList(0, Math.min(MAX_MARKS, marks.size()));
-  }
-
-  private void texts() throws IOException {
-    json.writeArrayFieldStart("texts");
-    for (String text : texts.keySet()) {
-      json.writeString(text);
-    }
-    json.writeEndArray();
-  }
-
-  private void column(String name, ToLongFunction<Operation> number) throws IOException {
-    json.writeArrayFieldStart(name);
-    for (Operation operation : excerpt.operations()) {
-      json.writeNumber(number.applyAsLong(operation));
-    }
-    json.writeEndArray();
-  }
-
-  private void deltas(String name, ToLongFunction<Operation> number) throws IOException {
-    json.writeArrayFieldStart(name);
-    long last = 0;
-    for (Operation operation : excerpt.operations()) {
-      long next = number.applyAsLong(operation);
-      json.writeNumber(next - last);
-      last = next;
-    }
-    json.writeEndArray();
   }
 
   /// Returns the index of a value's text in the string table, or [#NONE] for nil.

@@ -1,5 +1,7 @@
 package dev.labrys.report;
 
+import static dev.labrys.report.Html.fact;
+
 import dev.labrys.checker.Verdict;
 import dev.labrys.history.Operation;
 import java.util.List;
@@ -44,7 +46,7 @@ final class PageSummary {
               + "<p class=\"next\">Progress: "
               + Html.escape(VerdictText.describeProgress(undecided))
               + ". Next: "
-              + Advice.AFTER_UNDECIDED.replaceAll("--[a-z]+", "<code>$0</code>")
+              + VerdictText.ADVICE.replaceAll("--[a-z]+", "<code>$0</code>")
               + ".</p>\n"
               + facts(undecided.effort(), "");
     };
@@ -80,18 +82,13 @@ final class PageSummary {
         + fact("Operations", number(effort.operations()))
         + fact("Partitions", number(effort.partitions()))
         + fact("Configurations", number(effort.configurations()))
-        + fact(
-            "Check time", Html.escape(DisplayText.duration(effort.nanos()).replace(" us", " µs")))
+        + fact("Check time", Html.duration(effort.nanos()))
         + "</dl>\n"
         + excerptNote;
   }
 
   private static String procedures(List<String> procedures) {
     return procedures.isEmpty() ? "" : fact("Decided by", escape(String.join(", ", procedures)));
-  }
-
-  private static String fact(String name, String html) {
-    return "<div><dt>" + name + "</dt><dd>" + html + "</dd></div>\n";
   }
 
   private static String number(long amount) {

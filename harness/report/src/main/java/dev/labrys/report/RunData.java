@@ -8,7 +8,6 @@ import dev.labrys.report.RunReport.Finding;
 import dev.labrys.report.RunReport.Interval;
 import dev.labrys.report.RunReport.LeaderTerm;
 import dev.labrys.report.RunReport.Level;
-import dev.labrys.report.RunReport.LogLine;
 import dev.labrys.report.RunReport.Node;
 import dev.labrys.report.RunReport.NodeHealth;
 import dev.labrys.report.RunReport.StateInterval;
@@ -31,12 +30,14 @@ final class RunData {
   private static final List<Integer> PER_MILLE = List.of(500, 990);
 
   private final JsonGenerator json;
+  private final JsonArrays arrays;
   private final RunReport report;
   private final RunClock clock;
   private final Buckets buckets;
 
   private RunData(JsonGenerator json, RunReport report) {
     this.json = json;
+    this.arrays = new JsonArrays(json);
     this.report = report;
     this.clock = RunClock.of(report);
     this.buckets = Buckets.of(clock);
@@ -48,9 +49,9 @@ final class RunData {
     json.writeNumberField("end", data.clock.endNanos());
     json.writeNumberField("bucket", data.buckets.nanos());
     data.latencies();
-    data.faults();
-    data.nodes();
-    data.leaderTerms();
+    data.arrays.objects("faults", limit(report.faults()), data::fault);
+    data.arrays.objects("nodes", report.nodes(), data::node);
+    data.arrays.objects("leaderTerms", limit(report.leaderTerms()), data::leaderTerm);
     data.intervals("outages", data.outages());
     data.intervals("stalls", report.stalls().intervals());
     data.culprits();
@@ -68,41 +69,22 @@ final class RunData {
     json.writeObjectFieldStart("all");
     lines(report.history().operations());
     json.writeEndObject();
-    json.writeArrayFieldStart("functions");
-    int written = 0;
-    for (Map.Entry<String, List<Operation>> function : byFunction.entrySet()) {
-      if (written++ == MAX_FUNCTIONS) {
-        break;
-      }
-      json.writeStartObject();
-      text("name", function.getKey());
-      points(Sample.of(function.getValue(), budget, clock));
-      lines(function.getValue());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    arrays.objects(
+        "functions",
+        byFunction.entrySet().stream().limit(MAX_FUNCTIONS).toList(),
+        function -> {
+          text("name", function.getKey());
+          points(Sample.of(function.getValue(), budget, clock));
+          lines(function.getValue());
+        });
   }
 
   private void points(Sample sample) throws IOException {
     json.writeNumberField("total", sample.total());
-    json.writeArrayFieldStart("at");
-    long last = 0;
-    for (Operation operation : sample.operations()) {
-      long next = clock.clamp(operation.callTime()) / NANOS_PER_MICRO;
-      json.writeNumber(next - last);
-      last = next;
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("took");
-    for (Operation operation : sample.operations()) {
-      json.writeNumber(round(clock.latency(operation)));
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("outcome");
-    for (Operation operation : sample.operations()) {
-      json.writeNumber(OutcomeCode.of(operation.outcome()));
-    }
-    json.writeEndArray();
+    List<Operation> points = sample.operations();
+    arrays.deltas("at", points, point -> clock.clamp(point.callTime()) / NANOS_PER_MICRO);
+    arrays.numbers("took", points, point -> round(clock.latency(point)));
+    arrays.numbers("outcome", points, point -> OutcomeCode.of(point.outcome()));
   }
 
   private void lines(List<Operation> operations) throws IOException {
@@ -131,42 +113,29 @@ final class RunData {
     return (nanos + unit / 2) / unit * unit;
   }
 
-  private void faults() throws IOException {
-    json.writeArrayFieldStart("faults");
-    for (Fault fault : limit(report.faults())) {
-      json.writeStartObject();
-      text("text", fault.text());
-      text("targets", fault.targets());
-      time("begins", fault.startNanos());
-      time("inforce", fault.activeNanos());
-      time("healing", fault.healingNanos());
-      time("healed", fault.healedNanos());
-      json.writeStringField("fate", fault.outcome().name().toLowerCase(Locale.ROOT));
-      text("reason", fault.reason());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private void fault(Fault fault) throws IOException {
+    text("text", fault.text());
+    text("targets", fault.targets());
+    time("begins", fault.startNanos());
+    time("inforce", fault.activeNanos());
+    time("healing", fault.healingNanos());
+    time("healed", fault.healedNanos());
+    json.writeStringField("fate", fault.outcome().name().toLowerCase(Locale.ROOT));
+    text("reason", fault.reason());
   }
 
-  private void nodes() throws IOException {
-    LogExcerpt.Budget budget = LogExcerpt.Budget.of(report.nodes().size());
-    json.writeArrayFieldStart("nodes");
-    for (Node node : report.nodes()) {
-      json.writeStartObject();
-      text("name", node.name());
-      json.writeArrayFieldStart("intervals");
-      for (StateInterval state : limit(node.states())) {
-        json.writeStartArray();
-        json.writeNumber(code(state.health()));
-        json.writeNumber(clock.clamp(state.interval().fromNanos()));
-        json.writeNumber(clock.clamp(state.interval().toNanos()));
-        json.writeEndArray();
-      }
+  private void node(Node node) throws IOException {
+    text("name", node.name());
+    json.writeArrayFieldStart("intervals");
+    for (StateInterval state : limit(node.states())) {
+      json.writeStartArray();
+      json.writeNumber(code(state.health()));
+      json.writeNumber(clock.clamp(state.interval().fromNanos()));
+      json.writeNumber(clock.clamp(state.interval().toNanos()));
       json.writeEndArray();
-      log(LogExcerpt.of(node.log(), budget));
-      json.writeEndObject();
     }
     json.writeEndArray();
+    log(LogExcerpt.of(node.log(), LogExcerpt.Budget.of(report.nodes().size())));
   }
 
   private static int code(NodeHealth health) {
@@ -190,37 +159,19 @@ final class RunData {
 
   private void log(LogExcerpt log) throws IOException {
     json.writeNumberField("omitted", log.omitted());
-    json.writeArrayFieldStart("at");
-    long last = 0;
-    for (LogLine line : log.lines()) {
-      long next = line.timeNanos() / NANOS_PER_MICRO;
-      json.writeNumber(next - last);
-      last = next;
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("level");
-    for (LogLine line : log.lines()) {
-      json.writeNumber(code(line.level()));
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("text");
-    for (LogLine line : log.lines()) {
-      json.writeString(DisplayText.text(line.text(), LogExcerpt.MAX_LINE));
-    }
-    json.writeEndArray();
+    arrays.deltas("at", log.lines(), line -> line.timeNanos() / NANOS_PER_MICRO);
+    arrays.numbers("level", log.lines(), line -> code(line.level()));
+    arrays.values(
+        "text",
+        log.lines(),
+        line -> json.writeString(DisplayText.text(line.text(), LogExcerpt.MAX_LINE)));
   }
 
-  private void leaderTerms() throws IOException {
-    json.writeArrayFieldStart("leaderTerms");
-    for (LeaderTerm leaderTerm : limit(report.leaderTerms())) {
-      json.writeStartObject();
-      text("node", leaderTerm.node());
-      json.writeNumberField("term", leaderTerm.term());
-      time("from", leaderTerm.interval().fromNanos());
-      time("to", leaderTerm.interval().toNanos());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private void leaderTerm(LeaderTerm leaderTerm) throws IOException {
+    text("node", leaderTerm.node());
+    json.writeNumberField("term", leaderTerm.term());
+    time("from", leaderTerm.interval().fromNanos());
+    time("to", leaderTerm.interval().toNanos());
   }
 
   private List<Interval> outages() {

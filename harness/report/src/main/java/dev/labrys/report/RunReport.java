@@ -391,10 +391,6 @@ public record RunReport(
     public Stalls {
       intervals = List.copyOf(intervals);
     }
-
-    public static Stalls none() {
-      return new Stalls(0, List.of());
-    }
   }
 
   /// The configuration and software versions of a run.

@@ -51,7 +51,7 @@ final class RunSummary {
                 ? ""
                 : WALL_CLOCK.format(report.run().started()),
             mark(report.conclusion().status()),
-            word(report.conclusion().status()),
+            capitalize(RunPage.word(report)),
             Html.escape(DisplayText.sentence(first, REASON_LIMIT)),
             report.stories().isEmpty()
                 ? ""
@@ -91,14 +91,8 @@ final class RunSummary {
     };
   }
 
-  private static String word(Status status) {
-    return switch (status) {
-      case VALID -> "Valid";
-      case INVALID -> "Invalid";
-      case UNKNOWN -> "Unknown";
-      case VACUOUS -> "Vacuous";
-      case INCONCLUSIVE -> "Inconclusive";
-    };
+  private static String capitalize(String word) {
+    return Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
   private String facts() {
@@ -109,7 +103,7 @@ final class RunSummary {
         + fact("Workload", run.workload())
         + fact("Faults", run.faults().isEmpty() ? "none" : run.faults())
         + fact("Seed", run.seed())
-        + fact("Duration", DisplayText.duration(run.durationNanos()).replace(" us", " µs"))
+        + fact("Duration", Html.duration(run.durationNanos()))
         + fact("Operations", operations(latencies));
   }
 
@@ -136,7 +130,7 @@ final class RunSummary {
   }
 
   private static String fact(String name, String text) {
-    return "<div><dt>" + name + "</dt><dd>" + escape(text) + "</dd></div>\n";
+    return Html.fact(name, escape(text));
   }
 
   /// Returns the title of the timeline, with the checker and its verdict.

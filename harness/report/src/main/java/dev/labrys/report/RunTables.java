@@ -1,5 +1,8 @@
 package dev.labrys.report;
 
+import static dev.labrys.report.Html.duration;
+import static dev.labrys.report.Html.fact;
+
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Effort;
 import dev.labrys.report.Latencies.FunctionStats;
@@ -14,6 +17,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// The tables of a run's page, as static HTML. They need no script and are accessible to screen
 /// readers.
@@ -142,7 +147,7 @@ final class RunTables {
 
   private static String recovery(long nanos) {
     if (nanos == UNKNOWN) {
-      return "<td class=\"number\"></td>";
+      return number("");
     }
     return "<td class=\"number\" data-sort=\"%d\">%s</td>"
         .formatted(nanos, nanos == RunReport.NEVER ? "never" : duration(nanos));
@@ -215,33 +220,21 @@ final class RunTables {
         + (count == 0 ? "" : ", " + DisplayText.count(count, "long stall"));
   }
 
-  private static String fact(String name, String html) {
-    return "<div><dt>" + name + "</dt><dd>" + html + "</dd></div>\n";
-  }
-
   String latencies() {
     StringBuilder rows = new StringBuilder();
     for (FunctionStats function : limit(report.latencies().functions())) {
       rows.append("<tr><th scope=\"row\"><code>")
           .append(escape(function.function()))
           .append("</code></th>");
-      for (int count : new int[] {function.ok(), function.failed(), function.unknown()}) {
-        rows.append("<td class=\"number\">")
-            .append(String.format(Locale.ROOT, "%,d", count))
-            .append("</td>");
-      }
-      for (long nanos :
-          new long[] {
-            function.p50Nanos(),
-            function.p90Nanos(),
-            function.p99Nanos(),
-            function.p999Nanos(),
-            function.maxNanos()
-          }) {
-        rows.append("<td class=\"number\">")
-            .append(function.ok() == 0 ? "–" : duration(nanos))
-            .append("</td>");
-      }
+      IntStream.of(function.ok(), function.failed(), function.unknown())
+          .forEach(count -> rows.append(number(String.format(Locale.ROOT, "%,d", count))));
+      LongStream.of(
+              function.p50Nanos(),
+              function.p90Nanos(),
+              function.p99Nanos(),
+              function.p999Nanos(),
+              function.maxNanos())
+          .forEach(nanos -> rows.append(number(function.ok() == 0 ? "–" : duration(nanos))));
       rows.append("</tr>\n");
     }
     return table(
@@ -255,6 +248,10 @@ final class RunTables {
         """,
         rows,
         "No operations were recorded.");
+  }
+
+  private static String number(String text) {
+    return "<td class=\"number\">" + text + "</td>";
   }
 
   private static String table(String id, String head, StringBuilder rows, String emptyMessage) {
@@ -272,10 +269,6 @@ final class RunTables {
 
   private static <T> List<T> limit(List<T> rows) {
     return rows.subList(0, Math.min(MAX_ROWS, rows.size()));
-  }
-
-  private static String duration(long nanos) {
-    return DisplayText.duration(nanos).replace(" us", " µs");
   }
 
   private static String escape(String raw) {

@@ -13,8 +13,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// Writes a check result as a JSON object, in the schema of `docs/verdict-schema.md`.
 ///
@@ -27,9 +25,11 @@ public final class VerdictJson {
   private static final JsonFactory FACTORY = new JsonFactory();
 
   private final JsonGenerator json;
+  private final JsonArrays arrays;
 
   private VerdictJson(JsonGenerator json) {
     this.json = json;
+    this.arrays = new JsonArrays(json);
   }
 
   /// Writes the object and a line feed, as UTF-8, without closing `out`.
@@ -60,7 +60,8 @@ public final class VerdictJson {
     history(checkResult.history().operations(), checkResult.history().annotations().size());
     effort(checkResult.verdict().effort());
     switch (checkResult.verdict()) {
-      case Verdict.Valid valid -> certificates(valid.certificates());
+      case Verdict.Valid valid ->
+          arrays.objects("certificates", valid.certificates(), this::certificate);
       case Verdict.Invalid invalid -> counterexample(invalid.counterexample());
       case Verdict.Undecided undecided -> undecided(undecided);
     }
@@ -68,12 +69,8 @@ public final class VerdictJson {
   }
 
   private void history(List<Operation> operations, int annotations) throws IOException {
-    int ok = 0;
-    int failed = 0;
-    for (Operation operation : operations) {
-      ok += operation.isOk() ? 1 : 0;
-      failed += operation.mayHaveHappened() ? 0 : 1;
-    }
+    long ok = operations.stream().filter(Operation::isOk).count();
+    long failed = operations.stream().filter(operation -> !operation.mayHaveHappened()).count();
     json.writeObjectFieldStart("history");
     json.writeNumberField("operations", operations.size());
     json.writeNumberField("ok", ok);
@@ -92,16 +89,10 @@ public final class VerdictJson {
     json.writeEndObject();
   }
 
-  private void certificates(List<Verdict.Certificate> certificates) throws IOException {
-    json.writeArrayFieldStart("certificates");
-    for (Verdict.Certificate certificate : certificates) {
-      json.writeStartObject();
-      value("key", certificate.key());
-      json.writeStringField("procedure", certificate.procedure());
-      indices("order", certificate.order());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+  private void certificate(Verdict.Certificate certificate) throws IOException {
+    value("key", certificate.key());
+    json.writeStringField("procedure", certificate.procedure());
+    arrays.numbers("order", certificate.order(), Operation::index);
   }
 
   private void counterexample(Verdict.Counterexample counterexample) throws IOException {
@@ -110,57 +101,26 @@ public final class VerdictJson {
     json.writeStringField("reason", counterexample.reason());
     json.writeStringField("procedure", counterexample.procedure());
     json.writeNumberField("culprit", counterexample.culprit().index());
-    json.writeArrayFieldStart("minimal");
-    for (Verdict.Contribution contribution : counterexample.minimal()) {
-      json.writeStartObject();
-      json.writeNumberField("operation", contribution.operation().index());
-      json.writeBooleanField("required", contribution.required());
-      if (!contribution.evidence().isEmpty()) {
-        json.writeStringField("evidence", contribution.evidence());
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("attempts");
-    for (Verdict.Attempt attempt : counterexample.attempts()) {
-      attempt(attempt);
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("operations");
-    for (Operation operation : referenced(counterexample).values()) {
-      operation(operation);
-    }
-    json.writeEndArray();
+    arrays.objects("minimal", counterexample.minimal(), this::contribution);
+    arrays.objects("attempts", counterexample.attempts(), this::attempt);
+    arrays.objects("operations", Excerpt.referenced(counterexample).values(), this::operation);
     json.writeEndObject();
+  }
+
+  private void contribution(Verdict.Contribution contribution) throws IOException {
+    json.writeNumberField("operation", contribution.operation().index());
+    json.writeBooleanField("required", contribution.required());
+    if (!contribution.evidence().isEmpty()) {
+      json.writeStringField("evidence", contribution.evidence());
+    }
   }
 
   private void attempt(Verdict.Attempt attempt) throws IOException {
     LastSteps last = LastSteps.of(attempt);
-    json.writeStartObject();
     json.writeNumberField("skipped", last.skipped());
-    indices("order", last.order());
-    json.writeArrayFieldStart("states");
-    for (String state : last.states()) {
-      json.writeString(state);
-    }
-    json.writeEndArray();
+    arrays.numbers("order", last.order(), Operation::index);
+    arrays.values("states", last.states(), json::writeString);
     json.writeNumberField("stuck", attempt.stuck().index());
-    json.writeEndObject();
-  }
-
-  private static Map<Integer, Operation> referenced(Verdict.Counterexample counterexample) {
-    Map<Integer, Operation> referenced = new TreeMap<>();
-    referenced.put(counterexample.culprit().index(), counterexample.culprit());
-    for (Verdict.Contribution contribution : counterexample.minimal()) {
-      referenced.put(contribution.operation().index(), contribution.operation());
-    }
-    for (Verdict.Attempt attempt : counterexample.attempts()) {
-      referenced.put(attempt.stuck().index(), attempt.stuck());
-      for (Operation operation : LastSteps.of(attempt).order()) {
-        referenced.put(operation.index(), operation);
-      }
-    }
-    return referenced;
   }
 
   private void undecided(Verdict.Undecided undecided) throws IOException {
@@ -169,20 +129,11 @@ public final class VerdictJson {
     value("key", undecided.key());
     json.writeNumberField("established", undecided.established());
     json.writeNumberField("operations", undecided.operations());
-    json.writeStringField("next", Advice.AFTER_UNDECIDED);
+    json.writeStringField("next", VerdictText.ADVICE);
     json.writeEndObject();
   }
 
-  private void indices(String name, List<Operation> operations) throws IOException {
-    json.writeArrayFieldStart(name);
-    for (Operation operation : operations) {
-      json.writeNumber(operation.index());
-    }
-    json.writeEndArray();
-  }
-
   private void operation(Operation operation) throws IOException {
-    json.writeStartObject();
     json.writeNumberField("index", operation.index());
     json.writeNumberField("process", operation.process());
     json.writeStringField("function", operation.function());
@@ -202,7 +153,6 @@ public final class VerdictJson {
       json.writeNumberField("returnTime", operation.returnTime());
       json.writeNumberField("returnPosition", operation.returnPosition());
     }
-    json.writeEndObject();
   }
 
   private void value(String name, Value value) throws IOException {

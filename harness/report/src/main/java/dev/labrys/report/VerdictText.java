@@ -9,6 +9,10 @@ import java.util.Locale;
 /// Formats a check result for a terminal: the verdict, its reason and the checker's statistics. The
 /// output is ASCII, except for values from the history.
 public final class VerdictText {
+  /// What to do after an undecided check, in all output formats.
+  static final String ADVICE =
+      "retry with a larger --timeout or --memory, or use a shorter history or more keys";
+
   private static final int WIDTH = 100;
   private static final int MAX_ATTEMPTS = 3;
   private static final int MAX_STEPS = 6;
@@ -158,7 +162,7 @@ public final class VerdictText {
     line("  " + paint(Tone.STRONG, DisplayText.sentence(undecided.reason(), SENTENCE_LIMIT)));
     line("");
     line("  progress  " + describeProgress(undecided));
-    line("  next      " + Advice.AFTER_UNDECIDED);
+    line("  next      " + ADVICE);
     line("");
     statistics(undecided.effort(), List.of());
   }

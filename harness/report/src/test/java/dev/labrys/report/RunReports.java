@@ -106,7 +106,7 @@ final class RunReports {
         List.of(),
         List.of(),
         new Availability.Unmeasured("there was no operation"),
-        Stalls.none(),
+        new Stalls(0, List.of()),
         new Setup(List.of(), List.of(), List.of()),
         List.of());
   }
@@ -175,7 +175,7 @@ final class RunReports {
         report.nodes(),
         report.leaderTerms(),
         new Availability.Measured(List.of(), List.of(), 10 * SECOND),
-        Stalls.none(),
+        new Stalls(0, List.of()),
         report.setup(),
         List.of());
   }
