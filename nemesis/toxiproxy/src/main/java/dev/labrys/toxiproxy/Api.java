@@ -3,6 +3,7 @@ package dev.labrys.toxiproxy;
 import dev.labrys.toxiproxy.internal.ApiException;
 import dev.labrys.toxiproxy.internal.Json;
 import dev.labrys.toxiproxy.toxic.Toxic;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Implements the Toxiproxy HTTP API.
 final class Api {
-  private static final String NO_METRICS = "404 page not found\n";
+  private static final String NOT_FOUND = "404 page not found\n";
   private static final String REQUEST_ID = "X-Toxiproxy-Request-Id";
 
   private final Proxies proxies;
@@ -32,7 +33,7 @@ final class Api {
   ApiResponse handle(String method, String path, String body) {
     Optional<Route> route = Route.of(path);
     if (route.isEmpty()) {
-      return ApiResponse.text(404, "404 page not found\n");
+      return ApiResponse.text(404, NOT_FOUND);
     }
     if (!route.get().resource().allows(method)) {
       return ApiResponse.empty(405);
@@ -44,10 +45,13 @@ final class Api {
       }
     } catch (ApiException e) {
       return ApiResponse.error(e).with(REQUEST_ID, id);
+    } catch (IOException e) {
+      return ApiResponse.error(failure(e)).with(REQUEST_ID, id);
     }
   }
 
-  private ApiResponse dispatch(String method, Route route, String body) throws ApiException {
+  private ApiResponse dispatch(String method, Route route, String body)
+      throws ApiException, IOException {
     boolean isGet = method.equals("GET");
     boolean isDelete = method.equals("DELETE");
     return switch (route.resource()) {
@@ -55,7 +59,7 @@ final class Api {
       case METRICS ->
           metrics
               .map(enabled -> ApiResponse.text(200, enabled.text()))
-              .orElse(ApiResponse.text(404, NO_METRICS));
+              .orElse(ApiResponse.text(404, NOT_FOUND));
       case RESET -> reset();
       case POPULATE -> populate(body);
       case PROXIES ->
@@ -83,12 +87,16 @@ final class Api {
     };
   }
 
+  private static ApiException failure(IOException cause) {
+    return new ApiException(500, String.valueOf(cause.getMessage()));
+  }
+
   private static ApiResponse version() {
     return ApiResponse.json(200, "{\"version\": \"%s\"}\n".formatted(ToxiproxyServer.VERSION))
         .with("Content-Type", "application/json;charset=utf-8");
   }
 
-  private ApiResponse create(String body) throws ApiException {
+  private ApiResponse create(String body) throws ApiException, IOException {
     Proxy.Config config = config(Json.object(body), "");
     return ApiResponse.json(201, ResponseJson.proxy(proxies.create(config)));
   }
@@ -119,10 +127,12 @@ final class Api {
       return ApiResponse.json(201, ResponseJson.populated(created));
     } catch (ApiException e) {
       return ApiResponse.json(e.status(), ResponseJson.populated(created, e));
+    } catch (IOException e) {
+      return ApiResponse.json(500, ResponseJson.populated(created, failure(e)));
     }
   }
 
-  private ApiResponse update(Proxy proxy, String body) throws ApiException {
+  private ApiResponse update(Proxy proxy, String body) throws ApiException, IOException {
     Json.Fields fields = Json.object(body);
     proxies.update(
         proxy,
@@ -130,30 +140,31 @@ final class Api {
     return ApiResponse.json(200, ResponseJson.proxy(proxy));
   }
 
-  private ApiResponse delete(Proxy proxy) throws ApiException {
+  private ApiResponse delete(Proxy proxy) throws IOException {
     proxies.delete(proxy);
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse reset() throws ApiException {
+  private ApiResponse reset() throws IOException {
     proxies.reset();
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse addToxic(Proxy proxy, String body) throws ApiException {
+  private ApiResponse addToxic(Proxy proxy, String body) throws ApiException, IOException {
     Toxic toxic = ToxicRequest.parseCreate(Json.object(body), proxy);
     proxies.add(proxy, toxic);
     return ApiResponse.json(200, ResponseJson.toxic(toxic));
   }
 
-  private ApiResponse updateToxic(Proxy proxy, Toxic toxic, String body) throws ApiException {
+  private ApiResponse updateToxic(Proxy proxy, Toxic toxic, String body)
+      throws ApiException, IOException {
     Toxic updated = ToxicRequest.parseUpdate(Json.object(body), toxic);
-    proxies.update(proxy, updated);
+    proxy.update(updated);
     return ApiResponse.json(200, ResponseJson.toxic(updated));
   }
 
-  private ApiResponse removeToxic(Proxy proxy, Toxic toxic) throws ApiException {
-    proxies.remove(proxy, toxic);
+  private ApiResponse removeToxic(Proxy proxy, Toxic toxic) throws IOException {
+    proxy.remove(toxic);
     return ApiResponse.empty(204);
   }
 }

@@ -63,20 +63,16 @@ final class Endpoint implements EventLoop.Handler {
     return channel.write(bytes);
   }
 
-  void enableReads() {
-    setInterest(interest | SelectionKey.OP_READ);
+  void wantReads(boolean isWanted) {
+    want(SelectionKey.OP_READ, isWanted);
   }
 
-  void disableReads() {
-    setInterest(interest & ~SelectionKey.OP_READ);
+  void wantWrites(boolean isWanted) {
+    want(SelectionKey.OP_WRITE, isWanted);
   }
 
-  void enableWrites() {
-    setInterest(interest | SelectionKey.OP_WRITE);
-  }
-
-  void disableWrites() {
-    setInterest(interest & ~SelectionKey.OP_WRITE);
+  private void want(int operation, boolean isWanted) {
+    setInterest(isWanted ? interest | operation : interest & ~operation);
   }
 
   private void setInterest(int operations) {

@@ -38,123 +38,79 @@ final class Proxies {
         .orElseThrow(() -> new ApiException(404, "proxy not found"));
   }
 
-  Proxy create(Proxy.Config config) throws ApiException {
+  Proxy create(Proxy.Config config) throws ApiException, IOException {
     if (byName.containsKey(config.name())) {
       throw new ApiException(409, "proxy already exists");
     }
     return register(config);
   }
 
-  private Proxy register(Proxy.Config config) throws ApiException {
+  private Proxy register(Proxy.Config config) throws ApiException, IOException {
     if (byName.size() >= Limits.PROXIES && !byName.containsKey(config.name())) {
       throw ApiException.tooMany("proxies", Limits.PROXIES);
     }
     EventLoop loop = loops.get(createdCount++ % loops.size());
     Proxy proxy = new Proxy(config, loop, randoms.apply(config.name()), metrics);
     if (config.isEnabled()) {
-      enable(proxy);
+      proxy.enable();
     }
     byName.put(config.name(), proxy);
     return proxy;
   }
 
-  private static void enable(Proxy proxy) throws ApiException {
-    try {
-      proxy.enable();
-    } catch (IOException e) {
-      throw failure(e);
-    }
-  }
-
-  private static ApiException failure(IOException cause) {
-    return new ApiException(500, String.valueOf(cause.getMessage()));
-  }
-
   /// An update of a proxy. Empty fields are left unchanged.
   record Change(Optional<String> listen, Optional<String> upstream, Optional<Boolean> enabled) {}
 
-  void update(Proxy proxy, Change change) throws ApiException {
+  void update(Proxy proxy, Change change) throws IOException {
     boolean shouldEnable = change.enabled().orElse(proxy.isEnabled());
     String listen = change.listen().orElse(proxy.listen());
     String upstream = change.upstream().orElse(proxy.upstream());
-    try {
-      if (proxy.differs(listen, upstream)) {
-        proxy.move(listen, upstream);
-      }
-      if (shouldEnable) {
-        proxy.enable();
-      } else {
-        proxy.disable();
-      }
-    } catch (IOException e) {
-      throw failure(e);
+    if (proxy.differs(listen, upstream)) {
+      proxy.move(listen, upstream);
+    }
+    if (shouldEnable) {
+      proxy.enable();
+    } else {
+      proxy.disable();
     }
   }
 
-  void delete(Proxy proxy) throws ApiException {
+  void delete(Proxy proxy) throws IOException {
     byName.remove(proxy.name());
-    try {
-      proxy.disable();
-    } catch (IOException e) {
-      throw failure(e);
-    }
+    proxy.disable();
   }
 
   /// Keeps, replaces or creates the given proxies, and adds each to `created`.
-  void populate(List<Proxy.Config> all, List<Proxy> created) throws ApiException {
+  void populate(List<Proxy.Config> all, List<Proxy> created) throws ApiException, IOException {
     for (Proxy.Config config : all) {
       Proxy existing = byName.get(config.name());
       created.add(existing == null ? register(config) : replace(existing, config));
     }
   }
 
-  private Proxy replace(Proxy existing, Proxy.Config config) throws ApiException {
-    try {
-      if (!existing.differs(config.listen(), config.upstream())) {
-        return existing;
-      }
-      existing.disable();
-    } catch (IOException e) {
-      throw failure(e);
+  private Proxy replace(Proxy existing, Proxy.Config config) throws ApiException, IOException {
+    if (!existing.differs(config.listen(), config.upstream())) {
+      return existing;
     }
+    existing.disable();
     return register(config);
   }
 
   /// Enables all proxies, and removes all toxics.
-  void reset() throws ApiException {
+  void reset() throws IOException {
     for (Proxy proxy : byName.values()) {
-      enable(proxy);
+      proxy.enable();
       for (Toxic toxic : proxy.toxics()) {
-        remove(proxy, toxic);
+        proxy.remove(toxic);
       }
     }
   }
 
-  void add(Proxy proxy, Toxic toxic) throws ApiException {
+  void add(Proxy proxy, Toxic toxic) throws ApiException, IOException {
     if (proxy.toxics().size() >= Limits.TOXICS_PER_PROXY) {
       throw ApiException.tooMany("toxics", Limits.TOXICS_PER_PROXY);
     }
-    try {
-      proxy.add(toxic);
-    } catch (IOException e) {
-      throw failure(e);
-    }
-  }
-
-  void update(Proxy proxy, Toxic toxic) throws ApiException {
-    try {
-      proxy.update(toxic);
-    } catch (IOException e) {
-      throw failure(e);
-    }
-  }
-
-  void remove(Proxy proxy, Toxic toxic) throws ApiException {
-    try {
-      proxy.remove(toxic);
-    } catch (IOException e) {
-      throw failure(e);
-    }
+    proxy.add(toxic);
   }
 
   /// Disables all proxies.

@@ -22,6 +22,15 @@ final class ResponseJson {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
+  /// Returns an object with the given fields.
+  private static String object(Content fields) {
+    return text(json -> {
+      json.writeStartObject();
+      fields.writeTo(json);
+      json.writeEndObject();
+    });
+  }
+
   private static String text(Content content) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = FACTORY.createGenerator(text)) {
@@ -38,33 +47,24 @@ final class ResponseJson {
 
   /// Returns an object with all proxies by name.
   static String proxies(Collection<Proxy> proxies) {
-    return text(json -> {
-      json.writeStartObject();
+    return object(json -> {
       for (Proxy proxy : proxies) {
         json.writeFieldName(proxy.name());
         write(proxy, json);
       }
-      json.writeEndObject();
     });
   }
 
   /// Returns the response to `/populate`, in which an empty list is `null`.
   static String populated(List<Proxy> proxies) {
-    return text(json -> {
-      json.writeStartObject();
-      writeList(proxies, json);
-      json.writeEndObject();
-    });
+    return object(json -> writeList(proxies, json));
   }
 
   /// Returns the error response to `/populate`, which lists the proxies handled before the error.
   static String populated(List<Proxy> proxies, ApiException error) {
-    return text(json -> {
-      json.writeStartObject();
-      json.writeStringField("error", error.text());
-      json.writeNumberField("status", error.status());
+    return object(json -> {
+      writeError(error, json);
       writeList(proxies, json);
-      json.writeEndObject();
     });
   }
 
@@ -90,12 +90,12 @@ final class ResponseJson {
   }
 
   static String error(ApiException error) {
-    return text(json -> {
-      json.writeStartObject();
-      json.writeStringField("error", error.text());
-      json.writeNumberField("status", error.status());
-      json.writeEndObject();
-    });
+    return object(json -> writeError(error, json));
+  }
+
+  private static void writeError(ApiException error, JsonGenerator json) throws IOException {
+    json.writeStringField("error", error.text());
+    json.writeNumberField("status", error.status());
   }
 
   private static void write(Proxy proxy, JsonGenerator json) throws IOException {

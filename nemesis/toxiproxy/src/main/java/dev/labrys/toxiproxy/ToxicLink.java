@@ -221,16 +221,8 @@ final class ToxicLink {
     if (isFinished || !isStarted) {
       return;
     }
-    if (mayRead()) {
-      from.enableReads();
-    } else {
-      from.disableReads();
-    }
-    if (output.isEmpty()) {
-      to.disableWrites();
-    } else {
-      to.enableWrites();
-    }
+    from.wantReads(mayRead());
+    to.wantWrites(!output.isEmpty());
     timer.set(wakeUpNanos);
   }
 

@@ -19,10 +19,6 @@ public record Attributes(Map<String, Long> values, Map<String, String> strings) 
     strings = Collections.unmodifiableMap(new LinkedHashMap<>(strings));
   }
 
-  public Attributes(Map<String, Long> values) {
-    this(values, Map.of());
-  }
-
   /// Returns attributes with the given names and default values.
   static Attributes defaults(List<String> numericNames, List<String> stringNames) {
     Map<String, Long> values = new LinkedHashMap<>();

@@ -2,6 +2,7 @@ package dev.labrys.toxiproxy.toxic;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A direction of a connection.
 public enum Direction {
@@ -12,11 +13,8 @@ public enum Direction {
 
   /// Parses a direction, ignoring case.
   public static Optional<Direction> parse(String text) {
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "upstream" -> Optional.of(UPSTREAM);
-      case "downstream" -> Optional.of(DOWNSTREAM);
-      default -> Optional.empty();
-    };
+    String word = text.toLowerCase(Locale.ROOT);
+    return Stream.of(values()).filter(direction -> direction.word().equals(word)).findFirst();
   }
 
   public String word() {

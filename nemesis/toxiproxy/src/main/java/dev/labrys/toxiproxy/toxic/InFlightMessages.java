@@ -24,12 +24,6 @@ final class InFlightMessages {
   private long bufferedBytes;
   private long lastDueNanos;
 
-  /// Whether more messages can still arrive and overtake the waiting ones.
-  enum Arrivals {
-    POSSIBLE,
-    NONE
-  }
-
   private static final class PendingMessage {
     final Chunk chunk;
     final long sequence;
@@ -75,11 +69,12 @@ final class InFlightMessages {
 
   /// Delivers the messages that are due, until `out` is full.
   ///
+  /// @param isAtEnd whether no more messages can arrive and overtake the waiting ones
   /// @return when to call this method again, or [Stage#NEVER]
-  long release(Outlet out, long nowNanos, Arrivals arrivals) {
+  long release(Outlet out, long nowNanos, boolean isAtEnd) {
     expire(nowNanos);
     deliverDue(out, nowNanos);
-    if (arrivals == Arrivals.NONE && scheduled.isEmpty()) {
+    if (isAtEnd && scheduled.isEmpty()) {
       reordered.forEach(message -> message.due = message.earliest);
       scheduled.addAll(reordered);
       reordered.clear();

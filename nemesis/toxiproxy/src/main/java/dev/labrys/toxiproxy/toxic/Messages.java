@@ -62,9 +62,8 @@ final class Messages implements Stage {
       decode(out);
     }
     boolean isAtEnd = in.isAtEnd();
-    InFlightMessages.Arrivals arrivals =
-        isAtEnd ? InFlightMessages.Arrivals.NONE : InFlightMessages.Arrivals.POSSIBLE;
-    long wake = transit.release(out, nowNanos, arrivals);
+
+    long wake = transit.release(out, nowNanos, isAtEnd);
     if (isAtEnd && transit.isEmpty()) {
       stopDecoding(out);
       out.end(Math.max(in.endedAtNanos(), transit.lastDueNanos()));

@@ -273,7 +273,9 @@ final class ExtraToxicsTest {
   @Test
   void theSameSeedSlicesTheSame() {
     Attributes attributes =
-        new Attributes(java.util.Map.of("average_size", 10L, "size_variation", 5L, "delay", 0L));
+        new Attributes(
+            java.util.Map.of("average_size", 10L, "size_variation", 5L, "delay", 0L),
+            java.util.Map.of());
 
     int[][] lengths = new int[2][];
     for (int i = 0; i < 2; i++) {

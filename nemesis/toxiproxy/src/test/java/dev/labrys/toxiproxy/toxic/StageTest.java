@@ -75,7 +75,7 @@ final class StageTest {
   void jitterStaysWithinItsBoundsAndVaries() {
     LinkedHashMap<Long, Boolean> dues = new LinkedHashMap<>();
     for (int seed = 0; seed < 100; seed++) {
-      Attributes attributes = new Attributes(Map.of("latency", 10L, "jitter", 4L));
+      Attributes attributes = new Attributes(Map.of("latency", 10L, "jitter", 4L), Map.of());
       Pipe pipe = new Pipe();
       pipe.put(Chunk.copyOf(StandardCharsets.UTF_8.encode("x"), 0));
       dues.put(new Latency(attributes, new SplittableRandom(seed)).flow(pipe, out, 0), true);
