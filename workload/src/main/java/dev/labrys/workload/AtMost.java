@@ -1,6 +1,6 @@
 package dev.labrys.workload;
 
-import dev.labrys.cluster.Action;
+import dev.labrys.cli.terminal.Choice;
 import java.util.random.RandomGenerator;
 
 /// See [Generator#atMost].
@@ -10,12 +10,7 @@ record AtMost(int busy, Generator source) implements Generator {
     if (context.busy() >= busy) {
       return new Wait(NO_TIME, this);
     }
-    return switch (source.next(context, random)) {
-      case Act(Action action, Generator rest) -> new Act(action, new AtMost(busy, rest));
-      case Wait(long untilNanos, Generator rest, Scope scope) ->
-          new Wait(untilNanos, new AtMost(busy, rest), scope);
-      case Done done -> done;
-    };
+    return source.next(context, random).wrap(rest -> new AtMost(busy, rest));
   }
 
   @Override

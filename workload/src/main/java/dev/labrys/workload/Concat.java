@@ -1,6 +1,6 @@
 package dev.labrys.workload;
 
-import dev.labrys.cluster.Action;
+import dev.labrys.cli.terminal.Choice;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -11,14 +11,9 @@ record Concat(List<Generator> parts) implements Generator {
   public Choice next(Context context, RandomGenerator random) {
     for (int part = 0; part < parts.size(); part++) {
       List<Generator> remaining = parts.subList(part + 1, parts.size());
-      switch (parts.get(part).next(context, random)) {
-        case Act(Action action, Generator rest) -> {
-          return new Act(action, prepend(rest, remaining));
-        }
-        case Wait(long untilNanos, Generator rest, Scope scope) -> {
-          return new Wait(untilNanos, prepend(rest, remaining), scope);
-        }
-        case Done _ -> {}
+      Choice choice = parts.get(part).next(context, random);
+      if (!(choice instanceof Done)) {
+        return choice.wrap(rest -> prepend(rest, remaining));
       }
     }
     return new Done();

@@ -1,5 +1,6 @@
 package dev.labrys.workload;
 
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -12,12 +13,7 @@ record Filter(Predicate<Action> predicate, Generator source) implements Generato
     while (choice instanceof Act(Action action, Generator rest) && !predicate.test(action)) {
       choice = rest.next(context, random);
     }
-    return switch (choice) {
-      case Act(Action action, Generator rest) -> new Act(action, new Filter(predicate, rest));
-      case Wait(long untilNanos, Generator rest, Scope scope) ->
-          new Wait(untilNanos, new Filter(predicate, rest), scope);
-      case Done done -> done;
-    };
+    return choice.wrap(rest -> new Filter(predicate, rest));
   }
 
   @Override

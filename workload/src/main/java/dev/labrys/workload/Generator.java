@@ -2,9 +2,8 @@ package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /// An immutable generator of client actions.
@@ -24,7 +23,17 @@ public interface Generator {
   }
 
   /// The result of polling a generator.
-  sealed interface Choice {}
+  sealed interface Choice {
+    /// Returns this choice with `wrapper` applied to the generator to use next.
+    default Choice wrap(UnaryOperator<Generator> wrapper) {
+      return switch (this) {
+        case Act(Action action, Generator rest) -> new Act(action, wrapper.apply(rest));
+        case Wait(long untilNanos, Generator rest, Scope scope) ->
+            new Wait(untilNanos, wrapper.apply(rest), scope);
+        case Done done -> done;
+      };
+    }
+  }
 
   /// Execute `action` now, then continue with `rest`.
   record Act(Action action, Generator rest) implements Choice {}
@@ -61,17 +70,6 @@ public interface Generator {
   /// Returns a generator that emits `actions` once each, in order.
   static Generator each(List<Action> actions) {
     return new Each(List.copyOf(actions), 0);
-  }
-
-  /// Returns an infinite generator of random actions created by `factory`.
-  static Generator always(Function<RandomGenerator, Action> factory) {
-    return new Always(factory);
-  }
-
-  /// Returns an infinite generator that applies `factory` to 0, 1, 2 and so on. Use it to write
-  /// unique values.
-  static Generator counting(LongFunction<Action> factory) {
-    return new Counting(factory, 0);
   }
 
   /// Returns a generator that picks one of `parts` at random, by weight, for each action. A waiting
@@ -142,11 +140,5 @@ public interface Generator {
       throw new IllegalArgumentException("concurrency must be at least 1, not " + busy);
     }
     return new AtMost(busy, this);
-  }
-
-  /// Returns a generator that runs this one, waits until all clients are idle, and then runs the
-  /// [final reads][#finalReads].
-  default Generator closed() {
-    return new Closed(this);
   }
 }

@@ -1,6 +1,6 @@
 package dev.labrys.workload;
 
-import dev.labrys.cluster.Action;
+import dev.labrys.cli.terminal.Choice;
 import java.util.random.RandomGenerator;
 
 /// See [Generator#limit].
@@ -10,12 +10,9 @@ record Limit(long actions, Generator source) implements Generator {
     if (actions == 0) {
       return new Done();
     }
-    return switch (source.next(context, random)) {
-      case Act(Action action, Generator rest) -> new Act(action, new Limit(actions - 1, rest));
-      case Wait(long untilNanos, Generator rest, Scope scope) ->
-          new Wait(untilNanos, new Limit(actions, rest), scope);
-      case Done done -> done;
-    };
+    Choice choice = source.next(context, random);
+    long remaining = choice instanceof Act ? actions - 1 : actions;
+    return choice.wrap(rest -> new Limit(remaining, rest));
   }
 
   @Override

@@ -11,46 +11,32 @@ import java.util.random.RandomGenerator;
 public interface Pace {
 
   /// Returns when the next action is due after the one at `dueNanos`.
-  Due after(long dueNanos, RandomGenerator random);
-
-  /// The time of the next action, and the schedule after it.
-  record Due(long dueNanos, Pace rest) {}
+  long after(long dueNanos, RandomGenerator random);
 
   /// Returns a constant rate.
   static Pace fixed(double perSecond) {
     long gap = gap(perSecond);
-    return new Pace() {
-      @Override
-      public Due after(long dueNanos, RandomGenerator random) {
-        return new Due(dueNanos + gap, this);
-      }
-    };
+    return (dueNanos, _) -> dueNanos + gap;
   }
 
   /// Returns a Poisson process with a mean rate of `perSecond`.
   static Pace poisson(double perSecond) {
     long mean = gap(perSecond);
-    return new Pace() {
-      @Override
-      public Due after(long dueNanos, RandomGenerator random) {
-        return new Due(dueNanos + (long) (-mean * Math.log(1 - random.nextDouble())), this);
-      }
-    };
+    return (dueNanos, random) -> dueNanos + (long) (-mean * Math.log(1 - random.nextDouble()));
   }
 
   /// Returns a rate that starts at `perSecond` and increases by `increment` every `everyNanos`.
   static Pace stairs(double perSecond, double increment, long everyNanos) {
     gap(perSecond);
-    requirePositive(everyNanos);
+    if (everyNanos < 1) {
+      throw new IllegalArgumentException("expected at least 1, not " + everyNanos);
+    }
     if (increment < 0) {
       throw new IllegalArgumentException("rate increment must not be negative: " + increment);
     }
-    return new Pace() {
-      @Override
-      public Due after(long dueNanos, RandomGenerator random) {
-        long step = dueNanos / everyNanos;
-        return new Due(dueNanos + gap(perSecond + increment * step), this);
-      }
+    return (dueNanos, _) -> {
+      long step = dueNanos / everyNanos;
+      return dueNanos + gap(perSecond + increment * step);
     };
   }
 
@@ -59,11 +45,5 @@ public interface Pace {
       throw new IllegalArgumentException("rate must be positive, not " + perSecond);
     }
     return Math.max(1, Math.round(TimeUnit.SECONDS.toNanos(1) / perSecond));
-  }
-
-  private static void requirePositive(long number) {
-    if (number < 1) {
-      throw new IllegalArgumentException("expected at least 1, not " + number);
-    }
   }
 }

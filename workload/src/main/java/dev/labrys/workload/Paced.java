@@ -1,5 +1,6 @@
 package dev.labrys.workload;
 
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import java.util.random.RandomGenerator;
 
@@ -19,8 +20,8 @@ record Paced(Pace pace, long dueNanos, Generator source) implements Generator {
     return switch (source.next(context, random)) {
       case Act(Action action, Generator rest) -> {
         long baseNanos = Math.max(dueNanos, context.timeNanos() - MAX_BACKLOG_NANOS);
-        Pace.Due due = pace.after(baseNanos, random);
-        yield new Act(action, new Paced(due.rest(), due.dueNanos(), rest));
+
+        yield new Act(action, new Paced(pace, pace.after(baseNanos, random), rest));
       }
       case Wait(long untilNanos, Generator rest, Scope scope) ->
           new Wait(untilNanos, new Paced(pace, dueNanos, rest), scope);

@@ -1,6 +1,6 @@
 package dev.labrys.workload;
 
-import dev.labrys.cluster.Action;
+import dev.labrys.cli.terminal.Choice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -10,18 +10,13 @@ record Phases(List<Generator> phases) implements Generator {
   @Override
   public Choice next(Context context, RandomGenerator random) {
     for (int phase = 0; phase < phases.size(); phase++) {
-      switch (phases.get(phase).next(context, random)) {
-        case Act(Action action, Generator rest) -> {
-          return new Act(action, startingAt(phase, rest));
-        }
-        case Wait(long untilNanos, Generator rest, Scope scope) -> {
-          return new Wait(untilNanos, startingAt(phase, rest), scope);
-        }
-        case Done _ -> {
-          if (context.busy() > 0) {
-            return new Wait(NO_TIME, startingAt(phase, Generator.none()));
-          }
-        }
+      int current = phase;
+      Choice choice = phases.get(phase).next(context, random);
+      if (!(choice instanceof Done)) {
+        return choice.wrap(rest -> startingAt(current, rest));
+      }
+      if (context.busy() > 0) {
+        return new Wait(NO_TIME, startingAt(phase, Generator.none()));
       }
     }
     return new Done();

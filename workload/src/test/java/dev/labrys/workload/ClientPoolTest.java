@@ -54,8 +54,8 @@ final class ClientPoolTest {
             .mapToObj(client -> new Diarist(seed.stream("client " + client), ids))
             .toList();
     Generator generator =
-        Generator.counting(
-                number -> new Action("unique-id", "generate", Value.of(number % 7), Value.nil()))
+        new Counting(
+                number -> new Action("unique-id", "generate", Value.of(number % 7), Value.nil()), 0)
             .limit(5_000);
 
     work(clients, TIMEOUT, generator);
@@ -151,7 +151,7 @@ final class ClientPoolTest {
 
     try (ClientPool pool =
         pool(clients(4, _ -> Reply.failed("no")), TIMEOUT, (_, _, _) -> some.countDown())) {
-      CompletableFuture<Void> work = work(pool, Generator.always(_ -> READ));
+      CompletableFuture<Void> work = work(pool, new Always(_ -> READ));
       some.await();
       pool.stop();
       work.join();

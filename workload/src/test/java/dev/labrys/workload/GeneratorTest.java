@@ -3,6 +3,7 @@ package dev.labrys.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
@@ -23,7 +24,7 @@ final class GeneratorTest {
 
   @Test
   void pollingAgainGivesTheSameChoice() {
-    Generator generator = Generator.counting(number -> action("f" + number));
+    Generator generator = new Counting(number -> action("f" + number), 0);
     generator.next(IDLE, random());
 
     assertThat(functions(generator, 3)).containsExactly("f0", "f1", "f2");
@@ -170,7 +171,7 @@ final class GeneratorTest {
   }
 
   private static Generator named(String function) {
-    return Generator.always(_ -> action(function));
+    return new Always(_ -> action(function));
   }
 
   private static Action action(String function) {

@@ -48,7 +48,7 @@ final class PaceTest {
 
   @Test
   void lateClientsCatchUpOnABoundedBacklog() {
-    Generator paced = Generator.always(_ -> READ).paced(Pace.fixed(1_000));
+    Generator paced = new Always(_ -> READ).paced(Pace.fixed(1_000));
     Generator.Act first =
         (Generator.Act) paced.next(new Context(0, 0, 0, 0), new Seed(1).stream("x"));
     Generator rest = first.rest();
@@ -71,7 +71,7 @@ final class PaceTest {
 
   /// In milliseconds.
   private static List<Long> times(Pace pace, int actions) {
-    return GeneratorDriver.of(3, 1).given(Generator.always(_ -> READ).paced(pace), actions).stream()
+    return GeneratorDriver.of(3, 1).given(new Always(_ -> READ).paced(pace), actions).stream()
         .map(given -> given.timeNanos() / 1_000_000)
         .toList();
   }

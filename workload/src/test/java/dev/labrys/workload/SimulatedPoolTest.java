@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Reply;
@@ -44,7 +45,7 @@ final class SimulatedPoolTest {
             .toList();
     ClientPool pool =
         ClientPool.simulated(clients, time, new OperationRecorder(recorder, true), (_, _, _) -> {});
-    pool.run(Generator.always(SimulatedPoolTest::drawn).limit(100), seed.stream("workload"));
+    pool.run(new Always(SimulatedPoolTest::drawn).limit(100), seed.stream("workload"));
     time.runUntil(Long.MAX_VALUE / 2);
     return recorder.history().journal();
   }
@@ -69,7 +70,7 @@ final class SimulatedPoolTest {
   void clientsThatReplyAtOnceGrowNoStack() {
     ClientPool pool = pool(2, (_, then) -> then.accept(Reply.failed("no")));
 
-    CompletableFuture<Void> work = work(pool, Generator.always(_ -> READ).limit(100_000));
+    CompletableFuture<Void> work = work(pool, new Always(_ -> READ).limit(100_000));
     time.runUntil(0);
 
     assertThat(work).isCompleted();
@@ -120,8 +121,7 @@ final class SimulatedPoolTest {
 
     work(
         pool,
-        Generator.phases(
-            List.of(Generator.always(_ -> READ).limit(4), Generator.each(List.of(READ)))));
+        Generator.phases(List.of(new Always(_ -> READ).limit(4), Generator.each(List.of(READ)))));
     time.runUntil(100);
 
     assertThat(recorder.history().operations())
@@ -132,7 +132,7 @@ final class SimulatedPoolTest {
   @Test
   void stoppingLetsPendingActionsFinish() {
     ClientPool pool = pool(3, later(7));
-    CompletableFuture<Void> work = work(pool, Generator.always(_ -> READ));
+    CompletableFuture<Void> work = work(pool, new Always(_ -> READ));
     time.runUntil(3);
 
     pool.stop();
@@ -158,7 +158,7 @@ final class SimulatedPoolTest {
         };
     ClientPool pool = pool(List.of(late, later(7)));
 
-    CompletableFuture<Void> work = work(pool, Generator.always(_ -> READ).until(60));
+    CompletableFuture<Void> work = work(pool, new Always(_ -> READ).until(60));
     time.runUntil(100);
 
     assertThat(work).isCompleted();

@@ -56,11 +56,14 @@ final class WorkloadsTest {
   }
 
   @Test
-  void closedLoadsEndWithFinalReads() {
-    List<GeneratorDriver.Given> given =
-        GeneratorDriver.of(4, 1).given(Workloads.named("set").load().limit(50).closed(), 100);
+  void aLimitedLoadKeepsItsFinalReads() {
+    Generator load = Workloads.named("set").load().limit(50);
+    RandomGenerator random = new Seed(1).stream("workload");
+    for (int i = 0; i < 50; i++) {
+      load = ((Generator.Act) load.next(new Context(0, i % 4, i % 4, 0), random)).rest();
+    }
 
-    assertThat(given).hasSize(53);
+    assertThat(GeneratorDriver.of(4, 1).given(load.finalReads(), 100)).hasSize(3);
   }
 
   @Test

@@ -1,10 +1,11 @@
 package dev.labrys.workload;
 
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
-/// See [Generator#counting].
+/// An infinite generator that applies `factory` to consecutive numbers.
 record Counting(LongFunction<Action> factory, long number) implements Generator {
   @Override
   public Choice next(Context context, RandomGenerator random) {

@@ -1,10 +1,11 @@
 package dev.labrys.workload;
 
+import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// See [Generator#always].
+/// An infinite generator of the random actions that `factory` creates.
 record Always(Function<RandomGenerator, Action> factory) implements Generator {
   @Override
   public Choice next(Context context, RandomGenerator random) {
