@@ -6,6 +6,7 @@ import dev.labrys.history.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Finds a change that is guaranteed to make a linearizable history non-linearizable.
 interface Corrupter {
@@ -27,18 +28,13 @@ interface Corrupter {
   /// Returns empty if none is suitable.
   Optional<Change> find(ObjectKind kind, List<Operation> operations, RandomSource random);
 
-  /// Tries to derive a change from one candidate.
-  interface Attempt<T> {
-    Optional<Change> at(T candidate);
-  }
-
   /// Tries `candidates` in random order and returns the first change found.
   static <T> Optional<Change> tryCandidates(
-      List<T> candidates, RandomSource random, Attempt<T> attempt) {
+      List<T> candidates, RandomSource random, Function<T, Optional<Change>> attempt) {
     List<T> shuffled = new ArrayList<>(candidates);
     random.shuffle(shuffled);
     for (T candidate : shuffled.subList(0, Math.min(MAX_TRIES, shuffled.size()))) {
-      Optional<Change> change = attempt.at(candidate);
+      Optional<Change> change = attempt.apply(candidate);
       if (change.isPresent()) {
         return change;
       }

@@ -29,11 +29,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The anomalies that can be injected into a history. Each makes a minimal change to a linearizable
 /// history that is guaranteed to make it non-linearizable; each constant documents why.
@@ -127,20 +125,14 @@ public enum Corruption {
 
   /// Returns the command-line name, such as `stale-read`.
   public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return Labels.of(this);
   }
 
   /// Returns the corruption with this [#label].
   ///
   /// @throws IllegalArgumentException if there is no such corruption; the message lists the names
   public static Corruption named(String label) {
-    for (Corruption corruption : values()) {
-      if (corruption.label().equals(label)) {
-        return corruption;
-      }
-    }
-    throw new IllegalArgumentException(
-        "unknown corruption '%s'; expected one of: %s".formatted(label, labels(List.of(values()))));
+    return Labels.find("corruption", label, List.of(values()));
   }
 
   /// Returns the corruptions that apply to histories of `kind`.
@@ -170,7 +162,7 @@ public enum Corruption {
     if (!appliesTo(kind)) {
       throw new IllegalArgumentException(
           "%s does not apply to %s; expected one of: %s"
-              .formatted(label(), kind.label(), labels(of(kind))));
+              .formatted(label(), kind.label(), Labels.join(of(kind))));
     }
     RandomSource random = new RandomSource(seed.stream("synthetic.corruption"));
     Map<Value, List<Operation>> byKey = new LinkedHashMap<>();
@@ -203,9 +195,5 @@ public enum Corruption {
       case LOG -> LogCorruptions.lostUpdate(kind, operations, random);
       default -> ListCorruptions.lostUpdate(kind, operations, random);
     };
-  }
-
-  private static String labels(List<Corruption> corruptions) {
-    return corruptions.stream().map(Corruption::label).collect(Collectors.joining(", "));
   }
 }

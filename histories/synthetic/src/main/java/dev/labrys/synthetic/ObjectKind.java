@@ -1,7 +1,6 @@
 package dev.labrys.synthetic;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import java.util.List;
 
 /// The kinds of object that can be simulated. Each corresponds to a checker model.
 public enum ObjectKind {
@@ -36,7 +35,7 @@ public enum ObjectKind {
 
   /// Returns the command-line name, such as `cas-register` or `grow-only-set`.
   public String label() {
-    return name().toLowerCase(java.util.Locale.ROOT).replace('_', '-');
+    return Labels.of(this);
   }
 
   /// Returns the name of the model that describes this kind.
@@ -64,15 +63,6 @@ public enum ObjectKind {
   ///
   /// @throws IllegalArgumentException if there is no such kind; the message lists the names
   public static ObjectKind named(String label) {
-    for (ObjectKind kind : values()) {
-      if (kind.label().equals(label)) {
-        return kind;
-      }
-    }
-    throw new IllegalArgumentException(
-        "unknown object '%s'; expected one of: %s"
-            .formatted(
-                label,
-                Arrays.stream(values()).map(ObjectKind::label).collect(Collectors.joining(", "))));
+    return Labels.find("object", label, List.of(values()));
   }
 }

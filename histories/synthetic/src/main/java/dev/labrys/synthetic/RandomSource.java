@@ -1,5 +1,6 @@
 package dev.labrys.synthetic;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -39,8 +40,7 @@ final class RandomSource {
 
   <T> void shuffle(List<T> list) {
     for (int i = list.size() - 1; i > 0; i--) {
-      T swapped = list.set(nextInt(i + 1), list.get(i));
-      list.set(i, swapped);
+      Collections.swap(list, i, nextInt(i + 1));
     }
   }
 }

@@ -5,13 +5,15 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.synthetic.RegisterAccess.Read;
 import dev.labrys.synthetic.RegisterAccess.Write;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 
 /// Corrupts register histories with a stale read, a read from the future, or two successful cas
 /// operations from the same value.
@@ -31,17 +33,15 @@ final class RegisterCorruptions {
     return tryReads(operations, random, (access, read) -> futureRead(access, read));
   }
 
-  private interface ReadAttempt {
-    Optional<Corrupter.Change> at(RegisterAccess access, Read read);
-  }
-
   private static Optional<Corrupter.Change> tryReads(
-      List<Operation> operations, RandomSource random, ReadAttempt attempt) {
+      List<Operation> operations,
+      RandomSource random,
+      BiFunction<RegisterAccess, Read, Optional<Corrupter.Change>> attempt) {
     return Corrupter.tryCandidates(
         RegisterAccess.of(operations),
         random,
         access ->
-            Corrupter.tryCandidates(access.reads(), random, read -> attempt.at(access, read)));
+            Corrupter.tryCandidates(access.reads(), random, read -> attempt.apply(access, read)));
   }
 
   private static Optional<Corrupter.Change> staleRead(RegisterAccess access, Read read) {
@@ -92,17 +92,11 @@ final class RegisterCorruptions {
 
   private static Optional<Corrupter.Change> futureRead(RegisterAccess access, Read read) {
     Operation reader = read.operation();
-    Map<Value, Write> later = new HashMap<>();
-    List<Value> candidates = new ArrayList<>();
+    Set<Value> written = new HashSet<>();
     for (Write write : access.writes()) {
+      Value value = write.value();
       boolean isLater = write.operation().callPosition() > reader.returnPosition();
-      if (later.putIfAbsent(write.value(), write) == null && isLater) {
-        candidates.add(write.value());
-      }
-    }
-    for (Value value : candidates) {
-      Write write = later.get(value);
-      if (write != null && !value.isNil()) {
+      if (written.add(value) && isLater && !value.isNil()) {
         return Optional.of(
             new Corrupter.Change(
                 read.withValueRead(value),
