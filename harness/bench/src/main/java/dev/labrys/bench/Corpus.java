@@ -17,6 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /// Histories with known verdicts, listed in a table.
 ///
@@ -85,14 +88,25 @@ final class Corpus {
       String name = path.getFileName().toString();
       byte[] bytes = Files.readAllBytes(path);
       if (name.endsWith(ARCHIVE)) {
-        for (TarArchive.Member member : TarArchive.readGzipped(bytes, name)) {
-          files.putIfAbsent(baseName(member.name()), member.content());
-        }
+        addMembers(bytes, files);
       } else {
         files.put(name, bytes);
       }
     }
     return files;
+  }
+
+  private static void addMembers(byte[] archive, Map<String, byte[]> files) throws IOException {
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(new GZIPInputStream(new ByteArrayInputStream(archive)))) {
+      for (TarArchiveEntry member = tar.getNextEntry();
+          member != null;
+          member = tar.getNextEntry()) {
+        if (member.isFile()) {
+          files.putIfAbsent(baseName(member.getName()), tar.readAllBytes());
+        }
+      }
+    }
   }
 
   private static String baseName(String path) {
