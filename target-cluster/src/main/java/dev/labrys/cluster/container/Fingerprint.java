@@ -1,11 +1,12 @@
 package dev.labrys.cluster.container;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -17,8 +18,6 @@ final class Fingerprint {
 
   /// The label with the fingerprint of an image.
   static final String LABEL = "dev.labrys.fingerprint";
-
-  private static final int BUFFER = 1 << 16;
 
   private final MessageDigest digest;
 
@@ -56,12 +55,7 @@ final class Fingerprint {
 
   private Fingerprint addContent(Path file) throws IOException {
     digest.update(ByteBuffer.allocate(Long.BYTES).putLong(Files.size(file)).flip());
-    byte[] buffer = new byte[BUFFER];
-    try (InputStream in = Files.newInputStream(file)) {
-      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        digest.update(buffer, 0, read);
-      }
-    }
+    Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
     return this;
   }
 

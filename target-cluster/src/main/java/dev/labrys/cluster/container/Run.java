@@ -1,9 +1,5 @@
 package dev.labrys.cluster.container;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,7 +16,7 @@ record Run(String id, Runner runner) {
   private static final String NODE = "dev.labrys.node";
 
   /// The prefixed ID must fit the 15-character limit for interface names.
-  private static final int ID_BYTES = 5;
+  private static final int ID_LENGTH = 10;
 
   private static final AtomicLong COUNT = new AtomicLong();
 
@@ -28,13 +24,7 @@ record Run(String id, Runner runner) {
   static Run begin() {
     Runner runner = Runner.self();
     String unique = "%s/%d/%d".formatted(runner, COUNT.incrementAndGet(), System.nanoTime());
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(unique.getBytes(StandardCharsets.UTF_8));
-      return new Run(HexFormat.of().formatHex(digest, 0, ID_BYTES), runner);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return new Run(new Fingerprint().add(unique).text().substring(0, ID_LENGTH), runner);
   }
 
   /// Returns the name of a resource.
