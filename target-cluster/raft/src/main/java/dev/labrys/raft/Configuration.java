@@ -1,8 +1,8 @@
 package dev.labrys.raft;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /// The membership of a cluster (§6).
 ///
@@ -40,10 +40,7 @@ public record Configuration(
 
   /// Returns a configuration with `count` voters: n1, n2, and so on.
   public static Configuration ofVoters(int count) {
-    List<ServerId> voters = new ArrayList<>();
-    for (int number = 1; number <= count; number++) {
-      voters.add(new ServerId(number));
-    }
+    List<ServerId> voters = IntStream.rangeClosed(1, count).mapToObj(ServerId::new).toList();
     return new Configuration(voters, List.of(), List.of());
   }
 

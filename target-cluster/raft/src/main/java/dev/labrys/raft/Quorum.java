@@ -19,13 +19,7 @@ final class Quorum {
 
   /// Returns whether a majority agrees. An empty set of voters has no majority.
   private static boolean isMajority(List<ServerId> voters, Predicate<ServerId> agrees) {
-    int count = 0;
-    for (int i = 0; i < voters.size(); i++) {
-      if (agrees.test(voters.get(i))) {
-        count++;
-      }
-    }
-    return count > voters.size() / 2;
+    return voters.stream().filter(agrees).count() > voters.size() / 2;
   }
 
   /// Returns the highest value that a quorum of the voters has reached.

@@ -5,21 +5,15 @@ import java.util.List;
 
 /// A server's log: the position of its snapshot, and the entries after it.
 final class RaftLog implements LogView {
-  private static final int MIN_CAPACITY = 64;
 
   private LogPosition snapshot;
 
   /// Not a ring buffer, because reads are much more frequent than compactions.
-  private Entry[] entries;
-
-  private int size;
-  private LogPosition last;
+  private final List<Entry> entries;
 
   RaftLog(LogPosition snapshot, List<Entry> stored) {
     this.snapshot = snapshot;
-    this.size = stored.size();
-    this.entries = stored.toArray(new Entry[Math.max(MIN_CAPACITY, size)]);
-    this.last = size == 0 ? snapshot : entries[size - 1].position();
+    this.entries = new ArrayList<>(stored);
   }
 
   @Override
@@ -29,11 +23,11 @@ final class RaftLog implements LogView {
 
   @Override
   public LogPosition last() {
-    return last;
+    return entries.isEmpty() ? snapshot : entries.getLast().position();
   }
 
   long lastIndex() {
-    return snapshot.index() + size;
+    return snapshot.index() + entries.size();
   }
 
   @Override
@@ -48,11 +42,11 @@ final class RaftLog implements LogView {
   @Override
   public Entry at(long index) {
     long slot = index - snapshot.index() - 1;
-    if (slot < 0 || slot >= size) {
+    if (slot < 0 || slot >= entries.size()) {
       throw new IndexOutOfBoundsException(
           "entry %d is outside the log %d..%d".formatted(index, snapshot.index() + 1, lastIndex()));
     }
-    return entries[(int) slot];
+    return entries.get((int) slot);
   }
 
   /// Returns at most `max` entries starting at `first`. Their commands total at most `maxBytes`,
@@ -81,52 +75,26 @@ final class RaftLog implements LogView {
       return;
     }
     long slot = newEntries.getFirst().index() - snapshot.index() - 1;
-    if (slot < 0 || slot > size) {
+    if (slot < 0 || slot > entries.size()) {
       throw new IllegalArgumentException(
           "cannot append entry %d to the log %d..%d"
               .formatted(newEntries.getFirst().index(), snapshot.index() + 1, lastIndex()));
     }
-    shrinkTo((int) slot);
-    for (int i = 0; i < newEntries.size(); i++) {
-      add(newEntries.get(i));
-    }
-    last = entries[size - 1].position();
-  }
-
-  private void add(Entry entry) {
-    if (size == entries.length) {
-      Entry[] grown = new Entry[2 * size];
-      System.arraycopy(entries, 0, grown, 0, size);
-      entries = grown;
-    }
-    entries[size++] = entry;
-  }
-
-  private void shrinkTo(int newSize) {
-    // Copy instead of clearing, because the elements are not nullable.
-    if (newSize < size) {
-      Entry[] truncated = new Entry[Math.max(MIN_CAPACITY, newSize + newSize / 2)];
-      System.arraycopy(entries, 0, truncated, 0, newSize);
-      entries = truncated;
-      size = newSize;
-    }
+    entries.subList((int) slot, entries.size()).clear();
+    entries.addAll(newEntries);
   }
 
   /// Discards the entries up to `newSnapshot`, and keeps later ones.
   void compactTo(LogPosition newSnapshot) {
-    int retainedCount = (int) Math.max(0, lastIndex() - newSnapshot.index());
-    Entry[] retained = new Entry[Math.max(MIN_CAPACITY, retainedCount + retainedCount / 2)];
-    System.arraycopy(entries, size - retainedCount, retained, 0, retainedCount);
-    entries = retained;
-    size = retainedCount;
+    entries
+        .subList(0, (int) Math.min(entries.size(), newSnapshot.index() - snapshot.index()))
+        .clear();
     snapshot = newSnapshot;
-    last = retainedCount == 0 ? newSnapshot : last;
   }
 
   /// Discards the whole log in favor of a snapshot.
   void replaceBy(LogPosition newSnapshot) {
-    shrinkTo(0);
+    entries.clear();
     snapshot = newSnapshot;
-    last = newSnapshot;
   }
 }
