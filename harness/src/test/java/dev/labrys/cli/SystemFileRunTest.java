@@ -7,6 +7,8 @@ import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,46 @@ final class SystemFileRunTest {
     String before = Files.readString(path);
     assertThat(before).contains(text);
     Files.writeString(path, before.replace(text, replacement));
+  }
+
+  @Test
+  void differentHashesAtTheSameIndexAreFoundWithoutAnyClient() throws IOException {
+    replace(FILE, "status: false", "status: true");
+    replace(
+        "mystore/node.py",
+        "    if node != \"n1\":\n",
+        """
+            if request == "status":
+                role = "leader" if node == "n1" else "follower"
+                return f"ok {role} 1 applied=7 hash={node == 'n3'}"
+            if node != "n1":
+        """);
+
+    Typed typed = run();
+
+    assertThat(typed.out())
+        .as(typed.err())
+        .startsWith("INVALID")
+        .containsPattern("the state machines of n. and n. differ after entry 7");
+  }
+
+  /// A kill at a random time would rarely fall between the reply and the write.
+  @Test
+  void aCrashAfterAReplyFindsAWriteThatIsStoredJustAfterIt() throws IOException {
+    Files.writeString(
+        folder.resolve("faults"),
+        IntStream.range(0, 8)
+            .mapToObj(i ->
+                "%dms..%dms crash:target=n1,after=reply\n".formatted(200 + i * 350, 400 + i * 350))
+            .collect(Collectors.joining()));
+    Typed correct = run();
+    replace(
+        "mystore/node.py", "    log.flush()\n", "    threading.Timer(0.05, log.flush).start()\n");
+
+    Typed broken = run();
+
+    assertThat(correct.out()).as(correct.err()).startsWith("VALID");
+    assertThat(broken.out()).as(broken.err()).startsWith("INVALID");
   }
 
   /// It blocks the signal that ends a pause, which stays pending.

@@ -78,6 +78,24 @@ final class EtcdRunTest {
     assertThat(new ProcessLeftovers(registry()).find(CleanupScope.ALL)).isEmpty();
   }
 
+  @Test
+  void aRemovedMemberRejoinsAndCatchesUp() throws IOException {
+    Experiment experiment =
+        experiment(
+            Deployment.PROCESSES,
+            Duration.ofSeconds(7),
+            "1s..3s remove:target=n2\n",
+            "heartbeat-interval=50",
+            "election-timeout=500");
+
+    RunReport report = run(experiment).perform();
+
+    assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
+    assertThat(report.faults())
+        .extracting(RunReport.Fault::outcome)
+        .containsExactly(RunReport.FaultOutcome.HEALED);
+  }
+
   /// What etcd itself does not promise of reads that ask one server only.
   @Test
   void readsThatAskOneServerOnlyAreFoundToBeOld() throws IOException {

@@ -36,7 +36,7 @@ final class SwarmTest {
   }
 
   private static String plans(Swarm swarm) {
-    return LongStream.range(0, 40)
+    return LongStream.range(0, 100)
         .mapToObj(seed -> swarm.draw(seed).nemesis().faults().fileText().orElse(""))
         .collect(Collectors.joining());
   }
@@ -51,6 +51,37 @@ final class SwarmTest {
         .doesNotContainPattern("duplicate=[1-9]");
     assertThat(swarm.exclusions()).hasSize(2);
     assertThat(swarm.exclusions().getFirst()).endsWith("kill, power-loss, duplicates");
+  }
+
+  @Test
+  void aHuntOnARealClusterBeginsWithTheClassicScenarios() {
+    List<Experiment> runs =
+        LongStream.rangeClosed(1, 5).mapToObj(number -> swarm("ratis").draw(7, number)).toList();
+
+    assertThat(runs).extracting(run -> run.cluster().nodes()).containsExactly(5, 3, 3, 3, 3);
+    assertThat(runs)
+        .extracting(run -> run.nemesis().faults().fileText().orElseThrow())
+        .allMatch(plan -> plan.contains("quiet: until-recovered"))
+        .satisfiesExactly(
+            plan -> assertThat(plan).contains("target=minority-with-leader", "when: election"),
+            plan -> assertThat(plan).contains("isolate:target=leader", "when: election"),
+            plan -> assertThat(plan).contains("pause:target=leader", "when: election"),
+            plan -> assertThat(plan).contains("kill:target=minority", "snapshot:"),
+            plan -> assertThat(plan).containsPattern("(?s)kill:target=leader.*kill:target=leader"));
+  }
+
+  @Test
+  void anUnsupportedClassicScenarioIsReplacedWithARandomRun() {
+    assertThat(swarm("maelstrom").draw(7, 5)).isEqualTo(swarm("maelstrom").draw(7));
+  }
+
+  @Test
+  void filesAreDamagedOnOneNodeAndOnlyIfThatIsTolerated(@TempDir Path folder) throws IOException {
+    assertThat(plans(swarm(folder, ""))).doesNotContain("damage:");
+    assertThat(runs(swarm(folder, "tolerates: [damaged-files]\n")))
+        .extracting(run -> run.nemesis().faults().fileText().orElseThrow())
+        .anyMatch(plan -> plan.contains("damage:target=one"))
+        .noneMatch(plan -> plan.indexOf("damage:") != plan.lastIndexOf("damage:"));
   }
 
   private static Swarm running(String fields) {

@@ -1,6 +1,5 @@
 package dev.labrys.workload;
 
-import dev.labrys.cli.terminal.Choice;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;

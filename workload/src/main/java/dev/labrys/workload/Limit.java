@@ -1,6 +1,5 @@
 package dev.labrys.workload;
 
-import dev.labrys.cli.terminal.Choice;
 import java.util.random.RandomGenerator;
 
 /// See [Generator#limit].

@@ -1,6 +1,5 @@
 package dev.labrys.workload;
 
-import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;

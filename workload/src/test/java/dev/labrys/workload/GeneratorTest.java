@@ -3,7 +3,6 @@ package dev.labrys.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;

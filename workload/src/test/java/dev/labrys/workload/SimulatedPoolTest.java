@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.labrys.cli.terminal.Choice;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Reply;

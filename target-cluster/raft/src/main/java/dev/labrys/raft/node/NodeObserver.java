@@ -14,7 +14,7 @@ import java.util.List;
 public interface NodeObserver {
   NodeObserver NONE = new NodeObserver() {};
 
-  /// @param clientAddress the address on which the node will serve clients
+  /// Receives the recovered state, and the address on which the node will serve clients.
   default void recovered(PersistentState stored, String clientAddress) {}
 
   default void stepped(List<Input> inputs, List<Effect> effects, Status status) {}

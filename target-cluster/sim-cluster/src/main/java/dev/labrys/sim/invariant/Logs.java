@@ -207,12 +207,13 @@ final class Logs {
   /// Returns whether `leader` may count `node` as a replica of an entry. Without a global order,
   /// only what it has received shows that; if acknowledgments have no indexes, nothing does.
   boolean isReplica(NodeView leader, NodeView node, Position entry) {
-    return isOrdered || node.equals(leader)
-        ? hasStored(node, entry)
-        : matchIndexes.isEmpty()
-            || matchIndexes.getOrDefault(
-                    new Acknowledger(leader.number(), leader.state.term(), node.number()), 0L)
-                >= entry.index();
+    if (isOrdered || node.equals(leader)) {
+      return hasStored(node, entry);
+    }
+    return matchIndexes.isEmpty()
+        || matchIndexes.getOrDefault(
+                new Acknowledger(leader.number(), leader.state.term(), node.number()), 0L)
+            >= entry.index();
   }
 
   /// Returns whether `node` has stored an entry, as far as it reports.

@@ -10,6 +10,7 @@ import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
@@ -97,6 +98,19 @@ final class SystemFileTest {
     assertThat(system(text.replace("{here}", "{classpath}")).version(settings("reads=2")))
         .contains("org.example:store:2");
     assertThat(system(text).version(settings())).as("libraries of an adapter").isEmpty();
+  }
+
+  @Test
+  void aStatusMayHaveFieldsInAnyOrder() {
+    NodeStatus status =
+        DescribedProgram.status("follower 3 17 last=18 hash=9f applied=16 x=y last-term=2")
+            .orElseThrow();
+
+    assertThat(status.log()).isEqualTo(new NodeStatus.Log(17, 18, -1, 16, 2));
+    assertThat(status.hash()).isPresent();
+    assertThat(DescribedProgram.status("leader 3 hash=9f").orElseThrow().hash())
+        .as("a hash without its index")
+        .isEmpty();
   }
 
   @Test

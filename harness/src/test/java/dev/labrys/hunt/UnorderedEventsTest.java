@@ -1,0 +1,143 @@
+package dev.labrys.hunt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cluster.Deployment;
+import dev.labrys.experiment.Run;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.sim.Envelope;
+import dev.labrys.sim.Observer;
+import dev.labrys.sim.ViolationException;
+import dev.labrys.sim.api.Event;
+import dev.labrys.sim.api.Feature;
+import dev.labrys.sim.api.Input;
+import dev.labrys.sim.api.Output;
+import dev.labrys.sim.invariant.Invariants;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Checks the invariants for real nodes with the events of simulated ones, which are merged in an
+/// arbitrary order, and lose their last steps before each crash.
+final class UnorderedEventsTest {
+  private static final Set<Feature> FEATURES = EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE));
+
+  /// The events of one step of a node.
+  private record Step(boolean isStart, List<Consumer<Observer>> events) {}
+
+  private static final class Recording implements Observer {
+    private final Map<Integer, Deque<Step>> steps = new TreeMap<>();
+    private final Random random;
+    private final List<Consumer<Observer>> receipts = new ArrayList<>();
+
+    private Recording(Random random) {
+      this.random = random;
+    }
+
+    private void add(int node, Consumer<Observer> event) {
+      steps.get(node).getLast().events().add(event);
+    }
+
+    @Override
+    public void received(long nanos, Envelope envelope) {
+      receipts.add(observer -> observer.received(0, envelope));
+    }
+
+    @Override
+    public void input(long nanos, int node, Input input) {
+      steps
+          .computeIfAbsent(node, _ -> new ArrayDeque<>())
+          .add(new Step(input instanceof Input.Start, new ArrayList<>(receipts)));
+      receipts.clear();
+      // Real nodes do not report requests, so reads are left to the linearizability checker.
+      add(node, o -> o.input(0, node, input instanceof Input.Request ? new Input.Timer(0) : input));
+    }
+
+    @Override
+    public void output(long nanos, int node, Output output) {
+      if (!(output instanceof Event.Read)) {
+        add(node, observer -> observer.output(0, node, output));
+      }
+    }
+
+    @Override
+    public void stepped(long nanos, int node) {
+      add(node, observer -> observer.stepped(0, node));
+    }
+
+    @Override
+    public void crashed(long nanos, int node) {
+      Deque<Step> own = steps.get(node);
+      for (int lost = random.nextInt(20); lost > 0 && !own.getLast().isStart(); lost--) {
+        own.removeLast();
+      }
+      add(node, observer -> observer.crashed(0, node));
+    }
+
+    /// Replays the steps in bursts of up to a whole run of one node.
+    private void replay(Observer observer) {
+      List<Deque<Step>> remaining = new ArrayList<>(steps.values());
+      int maxBurst = 1 << random.nextInt(14);
+      while (!remaining.isEmpty()) {
+        Deque<Step> own = remaining.get(random.nextInt(remaining.size()));
+        for (int burst = 1 + random.nextInt(maxBurst); burst > 0 && !own.isEmpty(); burst--) {
+          own.remove().events().forEach(event -> event.accept(observer));
+        }
+        remaining.removeIf(Deque::isEmpty);
+      }
+    }
+  }
+
+  private static Stream<String> violations(int runs, String... settings) {
+    Experiment.ClusterPlan cluster =
+        new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of(settings));
+    return LongStream.range(0, runs)
+        .mapToObj(seed -> violation(cluster, seed))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<String> violation(Experiment.ClusterPlan cluster, long seed) {
+    int size = seed % 3 == 0 ? 5 : 3;
+    Recording recording = new Recording(new Random(seed));
+    try {
+      Swarm swarm = new Swarm(cluster, OptionalInt.of(size), Run.capabilities(cluster));
+      Trial.observed(swarm.draw(seed), simulation -> simulation.observe(recording));
+      recording.replay(
+          new Invariants(FEATURES, IntStream.rangeClosed(1, size).boxed().toList(), size));
+      return Optional.empty();
+    } catch (ViolationException e) {
+      return Optional.of("seed %d: %s".formatted(seed, e.getMessage()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void aCorrectRaftViolatesNothingInAnyOrder() {
+    assertThat(violations(Integer.getInteger("runs", 60))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"commits-old-terms", "counts-refusals", "never-syncs"})
+  void plantedBugsAreFoundInAnyOrder(String mutant) {
+    assertThat(violations(300, "mutant=" + mutant).findFirst()).isPresent();
+  }
+}
