@@ -304,6 +304,10 @@ public final class Stories {
               .findFirst()
               .ifPresent(slice::lastProgress);
         });
+    addOutcomes(errors, from, end);
+  }
+
+  private void addOutcomes(Map<Integer, String> errors, long from, long end) {
     Map<String, Long> counts =
         report.history().operations().stream()
             .filter(operation -> operation.returnTime() >= from && operation.returnTime() <= end)
