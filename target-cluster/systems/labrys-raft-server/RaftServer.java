@@ -11,7 +11,6 @@ import dev.labrys.raft.node.NodeClient;
 import dev.labrys.raft.node.NodeControl;
 import dev.labrys.raft.node.NodeMain;
 import dev.labrys.raft.node.NodeObserver;
-import dev.labrys.raft.node.ServerStatus;
 import dev.labrys.raft.sim.EventReporter;
 import dev.labrys.raft.store.Command;
 import dev.labrys.raft.store.Datum;
@@ -51,6 +50,8 @@ final class RaftServer implements NodeObserver {
 
   private EventReporter reporter;
   private String node;
+  private Status status;
+  private long snapshotIndex;
 
   private RaftServer(String cluster, String host, int port, OutputStream events) {
     this.cluster = cluster;
@@ -124,6 +125,7 @@ final class RaftServer implements NodeObserver {
       }
     }
     reporter.stepped(effects, status);
+    this.status = status;
     endStep();
   }
 
@@ -164,7 +166,10 @@ final class RaftServer implements NodeObserver {
       case Event.State(long term, int vote, Event.Role role, long commit) ->
           line("state", term, vote, role.name().toLowerCase(Locale.ROOT), commit);
       case Event.Entry(long index, long term, long hash) -> line("entry", index, term, hash);
-      case Event.Snapshot(long index, long term) -> line("snapshot", index, term);
+      case Event.Snapshot(long index, long term) -> {
+        snapshotIndex = index;
+        line("snapshot", index, term);
+      }
       case Event.Members(List<Integer> voters, List<Integer> outgoing) ->
           line("voters", list(voters), list(outgoing));
       default -> throw new IllegalArgumentException(output.toString());
@@ -221,7 +226,7 @@ final class RaftServer implements NodeObserver {
               client.command(
                   new Command.CompareAndSet(words[1], expected, Datum.of(words[3])), TIMEOUT));
         }
-        case "status" -> "ok " + status();
+        case "status" -> status();
         default -> {
           admin(words[0], words[1]);
           yield "ok";
@@ -246,12 +251,14 @@ final class RaftServer implements NodeObserver {
     return new NodeControl(cluster, TIMEOUT);
   }
 
-  private String status() {
-    ServerStatus status = control().status(node).orElseThrow();
-    return (status.isLeader() ? "leader " : "follower ")
-        + (status.term() + " " + status.committed() + " applied=" + status.applied())
-        + (" last=" + status.last() + " last-term=" + status.lastTerm())
-        + (" snapshot=" + status.snapshot());
+  private synchronized String status() {
+    if (status == null) {
+      return "fail starting";
+    }
+    return (status.role() == Status.RoleName.LEADER ? "ok leader " : "ok follower ")
+        + (status.term() + " " + status.commitIndex() + " applied=" + status.lastApplied())
+        + (" last=" + status.last().index() + " last-term=" + status.last().term())
+        + (" snapshot=" + snapshotIndex);
   }
 
   private void admin(String request, String target) throws IOException {

@@ -41,6 +41,10 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   private static final long MAX_RECOVERY = 40 * SECOND;
   private static final long MAX_TIMEOUT = 10 * SECOND;
 
+  /// Clients that give up sooner can queue more requests than a slow system serves, which would
+  /// look like an outage.
+  private static final long MIN_TIMEOUT = SECOND / 2;
+
   /// The maximum duration of the fault phase on a real cluster.
   private static final long MAX_FAULT_TIME = 40 * SECOND;
 
@@ -244,7 +248,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     /// Real clusters are slow to start and to recover, so their runs have several phases. Times are
     /// capped for systems with long election timeouts.
     static Timing ofRealCluster(Draw draw) {
-      long timeout = Math.min(draw.nanos(draw.any(0.3, 0.5, 1, 5)), MAX_TIMEOUT);
+      long timeout = Math.clamp(draw.nanos(draw.any(0.3, 0.5, 1, 5)), MIN_TIMEOUT, MAX_TIMEOUT);
       long recovery =
           Math.max(
               draw.nanos(MIN_RECOVERY_ELECTIONS),
@@ -330,7 +334,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     String workload = workload(draw, isReal);
     double simulatedRate = simulatedRate(draw, workload, size, time);
     int clients = (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20));
-    double rate = isReal ? draw.any(50, 200, 400) : simulatedRate;
+    double rate = isReal ? draw.any(50, 100, 300) : simulatedRate;
     return new Experiment.Load(
         workload,
         cluster.running().map(file -> Math.min(clients, file.maxClients())).orElse(clients),

@@ -63,6 +63,9 @@ final class DescribedProgram implements Program, Closeable {
   /// The adapter of each node.
   private final Map<NodeId, Adapter> adapters = new ConcurrentHashMap<>();
 
+  /// Reused for status requests, because many servers start a thread for each connection.
+  private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
+
   /// The nodes for which a removal has been requested, and no later addition has succeeded.
   private final Set<NodeId> removed = new ConcurrentSkipListSet<>();
 
@@ -237,8 +240,19 @@ final class DescribedProgram implements Program, Closeable {
     }
     Address endpoint = adapter == null ? ports.apply(CLIENT_PORT) : adapter.address();
     long deadline = System.nanoTime() + timeout.toNanos();
-    try (LineConnection connection = LineConnection.open(node.name(), endpoint, deadline)) {
-      return connection.send(request, deadline);
+    LineConnection connection = idleConnections.remove(node);
+    if (connection == null) {
+      connection = LineConnection.open(node.name(), endpoint, deadline);
+    }
+    boolean isKept = false;
+    try {
+      String reply = connection.send(request, deadline);
+      isKept = idleConnections.putIfAbsent(node, connection) == null;
+      return reply;
+    } finally {
+      if (!isKept) {
+        connection.close();
+      }
     }
   }
 
@@ -382,9 +396,10 @@ final class DescribedProgram implements Program, Closeable {
     }
   }
 
-  /// Stops all adapters.
+  /// Closes all connections and stops all adapters.
   @Override
   public synchronized void close() {
+    idleConnections.values().forEach(LineConnection::close);
     adapters.values().forEach(Adapter::close);
     adapters.clear();
   }

@@ -122,8 +122,12 @@ final class LineConnection implements Closeable {
   }
 
   @Override
-  public void close() throws IOException {
-    socket.close();
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // The connection is being discarded anyway.
+    }
   }
 
   /// Thrown for the reply `fail not-leader`: the request can be sent to another node.

@@ -129,11 +129,7 @@ final class LineStore implements KeyValueStore {
     LineConnection open = connection;
     connection = null;
     if (open != null) {
-      try {
-        open.close();
-      } catch (IOException _) {
-        // The connection is being discarded anyway.
-      }
+      open.close();
     }
   }
 }
