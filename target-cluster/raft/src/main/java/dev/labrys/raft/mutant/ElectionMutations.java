@@ -1,10 +1,13 @@
 package dev.labrys.raft.mutant;
 
+import static dev.labrys.raft.mutant.MutantReplica.append;
+
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.HardState;
 import dev.labrys.raft.Input;
 import dev.labrys.raft.Message;
+import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.Replica;
 import dev.labrys.raft.ReplicaFactory;
 import dev.labrys.raft.Rules;
@@ -25,8 +28,8 @@ final class ElectionMutations {
   static final class StoresVoteLate implements MutantReplica.EffectMutation {
     private long storedTerm;
 
-    StoresVoteLate(long storedTerm) {
-      this.storedTerm = storedTerm;
+    StoresVoteLate(PersistentState stored) {
+      this.storedTerm = stored.state().term();
     }
 
     @Override
@@ -41,16 +44,13 @@ final class ElectionMutations {
   }
 
   /// As leader, ignores messages from later terms.
-  record IgnoresLaterTerms() implements MutantReplica.Mutation {
-    @Override
-    public Input rewriteInput(Input input, Replica raft) {
-      Status status = raft.status();
-      return input instanceof Input.Received(ServerId _, Message message)
-              && status.role() == Status.RoleName.LEADER
-              && message.term() > status.term()
-          ? new Input.TimerFired()
-          : input;
-    }
+  static Input ignoresLaterTerms(Input input, Replica raft) {
+    Status status = raft.status();
+    return input instanceof Input.Received(ServerId _, Message message)
+            && status.role() == Status.RoleName.LEADER
+            && message.term() > status.term()
+        ? new Input.TimerFired()
+        : input;
   }
 
   /// Rejects entries that do not match its log before it checks their term.
@@ -80,9 +80,7 @@ final class ElectionMutations {
 
     @Override
     public List<Effect> rewriteEffects(Input input, List<Effect> effects, Replica raft) {
-      List<Effect> all = new ArrayList<>(effects);
-      all.addAll(rejection);
-      return all;
+      return append(effects, rejection);
     }
   }
 
@@ -119,9 +117,8 @@ final class ElectionMutations {
       if (!(input instanceof Input.Received) || raft.status().role() == Status.RoleName.LEADER) {
         return effects;
       }
-      List<Effect> all = new ArrayList<>(effects);
-      all.add(new Effect.SetTimer(Math.max(deadlineNanos, now + timeoutNanos.getAsLong())));
-      return all;
+      long postponed = Math.max(deadlineNanos, now + timeoutNanos.getAsLong());
+      return append(effects, List.of(new Effect.SetTimer(postponed)));
     }
   }
 

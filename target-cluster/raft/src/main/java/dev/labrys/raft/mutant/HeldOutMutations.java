@@ -1,5 +1,7 @@
 package dev.labrys.raft.mutant;
 
+import static dev.labrys.raft.mutant.MutantReplica.append;
+
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.HardState;
 import dev.labrys.raft.Input;
@@ -7,7 +9,6 @@ import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.Message;
 import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.Replica;
-import dev.labrys.raft.ReplicaFactory;
 import dev.labrys.raft.RequestId;
 import dev.labrys.raft.Response;
 import dev.labrys.raft.Rules;
@@ -16,8 +17,6 @@ import dev.labrys.raft.Snapshot;
 import dev.labrys.raft.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.UnaryOperator;
 
 /// Held-out bugs that are implemented by rewriting a replica's inputs and effects. [Mutant]
 /// describes each one.
@@ -26,35 +25,13 @@ final class HeldOutMutations {
 
   private HeldOutMutations() {}
 
-  /// Returns a factory for replicas whose inputs are rewritten.
-  static ReplicaFactory onInput(BiFunction<Input, Status, Input> bug) {
-    return MutantReplica.with(() ->
-        new MutantReplica.Mutation() {
-          @Override
-          public Input rewriteInput(Input input, Replica raft) {
-            return bug.apply(input, raft.status());
-          }
-        });
-  }
-
-  /// Returns a factory for replicas whose effects are rewritten.
-  static ReplicaFactory onEffect(MutantReplica.EffectMutation bug) {
-    return MutantReplica.with(() -> bug);
-  }
-
-  /// Returns a factory for replicas whose stored state is rewritten at startup.
-  static ReplicaFactory onRecovery(UnaryOperator<PersistentState> bug) {
-    return (id, options, stored, random) ->
-        ReplicaFactory.RAFT.open(id, options, bug.apply(stored), random);
-  }
-
-  static Input neverRetriesElection(Input input, Status status) {
-    return input instanceof Input.TimerFired && status.role() == Status.RoleName.CANDIDATE
+  static Input neverRetriesElection(Input input, Replica raft) {
+    return input instanceof Input.TimerFired && raft.status().role() == Status.RoleName.CANDIDATE
         ? NO_INPUT
         : input;
   }
 
-  static Input ignoresRejectedPreVotes(Input input, Status status) {
+  static Input ignoresRejectedPreVotes(Input input, Replica raft) {
     return input instanceof Input.Received(ServerId _, Message.VoteReply reply)
             && reply.campaign() == Message.Campaign.PRE_VOTE
             && !reply.isGranted()
@@ -62,7 +39,8 @@ final class HeldOutMutations {
         : input;
   }
 
-  static Input acceptsStaleLeaders(Input input, Status status) {
+  static Input acceptsStaleLeaders(Input input, Replica raft) {
+    Status status = raft.status();
     return input instanceof Input.Received(ServerId from, Message.AppendEntries old)
             && status.role() == Status.RoleName.FOLLOWER
             && old.term() < status.term()
@@ -73,26 +51,27 @@ final class HeldOutMutations {
         : input;
   }
 
-  static Input leaderIgnoresOwnPersist(Input input, Status status) {
-    return input instanceof Input.Persisted && status.role() == Status.RoleName.LEADER
+  static Input leaderIgnoresOwnPersist(Input input, Replica raft) {
+    return input instanceof Input.Persisted && raft.status().role() == Status.RoleName.LEADER
         ? NO_INPUT
         : input;
   }
 
-  static Input readsBeforeApplying(Input input, Status status) {
+  static Input readsBeforeApplying(Input input, Replica raft) {
     return input instanceof Input.Received(ServerId from, Message.ReadIndexReply reply)
-            && reply.index() > status.lastApplied()
+            && reply.index() > raft.status().lastApplied()
         ? new Input.Received(from, new Message.ReadIndexReply(reply.term(), reply.read(), 0))
         : input;
   }
 
-  static Input snapshotsWithWrongIndex(Input input, Status status) {
+  static Input snapshotsWithWrongIndex(Input input, Replica raft) {
     return input instanceof Input.SnapshotTaken taken
-        ? new Input.SnapshotTaken(status.lastApplied(), taken.state())
+        ? new Input.SnapshotTaken(raft.status().lastApplied(), taken.state())
         : input;
   }
 
-  static Input removedVoterNeverCampaigns(Input input, Status status) {
+  static Input removedVoterNeverCampaigns(Input input, Replica raft) {
+    Status status = raft.status();
     return input instanceof Input.TimerFired
             && status.role() == Status.RoleName.FOLLOWER
             && !status.configuration().isVoter(status.id())
@@ -212,7 +191,7 @@ final class HeldOutMutations {
     @Override
     public List<Effect> rewriteEffects(Input input, List<Effect> effects, Replica raft) {
       return input instanceof Input.ReadRequested read && isReady(raft)
-          ? append(effects, new Effect.Query(read.request(), read.query()))
+          ? append(effects, List.of(new Effect.Query(read.request(), read.query())))
           : effects;
     }
 
@@ -239,7 +218,8 @@ final class HeldOutMutations {
               && isValidTransfer(request, raft.status())
           ? append(
               effects,
-              new Effect.Send(request.target(), new Message.TimeoutNow(raft.status().term())))
+              List.of(
+                  new Effect.Send(request.target(), new Message.TimeoutNow(raft.status().term()))))
           : effects;
     }
 
@@ -248,11 +228,5 @@ final class HeldOutMutations {
           && !request.target().equals(status.id())
           && status.configuration().isVoter(request.target());
     }
-  }
-
-  private static List<Effect> append(List<Effect> effects, Effect last) {
-    List<Effect> combined = new ArrayList<>(effects);
-    combined.add(last);
-    return combined;
   }
 }

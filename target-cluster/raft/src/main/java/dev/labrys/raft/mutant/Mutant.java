@@ -1,13 +1,12 @@
 package dev.labrys.raft.mutant;
 
-import static dev.labrys.raft.mutant.HeldOutMutations.onEffect;
-import static dev.labrys.raft.mutant.HeldOutMutations.onInput;
-import static dev.labrys.raft.mutant.HeldOutMutations.onRecovery;
+import static dev.labrys.raft.mutant.MutantReplica.onEffect;
+import static dev.labrys.raft.mutant.MutantReplica.onInput;
+import static dev.labrys.raft.mutant.MutantReplica.onRecovery;
 import static dev.labrys.raft.mutant.MutantReplica.with;
 import static dev.labrys.raft.mutant.MutantReplica.withStatefulRules;
+import static dev.labrys.raft.mutant.MutantReplica.withStored;
 
-import dev.labrys.raft.Entry;
-import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.ReplicaFactory;
 import dev.labrys.raft.Rules;
 import dev.labrys.raft.StateMachine;
@@ -30,172 +29,117 @@ public record Mutant(
 
   static {
     // Elections and terms
-    rules("votes-twice", "Votes more than once in a term", MutantRules.VOTES_TWICE);
-    replica("vote-not-stored", "Does not persist its vote", with(Mutations.ForgetsVote::new));
-    replica(
-        "term-not-stored",
-        "Does not persist its term",
-        with((PersistentState stored) -> new Mutations.ForgetsTerm(stored.state())));
-    replica(
-        "vote-stored-late",
-        "Persists term and vote in separate writes",
-        with((PersistentState stored) ->
-            new ElectionMutations.StoresVoteLate(stored.state().term())));
-    replica(
-        "answers-first",
-        "Replies before it has persisted its state",
-        with(Mutations.RepliesBeforePersisting::new));
-    rules(
-        "votes-for-any-log",
-        "Votes for candidates with outdated logs",
-        MutantRules.NO_UP_TO_DATE_CHECK);
-    rules("longest-log-wins", "Compares logs by length alone", MutantRules.LONGEST_LOG_WINS);
-    rules(
-        "both-must-be-larger",
-        "Rejects a shorter log with a later term",
-        MutantRules.REJECTS_SHORTER_LOG);
-    rules("half-elects", "Treats half of the voters as a majority", MutantRules.HALF_ELECTS);
-    replica(
-        "counts-refusals",
-        "Counts a denied vote as granted",
-        with(Mutations.CountsRejectedVotes::new));
-    replica(
-        "counts-late-votes",
-        "Counts votes from earlier terms",
-        with(Mutations.CountsLateVotes::new));
-    replica(
-        "counts-votes-twice",
-        "Counts a duplicate vote twice",
-        with(Mutations.CountsVotesTwice::new));
-    replica(
-        "ignores-later-terms",
-        "Stays leader after seeing a later term",
-        with(ElectionMutations.IgnoresLaterTerms::new));
-    replica(
-        "adopts-term-late",
-        "Rejects entries before checking their term",
-        with(ElectionMutations.AdoptsTermLate::new));
-    replica(
-        "speaks-in-later-term",
-        "Sends heartbeats with its new term after being deposed",
-        with(Mutations.HeartbeatsAfterDeposed::new));
-    replica(
-        "restarts-timer-always",
-        "Resets its election timer on any message",
-        ElectionMutations.restartingTimerAlways());
-    rules("same-timeout", "Does not randomize its election timeout", MutantRules.FIXED_TIMEOUT);
-    replica(
-        "asks-one-by-one",
-        "Requests votes sequentially",
-        with(ElectionMutations.RequestsVotesSequentially::new));
-    options(
-        "no-pre-vote",
-        "Deposes leaders that it cannot hear from",
-        "pre-vote=false",
-        "check-quorum=false",
-        "reads=index");
-    options(
-        "no-check-quorum",
-        "Stays leader without contact with a quorum",
-        "check-quorum=false",
-        "reads=index");
+    tuning("votes-twice", "Votes more than once in a term").add(new MutantRules.VotesTwice());
+    tuning("vote-not-stored", "Does not persist its vote").add(onEffect(Mutations::forgetsVote));
+    tuning("term-not-stored", "Does not persist its term").add(withStored(Mutations::forgetsTerm));
+    tuning("vote-stored-late", "Persists term and vote in separate writes")
+        .add(withStored(ElectionMutations.StoresVoteLate::new));
+    tuning("answers-first", "Replies before it has persisted its state")
+        .add(with(Mutations.RepliesBeforePersisting::new));
+    tuning("votes-for-any-log", "Votes for candidates with outdated logs")
+        .add(new MutantRules.NoUpToDateCheck());
+    tuning("longest-log-wins", "Compares logs by length alone")
+        .add(new MutantRules.LongestLogWins());
+    tuning("both-must-be-larger", "Rejects a shorter log with a later term")
+        .add(new MutantRules.RejectsShorterLog());
+    tuning("half-elects", "Treats half of the voters as a majority")
+        .add(new MutantRules.HalfElects());
+    tuning("counts-refusals", "Counts a denied vote as granted")
+        .add(onInput(Mutations::countsRejectedVotes));
+    tuning("counts-late-votes", "Counts votes from earlier terms")
+        .add(onInput(Mutations::countsLateVotes));
+    tuning("counts-votes-twice", "Counts a duplicate vote twice")
+        .add(with(Mutations.CountsVotesTwice::new));
+    tuning("ignores-later-terms", "Stays leader after seeing a later term")
+        .add(onInput(ElectionMutations::ignoresLaterTerms));
+    tuning("adopts-term-late", "Rejects entries before checking their term")
+        .add(with(ElectionMutations.AdoptsTermLate::new));
+    tuning("speaks-in-later-term", "Sends heartbeats with its new term after being deposed")
+        .add(with(Mutations.HeartbeatsAfterDeposed::new));
+    tuning("restarts-timer-always", "Resets its election timer on any message")
+        .add(ElectionMutations.restartingTimerAlways());
+    tuning("same-timeout", "Does not randomize its election timeout")
+        .add(new MutantRules.FixedTimeout());
+    tuning("asks-one-by-one", "Requests votes sequentially")
+        .add(with(ElectionMutations.RequestsVotesSequentially::new));
+    tuning("no-pre-vote", "Deposes leaders that it cannot hear from")
+        .options("pre-vote=false", "check-quorum=false", "reads=index")
+        .add(RaftVariant.CORRECT);
+    tuning("no-check-quorum", "Stays leader without contact with a quorum")
+        .options("check-quorum=false", "reads=index")
+        .add(RaftVariant.CORRECT);
 
     // Logs
-    rules(
-        "no-previous-check",
-        "Does not check the term of the previous entry",
-        MutantRules.NO_PREVIOUS_CHECK);
-    replica(
-        "wrong-previous-term",
-        "Sends its current term as the previous entry's term",
-        with(Mutations.SendsWrongPreviousTerm::new));
-    rules("truncates-always", "Truncates its log without a conflict", MutantRules.TRUNCATES_ALWAYS);
-    rules("truncates-never", "Keeps conflicting entries", MutantRules.TRUNCATES_NEVER);
-    replica(
-        "takes-acceptance-for-all",
-        "Assumes that any acceptance covers its whole log",
-        with(Mutations.OverestimatesMatchIndex::new));
-    replica(
-        "counts-old-copies",
-        "Counts acknowledgments from an earlier term",
-        with(Mutations.CountsStaleAcks::new));
-    replica("log-not-stored", "Does not persist its log", with(Mutations.ForgetsLog::new));
-    replica(
-        "truncates-memory-only",
-        "Truncates its log in memory, but not on disk",
-        with((PersistentState stored) -> new Mutations.TruncatesMemoryOnly(last(stored))));
-    options("never-syncs", "Does not sync its writes", "fsync=never");
+    tuning("no-previous-check", "Does not check the term of the previous entry")
+        .add(new MutantRules.NoPreviousCheck());
+    tuning("wrong-previous-term", "Sends its current term as the previous entry's term")
+        .add(onEffect(Mutations::sendsWrongPreviousTerm));
+    tuning("truncates-always", "Truncates its log without a conflict")
+        .add(new MutantRules.TruncatesAlways());
+    tuning("truncates-never", "Keeps conflicting entries").add(new MutantRules.TruncatesNever());
+    tuning("takes-acceptance-for-all", "Assumes that any acceptance covers its whole log")
+        .add(onInput(Mutations::overestimatesMatchIndex));
+    tuning("counts-old-copies", "Counts acknowledgments from an earlier term")
+        .add(with(Mutations.CountsStaleAcks::new));
+    tuning("log-not-stored", "Does not persist its log").add(onEffect(Mutations::forgetsLog));
+    tuning("truncates-memory-only", "Truncates its log in memory, but not on disk")
+        .add(withStored(Mutations.TruncatesMemoryOnly::new));
+    tuning("never-syncs", "Does not sync its writes")
+        .options("fsync=never")
+        .add(RaftVariant.CORRECT);
 
     // Commitment
-    rules(
-        "commits-old-terms",
-        "Commits entries of earlier terms by counting replicas (Figure 8)",
-        MutantRules.COMMITS_OLD_TERMS);
-    rules("minority-commits", "Commits entries stored on a minority", MutantRules.MINORITY_COMMITS);
-    replica(
-        "commits-unverified",
-        "Adopts the leader's commit index without a log match",
-        withStatefulRules(MutantRules::commitsUnverified));
-    replica(
-        "counts-itself-early",
-        "Counts its own replica before it is durable",
-        MutantReplica.withEagerPersist());
-    replica("applies-twice", "Applies some entries twice", with(Mutations.AppliesTwice::new));
-    replica("skips-entries", "Skips some entries when applying", with(Mutations.SkipsEntries::new));
+    tuning("commits-old-terms", "Commits entries of earlier terms by counting replicas (Figure 8)")
+        .add(new MutantRules.CommitsOldTerms());
+    tuning("minority-commits", "Commits entries stored on a minority")
+        .add(new MutantRules.MinorityCommits());
+    tuning("commits-unverified", "Adopts the leader's commit index without a log match")
+        .add(withStatefulRules(MutantRules.CommitsUnverified::new));
+    tuning("counts-itself-early", "Counts its own replica before it is durable")
+        .add(MutantReplica.withEagerPersist());
+    tuning("applies-twice", "Applies some entries twice").add(onEffect(Mutations::appliesTwice));
+    tuning("skips-entries", "Skips some entries when applying")
+        .add(onEffect(Mutations::skipsEntries));
 
     // Reads
-    options("reads-locally", "Serves reads from local state", "reads=local");
-    replica(
-        "reads-at-once",
-        "Serves reads without confirming leadership",
-        with(Mutations.ServesReadsLocally::new));
-    rules(
-        "reads-early",
-        "Serves reads before committing an entry of its term",
-        MutantRules.READS_EARLY);
-    new Builder("long-lease", "Uses leases that are too long")
+    tuning("reads-locally", "Serves reads from local state")
+        .options("reads=local")
+        .add(RaftVariant.CORRECT);
+    tuning("reads-at-once", "Serves reads without confirming leadership")
+        .add(with(Mutations.ServesReadsLocally::new));
+    tuning("reads-early", "Serves reads before committing an entry of its term")
+        .add(new MutantRules.ReadsEarly());
+    tuning("long-lease", "Uses leases that are too long")
         .options("reads=lease", "check-quorum=true")
-        .add(RaftVariant.of(ReplicaFactory.withRules(MutantRules.LONG_LEASE)));
-    replica(
-        "takes-late-answers-for-new",
-        "Confirms reads with stale replies",
-        with(Mutations.TrustsStaleReplies::new));
+        .add(new MutantRules.LongLease());
+    tuning("takes-late-answers-for-new", "Confirms reads with stale replies")
+        .add(with(Mutations.TrustsStaleReplies::new));
 
     // Snapshots
-    replica(
-        "starts-without-snapshot",
-        "Starts with an empty state machine",
-        with(Mutations.ForgetsSnapshot::new));
-    rules(
-        "keeps-any-suffix",
-        "Keeps entries that conflict with a snapshot",
-        MutantRules.KEEPS_ANY_SUFFIX);
-    rules("drops-suffix", "Discards entries that follow a snapshot", MutantRules.DROPS_SUFFIX);
-    rules(
-        "takes-old-snapshots", "Installs outdated snapshots", MutantRules.INSTALLS_STALE_SNAPSHOTS);
+    tuning("starts-without-snapshot", "Starts with an empty state machine")
+        .add(with(Mutations.ForgetsSnapshot::new));
+    tuning("keeps-any-suffix", "Keeps entries that conflict with a snapshot")
+        .add(new MutantRules.KeepsAnySuffix());
+    tuning("drops-suffix", "Discards entries that follow a snapshot")
+        .add(new MutantRules.DropsSuffix());
+    tuning("takes-old-snapshots", "Installs outdated snapshots")
+        .add(new MutantRules.InstallsStaleSnapshots());
 
     // Membership
-    rules(
-        "new-cluster-elects",
-        "Is elected by the new configuration alone in joint consensus",
-        MutantRules.NEW_QUORUM_ELECTS);
-    rules(
-        "new-cluster-commits",
-        "Commits with the new configuration alone in joint consensus",
-        MutantRules.NEW_QUORUM_COMMITS);
-    rules("learners-count", "Counts learners toward the commit quorum", MutantRules.LEARNERS_COUNT);
+    tuning("new-cluster-elects", "Is elected by the new configuration alone in joint consensus")
+        .add(new MutantRules.NewQuorumElects());
+    tuning("new-cluster-commits", "Commits with the new configuration alone in joint consensus")
+        .add(new MutantRules.NewQuorumCommits());
+    tuning("learners-count", "Counts learners toward the commit quorum")
+        .add(new MutantRules.LearnersCount());
 
     // Sessions
-    sessions(
-        "executes-every-copy", "Executes retried requests again", MutantSessions::withoutMemory);
-    sessions(
-        "sessions-not-in-snapshots",
-        "Omits sessions from snapshots",
-        MutantSessions::withMemoryOutsideSnapshots);
-    replica(
-        "waits-for-index",
-        "Matches results to requests by index alone",
-        with(Mutations.MatchesRequestsByIndex::new));
+    tuning("executes-every-copy", "Executes retried requests again")
+        .addSessions(store -> new MutantSessions(store, false));
+    tuning("sessions-not-in-snapshots", "Omits sessions from snapshots")
+        .addSessions(store -> new MutantSessions(store, true));
+    tuning("waits-for-index", "Matches results to requests by index alone")
+        .add(with(Mutations.MatchesRequestsByIndex::new));
 
     // Held out
     heldOut("votes-by-stored-log", "Ignores unsynced entries when voting")
@@ -247,16 +191,15 @@ public record Mutant(
     heldOut("denies-open-requests", "Reports pending requests as failed when it is deposed")
         .add(onEffect(HeldOutMutations::reportsIndeterminateAsFailed));
     heldOut("executes-late-copies", "Executes a request again once its response is evicted")
-        .add(sessionsWith(HeldOutSessions.Bug.LATE_COPIES));
+        .addSessions(store -> new HeldOutSessions(store, HeldOutSessions.Bug.LATE_COPIES));
     heldOut("reuses-session-numbers", "Reuses session IDs after restoring a snapshot")
-        .add(sessionsWith(HeldOutSessions.Bug.REUSED_NUMBERS));
+        .addSessions(store -> new HeldOutSessions(store, HeldOutSessions.Bug.REUSED_NUMBERS));
 
     // Correct variants
-    correct("votes-once", "Does not repeat a vote").add(rule(MutantRules.VOTES_ONCE));
-    correct("sends-twice", "Sends each message twice")
-        .add(variant(with(Mutations.SendsTwice::new)));
+    correct("votes-once", "Does not repeat a vote").add(new MutantRules.VotesOnce());
+    correct("sends-twice", "Sends each message twice").add(onEffect(Mutations::sendsTwice));
     correct("goes-back-by-one", "Backs up by one entry per rejection")
-        .add(rule(MutantRules.DECREMENTS_NEXT_INDEX));
+        .add(new MutantRules.DecrementsNextIndex());
     correct("reads-through-the-log", "Appends an entry for each read")
         .options("reads=log")
         .add(RaftVariant.CORRECT);
@@ -284,76 +227,40 @@ public record Mutant(
     return kind == Kind.CORRECT;
   }
 
-  /// Collects the properties of a mutant.
-  private static final class Builder {
-    private final String name;
-    private final String description;
-    private List<String> options = List.of();
-    private Kind kind = Kind.TUNING;
-
-    private Builder(String name, String description) {
-      this.name = name;
-      this.description = description;
-    }
+  /// A mutant that lacks only its implementation.
+  private record Builder(Kind kind, String name, String description, List<String> required) {
 
     Builder options(String... values) {
-      options = List.of(values);
-      return this;
+      return new Builder(kind, name, description, List.of(values));
+    }
+
+    void add(Rules rules) {
+      add(ReplicaFactory.withRules(rules));
     }
 
     void add(ReplicaFactory replicas) {
-      add(variant(replicas));
+      add(RaftVariant.of(replicas));
     }
 
     void add(RaftVariant variant) {
-      ALL.add(new Mutant(name, description, options, variant, kind));
+      ALL.add(new Mutant(name, description, required, variant, kind));
+    }
+
+    void addSessions(UnaryOperator<StateMachine> sessions) {
+      add(new RaftVariant(ReplicaFactory.RAFT, sessions));
     }
   }
 
-  private static Builder correct(String name, String description) {
-    Builder builder = new Builder(name, description);
-    builder.kind = Kind.CORRECT;
-    return builder;
+  private static Builder tuning(String name, String description) {
+    return new Builder(Kind.TUNING, name, description, List.of());
   }
 
   private static Builder heldOut(String name, String description) {
-    Builder builder = new Builder(name, description);
-    builder.kind = Kind.HELD_OUT;
-    return builder;
+    return new Builder(Kind.HELD_OUT, name, description, List.of());
   }
 
-  private static RaftVariant sessionsWith(HeldOutSessions.Bug bug) {
-    return new RaftVariant(ReplicaFactory.RAFT, delegate -> new HeldOutSessions(delegate, bug));
-  }
-
-  private static RaftVariant rule(Rules rules) {
-    return variant(ReplicaFactory.withRules(rules));
-  }
-
-  private static RaftVariant variant(ReplicaFactory replicas) {
-    return RaftVariant.of(replicas);
-  }
-
-  private static void rules(String name, String description, Rules rules) {
-    new Builder(name, description).add(rule(rules));
-  }
-
-  private static void replica(String name, String description, ReplicaFactory replicas) {
-    new Builder(name, description).add(variant(replicas));
-  }
-
-  private static void options(String name, String description, String... options) {
-    new Builder(name, description).options(options).add(RaftVariant.CORRECT);
-  }
-
-  private static void sessions(
-      String name, String description, UnaryOperator<StateMachine> sessions) {
-    new Builder(name, description).add(new RaftVariant(ReplicaFactory.RAFT, sessions));
-  }
-
-  private static long last(PersistentState stored) {
-    List<Entry> entries = stored.entries();
-    return entries.isEmpty() ? stored.snapshot().last().index() : entries.getLast().index();
+  private static Builder correct(String name, String description) {
+    return new Builder(Kind.CORRECT, name, description, List.of());
   }
 
   /// Returns all mutants, including the correct variants.

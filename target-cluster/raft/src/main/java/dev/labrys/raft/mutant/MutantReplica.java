@@ -13,8 +13,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// A correct replica wrapped in a planted bug that rewrites its inputs and effects.
 final class MutantReplica implements Replica {
@@ -53,22 +56,42 @@ final class MutantReplica implements Replica {
 
     @Override
     default List<Effect> rewriteEffects(Input input, List<Effect> effects, Replica raft) {
-      List<Effect> rewritten = new ArrayList<>();
-      effects.forEach(effect -> rewritten.addAll(rewrite(effect, raft)));
-      return rewritten;
+      return effects.stream().flatMap(effect -> rewrite(effect, raft).stream()).toList();
     }
   }
 
   /// Returns a factory for replicas with a mutation.
   static ReplicaFactory with(Supplier<Mutation> mutations) {
-    return with(_ -> mutations.get());
+    return withStored(_ -> mutations.get());
   }
 
   /// Returns a factory for replicas with a mutation that depends on the stored state.
-  static ReplicaFactory with(Function<PersistentState, Mutation> mutations) {
+  static ReplicaFactory withStored(Function<PersistentState, Mutation> mutations) {
     return (id, options, stored, random) ->
         new MutantReplica(
             ReplicaFactory.RAFT.open(id, options, stored, random), mutations.apply(stored));
+  }
+
+  /// Returns a factory for replicas whose inputs are rewritten.
+  static ReplicaFactory onInput(BiFunction<Input, Replica, Input> bug) {
+    return with(() ->
+        new Mutation() {
+          @Override
+          public Input rewriteInput(Input input, Replica raft) {
+            return bug.apply(input, raft);
+          }
+        });
+  }
+
+  /// Returns a factory for replicas whose effects are rewritten.
+  static ReplicaFactory onEffect(EffectMutation bug) {
+    return with(() -> bug);
+  }
+
+  /// Returns a factory for replicas whose stored state is rewritten at startup.
+  static ReplicaFactory onRecovery(UnaryOperator<PersistentState> bug) {
+    return (id, options, stored, random) ->
+        ReplicaFactory.RAFT.open(id, options, bug.apply(stored), random);
   }
 
   /// Returns a factory for replicas with stateful rules.
@@ -81,6 +104,11 @@ final class MutantReplica implements Replica {
   static ReplicaFactory withEagerPersist() {
     return (id, options, stored, random) ->
         new EagerPersist(ReplicaFactory.RAFT.open(id, options, stored, random));
+  }
+
+  /// Returns `effects` followed by `more`.
+  static List<Effect> append(List<Effect> effects, List<? extends Effect> more) {
+    return Stream.concat(effects.stream(), more.stream()).toList();
   }
 
   /// Confirms writes before the disk does.

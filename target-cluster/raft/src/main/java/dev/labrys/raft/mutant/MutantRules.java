@@ -23,239 +23,215 @@ final class MutantRules {
   private MutantRules() {}
 
   /// Grants any number of votes per term.
-  static final Rules VOTES_TWICE =
-      new Rules() {
-        @Override
-        public boolean grantsVote(
-            HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
-          return candidateLast.compareTo(myLast) >= 0;
-        }
-      };
+  record VotesTwice() implements Rules {
+    @Override
+    public boolean grantsVote(
+        HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
+      return candidateLast.compareTo(myLast) >= 0;
+    }
+  }
 
   /// Votes for candidates whose logs are not up to date.
-  static final Rules NO_UP_TO_DATE_CHECK =
-      new Rules() {
-        @Override
-        public boolean grantsVote(
-            HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
-          return state.votedFor().equals(ServerId.NONE) || state.votedFor().equals(candidate);
-        }
-      };
+  record NoUpToDateCheck() implements Rules {
+    @Override
+    public boolean grantsVote(
+        HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
+      return state.votedFor().equals(ServerId.NONE) || state.votedFor().equals(candidate);
+    }
+  }
 
   /// Compares logs by length alone.
-  static final Rules LONGEST_LOG_WINS =
-      new Rules() {
-        @Override
-        public boolean grantsVote(
-            HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
-          boolean canVote =
-              state.votedFor().equals(ServerId.NONE) || state.votedFor().equals(candidate);
-          return canVote && candidateLast.index() >= myLast.index();
-        }
-      };
+  record LongestLogWins() implements Rules {
+    @Override
+    public boolean grantsVote(
+        HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
+      boolean canVote =
+          state.votedFor().equals(ServerId.NONE) || state.votedFor().equals(candidate);
+      return canVote && candidateLast.index() >= myLast.index();
+    }
+  }
 
   /// Rejects a candidate with a later last term if its log is shorter.
-  static final Rules REJECTS_SHORTER_LOG =
-      new Rules() {
-        @Override
-        public boolean grantsVote(
-            HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
-          return RAFT.grantsVote(state, myLast, candidate, candidateLast)
-              && candidateLast.index() >= myLast.index();
-        }
-      };
+  record RejectsShorterLog() implements Rules {
+    @Override
+    public boolean grantsVote(
+        HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
+      return RAFT.grantsVote(state, myLast, candidate, candidateLast)
+          && candidateLast.index() >= myLast.index();
+    }
+  }
 
   /// Treats half of the voters as a majority.
-  static final Rules HALF_ELECTS =
-      new Rules() {
-        @Override
-        public boolean isElected(Configuration configuration, Predicate<ServerId> hasVotedForMe) {
-          long votes = configuration.voters().stream().filter(hasVotedForMe).count();
-          return 2 * votes >= configuration.voters().size();
-        }
-      };
+  record HalfElects() implements Rules {
+    @Override
+    public boolean isElected(Configuration configuration, Predicate<ServerId> hasVotedForMe) {
+      long votes = configuration.voters().stream().filter(hasVotedForMe).count();
+      return 2 * votes >= configuration.voters().size();
+    }
+  }
 
   /// During joint consensus, wins an election with a quorum of only the new configuration.
-  static final Rules NEW_QUORUM_ELECTS =
-      new Rules() {
-        @Override
-        public boolean isElected(Configuration configuration, Predicate<ServerId> hasVotedForMe) {
-          return RAFT.isElected(withoutOutgoing(configuration), hasVotedForMe);
-        }
-      };
+  record NewQuorumElects() implements Rules {
+    @Override
+    public boolean isElected(Configuration configuration, Predicate<ServerId> hasVotedForMe) {
+      return RAFT.isElected(withoutOutgoing(configuration), hasVotedForMe);
+    }
+  }
 
   /// During joint consensus, commits with a quorum of the new configuration alone.
-  static final Rules NEW_QUORUM_COMMITS =
-      new Rules() {
-        @Override
-        public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
-          return RAFT.replicated(withoutOutgoing(configuration), matchIndex);
-        }
-      };
+  record NewQuorumCommits() implements Rules {
+    @Override
+    public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
+      return RAFT.replicated(withoutOutgoing(configuration), matchIndex);
+    }
+  }
 
   private static Configuration withoutOutgoing(Configuration configuration) {
     return new Configuration(configuration.voters(), List.of(), configuration.learners());
   }
 
   /// Counts learners toward the commit quorum.
-  static final Rules LEARNERS_COUNT =
-      new Rules() {
-        @Override
-        public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
-          List<ServerId> all = new ArrayList<>(configuration.voters());
-          all.addAll(configuration.learners());
-          return RAFT.replicated(
-              new Configuration(all, configuration.outgoing(), List.of()), matchIndex);
-        }
-      };
+  record LearnersCount() implements Rules {
+    @Override
+    public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
+      List<ServerId> all = new ArrayList<>(configuration.voters());
+      all.addAll(configuration.learners());
+      return RAFT.replicated(
+          new Configuration(all, configuration.outgoing(), List.of()), matchIndex);
+    }
+  }
 
   /// Commits with one server fewer than a majority.
-  static final Rules MINORITY_COMMITS =
-      new Rules() {
-        @Override
-        public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
-          List<Long> indices =
-              configuration.members().stream()
-                  .filter(configuration::isVoter)
-                  .map(matchIndex::applyAsLong)
-                  .sorted(Comparator.reverseOrder())
-                  .toList();
-          return indices.isEmpty() ? 0 : indices.get(Math.max(0, indices.size() / 2 - 1));
-        }
-      };
+  record MinorityCommits() implements Rules {
+    @Override
+    public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
+      List<Long> indices =
+          configuration.members().stream()
+              .filter(configuration::isVoter)
+              .map(matchIndex::applyAsLong)
+              .sorted(Comparator.reverseOrder())
+              .toList();
+      return indices.isEmpty() ? 0 : indices.get(Math.max(0, indices.size() / 2 - 1));
+    }
+  }
 
   /// Does not check the term of the previous entry.
-  static final Rules NO_PREVIOUS_CHECK =
-      new Rules() {
-        @Override
-        public boolean hasPrevious(LogView log, LogPosition previous) {
-          return previous.index() <= log.last().index();
-        }
-      };
+  record NoPreviousCheck() implements Rules {
+    @Override
+    public boolean hasPrevious(LogView log, LogPosition previous) {
+      return previous.index() <= log.last().index();
+    }
+  }
 
   /// Rewrites every entry that it receives, and so truncates entries from a later message.
-  static final Rules TRUNCATES_ALWAYS =
-      new Rules() {
-        @Override
-        public long firstToWrite(LogView log, List<Entry> entries) {
-          for (Entry entry : entries) {
-            if (entry.index() > log.snapshot().index()) {
-              return entry.index();
-            }
-          }
-          return RAFT.firstToWrite(log, entries);
+  record TruncatesAlways() implements Rules {
+    @Override
+    public long firstToWrite(LogView log, List<Entry> entries) {
+      for (Entry entry : entries) {
+        if (entry.index() > log.snapshot().index()) {
+          return entry.index();
         }
-      };
+      }
+      return RAFT.firstToWrite(log, entries);
+    }
+  }
 
   /// Never truncates its log, even on a conflict.
-  static final Rules TRUNCATES_NEVER =
-      new Rules() {
-        @Override
-        public long firstToWrite(LogView log, List<Entry> entries) {
-          return log.last().index() + 1;
-        }
-      };
+  record TruncatesNever() implements Rules {
+    @Override
+    public long firstToWrite(LogView log, List<Entry> entries) {
+      return log.last().index() + 1;
+    }
+  }
 
   /// Commits entries of earlier terms by counting replicas (Figure 8).
-  static final Rules COMMITS_OLD_TERMS =
-      new Rules() {
-        @Override
-        public long leaderCommit(long commitIndex, long replicated, LogView log, long term) {
-          return Math.max(commitIndex, replicated);
-        }
-      };
+  record CommitsOldTerms() implements Rules {
+    @Override
+    public long leaderCommit(long commitIndex, long replicated, LogView log, long term) {
+      return Math.max(commitIndex, replicated);
+    }
+  }
 
   /// Adopts the leader's commit index without checking that the logs match up to it. The instance
   /// is stateful and serves a single server.
-  static Rules commitsUnverified() {
-    return new Rules() {
-      private Optional<LogView> ownLog = Optional.empty();
+  static final class CommitsUnverified implements Rules {
+    private Optional<LogView> ownLog = Optional.empty();
 
-      @Override
-      public boolean hasPrevious(LogView log, LogPosition previous) {
-        ownLog = Optional.of(log);
-        return RAFT.hasPrevious(log, previous);
-      }
+    @Override
+    public boolean hasPrevious(LogView log, LogPosition previous) {
+      ownLog = Optional.of(log);
+      return RAFT.hasPrevious(log, previous);
+    }
 
-      @Override
-      public long followerCommit(long commitIndex, Message.AppendEntries message) {
-        long last = ownLog.map(log -> log.last().index()).orElse(0L);
-        return Math.max(commitIndex, Math.min(message.commitIndex(), last));
-      }
-    };
+    @Override
+    public long followerCommit(long commitIndex, Message.AppendEntries message) {
+      long last = ownLog.map(log -> log.last().index()).orElse(0L);
+      return Math.max(commitIndex, Math.min(message.commitIndex(), last));
+    }
   }
 
   /// Retains the entries after a snapshot even if they conflict with it.
-  static final Rules KEEPS_ANY_SUFFIX =
-      new Rules() {
-        @Override
-        public boolean keepsSuffix(LogView log, LogPosition snapshot) {
-          return snapshot.index() <= log.last().index()
-              && snapshot.index() >= log.snapshot().index();
-        }
-      };
+  record KeepsAnySuffix() implements Rules {
+    @Override
+    public boolean keepsSuffix(LogView log, LogPosition snapshot) {
+      return snapshot.index() <= log.last().index() && snapshot.index() >= log.snapshot().index();
+    }
+  }
 
   /// Discards the entries after a snapshot even if they match it.
-  static final Rules DROPS_SUFFIX =
-      new Rules() {
-        @Override
-        public boolean keepsSuffix(LogView log, LogPosition snapshot) {
-          return false;
-        }
-      };
+  record DropsSuffix() implements Rules {
+    @Override
+    public boolean keepsSuffix(LogView log, LogPosition snapshot) {
+      return false;
+    }
+  }
 
   /// As a new leader, serves reads before its commit index is up to date.
-  static final Rules READS_EARLY =
-      new Rules() {
-        @Override
-        public boolean hasCommittedInCurrentTerm(LogView log, long commitIndex, long term) {
-          return true;
-        }
-      };
+  record ReadsEarly() implements Rules {
+    @Override
+    public boolean hasCommittedInCurrentTerm(LogView log, long commitIndex, long term) {
+      return true;
+    }
+  }
 
   /// Uses leases that outlast the election timeout.
-  static final Rules LONG_LEASE =
-      new Rules() {
-        @Override
-        public long leaseNanos(RaftOptions options) {
-          return 4 * options.electionMaxNanos();
-        }
-      };
+  record LongLease() implements Rules {
+    @Override
+    public long leaseNanos(RaftOptions options) {
+      return 4 * options.electionMaxNanos();
+    }
+  }
 
   /// Uses a fixed election timeout.
-  static final Rules FIXED_TIMEOUT =
-      new Rules() {
-        @Override
-        public long electionTimeoutNanos(RaftOptions options, RandomGenerator random) {
-          return options.electionMinNanos();
-        }
-      };
+  record FixedTimeout() implements Rules {
+    @Override
+    public long electionTimeoutNanos(RaftOptions options, RandomGenerator random) {
+      return options.electionMinNanos();
+    }
+  }
 
   /// Installs any snapshot, even one that is older than its own state.
-  static final Rules INSTALLS_STALE_SNAPSHOTS =
-      new Rules() {
-        @Override
-        public boolean installsSnapshot(long commitIndex, LogPosition snapshot) {
-          return true;
-        }
-      };
+  record InstallsStaleSnapshots() implements Rules {
+    @Override
+    public boolean installsSnapshot(long commitIndex, LogPosition snapshot) {
+      return true;
+    }
+  }
 
   /// Decrements the next index by one per rejection.
-  static final Rules DECREMENTS_NEXT_INDEX =
-      new Rules() {
-        @Override
-        public long nextIndex(LogView log, long previousIndex, Message.Conflict conflict) {
-          return previousIndex;
-        }
-      };
+  record DecrementsNextIndex() implements Rules {
+    @Override
+    public long nextIndex(LogView log, long previousIndex, Message.Conflict conflict) {
+      return previousIndex;
+    }
+  }
 
   /// Does not repeat a granted vote. This is correct; it only costs the candidate another election.
-  static final Rules VOTES_ONCE =
-      new Rules() {
-        @Override
-        public boolean grantsVote(
-            HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
-          return state.votedFor().equals(ServerId.NONE) && candidateLast.compareTo(myLast) >= 0;
-        }
-      };
+  record VotesOnce() implements Rules {
+    @Override
+    public boolean grantsVote(
+        HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {
+      return state.votedFor().equals(ServerId.NONE) && candidateLast.compareTo(myLast) >= 0;
+    }
+  }
 }

@@ -11,47 +11,30 @@ import java.util.Map;
 /// A session layer that fails to execute commands exactly once.
 final class MutantSessions implements StateMachine {
   private final StateMachine delegate;
-  private final Memory memory;
+  private final boolean remembers;
   private final Map<String, Bytes> responses = new HashMap<>();
 
-  /// How long executed requests are remembered.
-  enum Memory {
-    NOTHING,
-    UNTIL_RESTORED
-  }
-
-  private MutantSessions(StateMachine delegate, Memory memory) {
+  /// @param remembers whether requests are remembered until a snapshot is restored, or not at all
+  MutantSessions(StateMachine delegate, boolean remembers) {
     this.delegate = delegate;
-    this.memory = memory;
-  }
-
-  /// Returns a session layer that executes every retry again.
-  static StateMachine withoutMemory(StateMachine delegate) {
-    return new MutantSessions(delegate, Memory.NOTHING);
-  }
-
-  /// Returns a session layer whose snapshots omit the sessions.
-  static StateMachine withMemoryOutsideSnapshots(StateMachine delegate) {
-    return new MutantSessions(delegate, Memory.UNTIL_RESTORED);
+    this.remembers = remembers;
   }
 
   @Override
   public Bytes apply(long index, Bytes command) {
-    SessionResponse answer =
-        switch (parse(command)) {
-          case SessionCommand.Open _ -> new SessionResponse.Opened(index);
-          case SessionCommand.Close _ -> new SessionResponse.Closed();
-          case SessionCommand.Unprotected(Bytes unprotected) ->
-              new SessionResponse.Executed(delegate.apply(index, unprotected));
-          case SessionCommand.Request request -> execute(index, request);
-        };
-    return answer.toBytes();
+    return switch (parse(command)) {
+      case SessionCommand.Open _ -> new SessionResponse.Opened(index).toBytes();
+      case SessionCommand.Close _ -> new SessionResponse.Closed().toBytes();
+      case SessionCommand.Unprotected(Bytes unprotected) ->
+          new SessionResponse.Executed(delegate.apply(index, unprotected)).toBytes();
+      case SessionCommand.Request request -> execute(index, request).toBytes();
+    };
   }
 
   private SessionResponse execute(long index, SessionCommand.Request request) {
     String name = request.session() + "/" + request.number();
     Bytes cached = responses.get(name);
-    if (cached != null && memory == Memory.UNTIL_RESTORED) {
+    if (cached != null && remembers) {
       return new SessionResponse.Executed(cached);
     }
     Bytes answer = delegate.apply(index, request.command());

@@ -1,5 +1,7 @@
 package dev.labrys.raft.mutant;
 
+import static dev.labrys.raft.mutant.MutantReplica.append;
+
 import dev.labrys.raft.Bytes;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
@@ -8,6 +10,7 @@ import dev.labrys.raft.HardState;
 import dev.labrys.raft.Input;
 import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.Message;
+import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.Replica;
 import dev.labrys.raft.RequestId;
 import dev.labrys.raft.Response;
@@ -24,47 +27,34 @@ final class Mutations {
   private Mutations() {}
 
   /// Stores the term, but not the vote.
-  record ForgetsVote() implements MutantReplica.EffectMutation {
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.Persist(HardState state, List<Entry> entries)
-          ? List.of(new Effect.Persist(new HardState(state.term(), ServerId.NONE), entries))
-          : List.of(effect);
-    }
+  static List<Effect> forgetsVote(Effect effect, Replica raft) {
+    return effect instanceof Effect.Persist(HardState state, List<Entry> entries)
+        ? List.of(new Effect.Persist(new HardState(state.term(), ServerId.NONE), entries))
+        : List.of(effect);
   }
 
   /// Stores entries, but neither term nor vote.
-  static final class ForgetsTerm implements MutantReplica.EffectMutation {
-    private final HardState initial;
-
-    ForgetsTerm(HardState initial) {
-      this.initial = initial;
-    }
-
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.Persist(HardState _, List<Entry> entries)
-          ? List.of(new Effect.Persist(initial, entries))
-          : List.of(effect);
-    }
+  static MutantReplica.EffectMutation forgetsTerm(PersistentState stored) {
+    return (effect, _) ->
+        effect instanceof Effect.Persist(HardState _, List<Entry> entries)
+            ? List.of(new Effect.Persist(stored.state(), entries))
+            : List.of(effect);
   }
 
   /// Stores term and vote, but no entries.
-  record ForgetsLog() implements MutantReplica.EffectMutation {
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.Persist(HardState state, List<Entry> _)
-          ? List.of(new Effect.Persist(state, List.of()))
-          : List.of(effect);
-    }
+  static List<Effect> forgetsLog(Effect effect, Replica raft) {
+    return effect instanceof Effect.Persist(HardState state, List<Entry> _)
+        ? List.of(new Effect.Persist(state, List.of()))
+        : List.of(effect);
   }
 
   /// Truncates its log in memory, but only ever appends on disk.
   static final class TruncatesMemoryOnly implements MutantReplica.EffectMutation {
     private long lastStored;
 
-    TruncatesMemoryOnly(long lastStored) {
-      this.lastStored = lastStored;
+    TruncatesMemoryOnly(PersistentState stored) {
+      List<Entry> entries = stored.entries();
+      lastStored = entries.isEmpty() ? stored.snapshot().last().index() : entries.getLast().index();
     }
 
     @Override
@@ -92,29 +82,22 @@ final class Mutations {
   }
 
   /// Counts every vote reply as a granted vote.
-  record CountsRejectedVotes() implements MutantReplica.Mutation {
-    @Override
-    public Input rewriteInput(Input input, Replica raft) {
-      return input instanceof Input.Received(ServerId from, Message.VoteReply reply)
-          ? new Input.Received(
-              from,
-              new Message.VoteReply(reply.term(), reply.requestTerm(), reply.campaign(), true))
-          : input;
-    }
+  static Input countsRejectedVotes(Input input, Replica raft) {
+    return input instanceof Input.Received(ServerId from, Message.VoteReply reply)
+        ? new Input.Received(
+            from, new Message.VoteReply(reply.term(), reply.requestTerm(), reply.campaign(), true))
+        : input;
   }
 
   /// Counts votes from earlier terms toward the current election.
-  record CountsLateVotes() implements MutantReplica.Mutation {
-    @Override
-    public Input rewriteInput(Input input, Replica raft) {
-      long term = raft.status().term();
-      return input instanceof Input.Received(ServerId from, Message.VoteReply reply)
-              && reply.campaign() != Message.Campaign.PRE_VOTE
-              && reply.requestTerm() < term
-          ? new Input.Received(
-              from, new Message.VoteReply(term, term, reply.campaign(), reply.isGranted()))
-          : input;
-    }
+  static Input countsLateVotes(Input input, Replica raft) {
+    long term = raft.status().term();
+    return input instanceof Input.Received(ServerId from, Message.VoteReply reply)
+            && reply.campaign() != Message.Campaign.PRE_VOTE
+            && reply.requestTerm() < term
+        ? new Input.Received(
+            from, new Message.VoteReply(term, term, reply.campaign(), reply.isGranted()))
+        : input;
   }
 
   /// Counts a duplicate vote as a vote from another server.
@@ -140,16 +123,13 @@ final class Mutations {
   }
 
   /// Assumes that a follower that accepts any message has the whole log.
-  record OverestimatesMatchIndex() implements MutantReplica.Mutation {
-    @Override
-    public Input rewriteInput(Input input, Replica raft) {
-      return input instanceof Input.Received(ServerId from, Message.AppendAccepted reply)
-              && raft.status().role() == Status.RoleName.LEADER
-          ? new Input.Received(
-              from,
-              new Message.AppendAccepted(reply.term(), reply.round(), raft.log().last().index()))
-          : input;
-    }
+  static Input overestimatesMatchIndex(Input input, Replica raft) {
+    return input instanceof Input.Received(ServerId from, Message.AppendAccepted reply)
+            && raft.status().role() == Status.RoleName.LEADER
+        ? new Input.Received(
+            from,
+            new Message.AppendAccepted(reply.term(), reply.round(), raft.log().last().index()))
+        : input;
   }
 
   /// Treats every reply as a reply to the latest message, no matter how old it is.
@@ -213,25 +193,19 @@ final class Mutations {
   }
 
   /// Occasionally applies an entry twice.
-  record AppliesTwice() implements MutantReplica.EffectMutation {
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.Apply(Entry entry, RequestId _) && entry.index() % 50 == 0
-          ? List.of(effect, new Effect.Apply(entry, RequestId.NONE))
-          : List.of(effect);
-    }
+  static List<Effect> appliesTwice(Effect effect, Replica raft) {
+    return effect instanceof Effect.Apply(Entry entry, RequestId _) && entry.index() % 50 == 0
+        ? List.of(effect, new Effect.Apply(entry, RequestId.NONE))
+        : List.of(effect);
   }
 
   /// Occasionally skips an entry that no client is waiting for.
-  record SkipsEntries() implements MutantReplica.EffectMutation {
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.Apply(Entry entry, RequestId request)
-              && request.equals(RequestId.NONE)
-              && entry.index() % 50 == 0
-          ? List.of()
-          : List.of(effect);
-    }
+  static List<Effect> skipsEntries(Effect effect, Replica raft) {
+    return effect instanceof Effect.Apply(Entry entry, RequestId request)
+            && request.equals(RequestId.NONE)
+            && entry.index() % 50 == 0
+        ? List.of()
+        : List.of(effect);
   }
 
   /// Starts with an empty state machine instead of restoring the snapshot.
@@ -253,12 +227,9 @@ final class Mutations {
 
     @Override
     public List<Effect> rewriteEffects(Input input, List<Effect> effects, Replica raft) {
-      if (!(input instanceof Input.ReadRequested(RequestId request, Bytes query))) {
-        return effects;
-      }
-      List<Effect> rewritten = new ArrayList<>(effects);
-      rewritten.add(new Effect.Query(request, query));
-      return rewritten;
+      return input instanceof Input.ReadRequested(RequestId request, Bytes query)
+          ? append(effects, List.of(new Effect.Query(request, query)))
+          : effects;
     }
   }
 
@@ -294,22 +265,19 @@ final class Mutations {
   }
 
   /// Sends its current term as the term of the previous entry.
-  record SendsWrongPreviousTerm() implements MutantReplica.EffectMutation {
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.SendImmediately(ServerId to, Message.AppendEntries append)
-              && append.previous().index() > 0
-          ? List.of(
-              new Effect.SendImmediately(
-                  to,
-                  new Message.AppendEntries(
-                      append.term(),
-                      new LogPosition(append.previous().index(), append.term()),
-                      append.entries(),
-                      append.commitIndex(),
-                      append.round())))
-          : List.of(effect);
-    }
+  static List<Effect> sendsWrongPreviousTerm(Effect effect, Replica raft) {
+    return effect instanceof Effect.SendImmediately(ServerId to, Message.AppendEntries append)
+            && append.previous().index() > 0
+        ? List.of(
+            new Effect.SendImmediately(
+                to,
+                new Message.AppendEntries(
+                    append.term(),
+                    new LogPosition(append.previous().index(), append.term()),
+                    append.entries(),
+                    append.commitIndex(),
+                    append.round())))
+        : List.of(effect);
   }
 
   /// Counts acknowledgments from an earlier term, although the entries may have been overwritten
@@ -338,12 +306,9 @@ final class Mutations {
   }
 
   /// Sends every message twice, which is correct.
-  record SendsTwice() implements MutantReplica.EffectMutation {
-    @Override
-    public List<Effect> rewrite(Effect effect, Replica raft) {
-      return effect instanceof Effect.Send || effect instanceof Effect.SendImmediately
-          ? List.of(effect, effect)
-          : List.of(effect);
-    }
+  static List<Effect> sendsTwice(Effect effect, Replica raft) {
+    return effect instanceof Effect.Send || effect instanceof Effect.SendImmediately
+        ? List.of(effect, effect)
+        : List.of(effect);
   }
 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 
 /// A client's connection to one node, which carries one request at a time.
 final class ClientConnection implements AutoCloseable {
+  static final String PROTOCOL = "labrys-client 3";
+
   private final Connection connection;
   private long lastRequestId;
 
@@ -22,10 +24,7 @@ final class ClientConnection implements AutoCloseable {
       throws IOException {
     Connection connection = Connection.open(node, Connection.millisUntil(deadlineNanos));
     try {
-      connection.write(
-          Connection.HELLO,
-          new WireWriter(100).text(ClientService.PROTOCOL).text(cluster).toBytes());
-      connection.flush();
+      connection.send(Connection.HELLO, new WireWriter(100).text(PROTOCOL).text(cluster).toBytes());
       connection.readUntil(deadlineNanos);
       connection.read(Connection.WELCOME);
       return new ClientConnection(connection);
@@ -43,8 +42,7 @@ final class ClientConnection implements AutoCloseable {
     WireWriter body =
         new WireWriter(64).number(lastRequestId).number(Connection.millisUntil(deadlineNanos));
     request.write(body);
-    connection.write(Connection.MESSAGE, body.toBytes());
-    connection.flush();
+    connection.send(Connection.MESSAGE, body.toBytes());
     connection.readUntil(deadlineNanos);
     WireReader reply = connection.read(Connection.MESSAGE);
     try {

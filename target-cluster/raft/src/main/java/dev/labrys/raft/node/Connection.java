@@ -14,7 +14,6 @@ import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 
 /// A connection that carries frames. One thread may read while another writes.
 ///
@@ -129,11 +128,16 @@ final class Connection implements AutoCloseable {
     byte[] payload = new byte[1 + body.length()];
     payload[0] = (byte) kind;
     body.copyTo(payload, 1);
-    CRC32C checksum = new CRC32C();
-    checksum.update(payload);
+
     out.writeInt(payload.length);
-    out.writeInt((int) checksum.getValue());
+    out.writeInt(RecordFile.checksum(payload, 0, payload.length));
     out.write(payload);
+  }
+
+  /// Writes a frame and flushes it.
+  void send(int kind, Bytes body) throws IOException {
+    write(kind, body);
+    flush();
   }
 
   void flush() throws IOException {
@@ -143,8 +147,7 @@ final class Connection implements AutoCloseable {
   /// Sends the reason for closing the connection, on a best-effort basis.
   void refuse(String reason) {
     try {
-      write(REFUSED, Bytes.of(reason));
-      flush();
+      send(REFUSED, Bytes.of(reason));
     } catch (IOException _) {
       // The client has disconnected.
     }

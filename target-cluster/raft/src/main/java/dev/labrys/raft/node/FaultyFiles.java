@@ -4,16 +4,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 
 /// A file layer that injects disk faults.
 final class FaultyFiles implements FileLayer {
   private static final String INJECTED_FAULT_MESSAGE = " (injected fault)";
 
   private final FileLayer delegate;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition faultChanged = lock.newCondition();
+
   private volatile Fault fault = Fault.NONE;
 
   FaultyFiles(FileLayer delegate) {
@@ -41,14 +39,9 @@ final class FaultyFiles implements FileLayer {
   }
 
   /// Replaces the current fault, and wakes the threads blocked by the previous one.
-  void setFault(Fault newFault) {
-    lock.lock();
-    try {
-      fault = newFault;
-      faultChanged.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void setFault(Fault newFault) {
+    fault = newFault;
+    notifyAll();
   }
 
   private void beforeWrite() throws IOException {
@@ -59,15 +52,11 @@ final class FaultyFiles implements FileLayer {
     }
   }
 
-  private void beforeForce() throws IOException {
-    if (fault.equals(Fault.NONE)) {
-      return;
-    }
+  private synchronized void beforeForce() throws IOException {
     long startNanos = System.nanoTime();
-    lock.lock();
     try {
       for (long nanos = remainingNanos(startNanos); nanos > 0; nanos = remainingNanos(startNanos)) {
-        faultChanged.awaitNanos(nanos);
+        TimeUnit.NANOSECONDS.timedWait(this, nanos);
       }
       if (fault.kind() == Kind.FAILING) {
         throw new IOException("Input/output error" + INJECTED_FAULT_MESSAGE);
@@ -75,8 +64,6 @@ final class FaultyFiles implements FileLayer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted during a delayed sync", e);
-    } finally {
-      lock.unlock();
     }
   }
 

@@ -10,6 +10,9 @@ import dev.labrys.raft.Response;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.store.RaftVariant;
 import dev.labrys.raft.store.Store;
+import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.raft.wire.WireReader;
+import dev.labrys.raft.wire.WireWriter;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -150,7 +153,7 @@ final class Node implements AutoCloseable {
     executor.start();
     loop.start();
     peerPort.start(peers::serve);
-    clientPort.start(new ClientService(this));
+    clientPort.start(this::serve);
     return this;
   }
 
@@ -185,6 +188,30 @@ final class Node implements AutoCloseable {
     loop.execute(() -> shell.deliver(new Input.Received(from, message)));
   }
 
+  /// Handles the requests of a [ClientConnection], one at a time.
+  private void serve(Connection connection)
+      throws IOException, WireFormatException, InterruptedException {
+    WireReader hello = connection.read(Connection.HELLO);
+    String protocol = hello.text();
+    String cluster = hello.text();
+    if (!protocol.equals(ClientConnection.PROTOCOL) || !cluster.equals(options.cluster())) {
+      throw new IOException(
+          "the client uses protocol '%s' and cluster %s, but this server uses '%s' and cluster %s"
+              .formatted(protocol, cluster, ClientConnection.PROTOCOL, options.cluster()));
+    }
+    connection.send(Connection.WELCOME, Bytes.EMPTY);
+    for (long number = 1; ; number++) {
+      WireReader request = connection.read(Connection.MESSAGE);
+      if (request.number() != number) {
+        throw new IOException("expected request " + number);
+      }
+      long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(request.number());
+      WireWriter reply = new WireWriter(64).number(number);
+      call(NodeRequest.read(request), timeoutNanos).write(reply);
+      connection.send(Connection.MESSAGE, reply.toBytes());
+    }
+  }
+
   /// Handles a request and waits for the reply.
   ///
   /// @param timeoutNanos how long the client is willing to wait
@@ -203,27 +230,35 @@ final class Node implements AutoCloseable {
   }
 
   private void handle(NodeRequest request, CompletableFuture<NodeReply> reply) {
-    if (request instanceof NodeRequest.ForServer forServer) {
-      lastRequestId++;
-      RequestId id = new RequestId(lastRequestId);
-      pending.put(id, reply);
-      shell.deliverRequest(NodeRequest.input(forServer, id));
-      return;
-    }
-    if (!(request instanceof NodeRequest.Status)) {
-      log.event("asked", "for", request);
-    }
     switch (request) {
-      case NodeRequest.Status _ -> {
-        reply.complete(new NodeReply.Answered(shell.status().toBytes()));
-        return;
-      }
-      case NodeRequest.StallTimers(long nanos) -> shell.stallTimer(nanos);
-      case NodeRequest.DriftTimers(long millionths) -> shell.driftTimer(millionths);
-      case NodeRequest.SetDiskFault(FaultyFiles.Fault fault) -> files.setFault(fault);
-      case NodeRequest.ForServer _ ->
-          throw new IllegalStateException("Raft requests are handled above");
+      case NodeRequest.Command(Bytes command) ->
+          shell.deliverRequest(new Input.Proposed(register(reply), command));
+      case NodeRequest.Query(Bytes query) ->
+          shell.deliverRequest(new Input.ReadRequested(register(reply), query));
+      case NodeRequest.Membership(List<ServerId> voters) ->
+          shell.deliverRequest(new Input.MembershipRequested(register(reply), voters, List.of()));
+      case NodeRequest.Transfer(ServerId target) ->
+          shell.deliverRequest(new Input.TransferRequested(register(reply), target));
+      case NodeRequest.Status _ -> reply.complete(new NodeReply.Answered(shell.status().toBytes()));
+      case NodeRequest.StallTimers(long nanos) ->
+          inject(request, () -> shell.stallTimer(nanos), reply);
+      case NodeRequest.DriftTimers(long millionths) ->
+          inject(request, () -> shell.driftTimer(millionths), reply);
+      case NodeRequest.SetDiskFault(FaultyFiles.Fault fault) ->
+          inject(request, () -> files.setFault(fault), reply);
     }
+  }
+
+  /// Returns the ID by which Raft completes `reply`.
+  private RequestId register(CompletableFuture<NodeReply> reply) {
+    RequestId id = new RequestId(++lastRequestId);
+    pending.put(id, reply);
+    return id;
+  }
+
+  private void inject(NodeRequest request, Runnable fault, CompletableFuture<NodeReply> reply) {
+    log.event("asked", "for", request);
+    fault.run();
     reply.complete(DONE);
   }
 

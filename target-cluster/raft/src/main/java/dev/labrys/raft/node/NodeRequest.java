@@ -1,32 +1,26 @@
 package dev.labrys.raft.node;
 
 import dev.labrys.raft.Bytes;
-import dev.labrys.raft.Input;
-import dev.labrys.raft.RequestId;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.wire.WireFormatException;
 import dev.labrys.raft.wire.WireReader;
 import dev.labrys.raft.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /// A request to a node from a client or the test harness.
 sealed interface NodeRequest {
 
-  /// A request that is handled by Raft.
-  sealed interface ForServer extends NodeRequest {}
-
   /// Executes a state machine command.
-  record Command(Bytes command) implements ForServer {}
+  record Command(Bytes command) implements NodeRequest {}
 
   /// Queries the state machine.
-  record Query(Bytes query) implements ForServer {}
+  record Query(Bytes query) implements NodeRequest {}
 
   /// Changes the voters of the cluster.
-  record Membership(List<ServerId> voters) implements ForServer {}
+  record Membership(List<ServerId> voters) implements NodeRequest {}
 
   /// Transfers leadership to `target`.
-  record Transfer(ServerId target) implements ForServer {}
+  record Transfer(ServerId target) implements NodeRequest {}
 
   /// Requests the [ServerStatus].
   record Status() implements NodeRequest {}
@@ -39,17 +33,6 @@ sealed interface NodeRequest {
 
   /// Replaces the injected disk fault.
   record SetDiskFault(FaultyFiles.Fault fault) implements NodeRequest {}
-
-  /// Converts `request` to a Raft input.
-  static Input input(ForServer request, RequestId id) {
-    return switch (request) {
-      case Command(Bytes command) -> new Input.Proposed(id, command);
-      case Query(Bytes query) -> new Input.ReadRequested(id, query);
-      case Membership(List<ServerId> voters) ->
-          new Input.MembershipRequested(id, voters, List.of());
-      case Transfer(ServerId target) -> new Input.TransferRequested(id, target);
-    };
-  }
 
   /// Writes this request for [#read].
   default void write(WireWriter writer) {
@@ -75,13 +58,7 @@ sealed interface NodeRequest {
       // The command stays in the log, so it must not retain the whole receive buffer.
       case 1 -> new Command(reader.rest().compact());
       case 2 -> new Query(reader.rest());
-      case 3 -> {
-        List<ServerId> voters = new ArrayList<>();
-        for (int remaining = reader.count(); remaining > 0; remaining--) {
-          voters.add(server(reader));
-        }
-        yield new Membership(voters);
-      }
+      case 3 -> new Membership(reader.list(NodeRequest::server));
       case 4 -> new Transfer(server(reader));
       case 5 -> new Status();
       case 6 -> new StallTimers(reader.numberWithin(0, Long.MAX_VALUE));

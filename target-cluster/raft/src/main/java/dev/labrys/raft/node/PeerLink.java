@@ -60,8 +60,7 @@ final class PeerLink implements AutoCloseable {
   private void connect() {
     while (!Thread.currentThread().isInterrupted()) {
       try (Connection opened = Connection.open(address, CONNECT_TIMEOUT_MILLIS)) {
-        opened.write(Connection.HELLO, hello);
-        opened.flush();
+        opened.send(Connection.HELLO, hello);
         // Do not wait for the handshake response: the return path may be cut, and Raft tolerates
         // message loss.
         connection = opened;

@@ -71,15 +71,13 @@ final class Peers implements AutoCloseable {
   /// Receives messages from a server that has connected.
   void serve(Connection connection) throws IOException, WireFormatException {
     ServerId from = readHandshake(connection.read(Connection.HELLO));
-    connection.write(Connection.WELCOME, Bytes.EMPTY);
-    connection.flush();
+    connection.send(Connection.WELCOME, Bytes.EMPTY);
     while (true) {
       Connection.Frame frame = connection.read();
       if (frame.kind() == Connection.MESSAGE) {
         onMessage.accept(from, Wire.message(frame.body().rest()));
       } else {
-        connection.write(Connection.PONG, Bytes.EMPTY);
-        connection.flush();
+        connection.send(Connection.PONG, Bytes.EMPTY);
       }
     }
   }

@@ -1,9 +1,7 @@
 package dev.labrys.raft.node;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /// A file that consists of checksummed records.
@@ -31,10 +29,6 @@ enum RecordFile {
   /// Returns the name of the file in the folder.
   String fileName() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  static Optional<RecordFile> named(String fileName) {
-    return Arrays.stream(values()).filter(file -> file.fileName().equals(fileName)).findFirst();
   }
 
   static int checksum(byte[] bytes, int from, int length) {

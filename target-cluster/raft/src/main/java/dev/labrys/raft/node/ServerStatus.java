@@ -7,7 +7,6 @@ import dev.labrys.raft.Status;
 import dev.labrys.raft.wire.WireFormatException;
 import dev.labrys.raft.wire.WireReader;
 import dev.labrys.raft.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The status reported by a node.
@@ -69,25 +68,16 @@ public record ServerStatus(
   }
 
   static ServerStatus read(WireReader reader) throws WireFormatException {
-    boolean isLeader = reader.octet() == 1;
-    long[] numbers = new long[8];
-    for (int i = 0; i < numbers.length; i++) {
-      numbers[i] = reader.number();
-    }
-    List<Integer> voters = new ArrayList<>();
-    for (int remaining = reader.count(); remaining > 0; remaining--) {
-      voters.add((int) reader.number());
-    }
     return new ServerStatus(
-        isLeader,
-        numbers[0],
-        numbers[1],
-        numbers[2],
-        numbers[3],
-        numbers[4],
-        numbers[5],
-        numbers[6],
-        numbers[7],
-        voters);
+        reader.octet() == 1,
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.number(),
+        reader.list(voter -> (int) voter.number()));
   }
 }

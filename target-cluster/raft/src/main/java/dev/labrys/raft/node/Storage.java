@@ -75,16 +75,11 @@ final class Storage implements AutoCloseable {
   static Storage open(StorageFolder folder, Identity identity, Configuration initial)
       throws IOException, StorageException {
     Closeable lock = lock(folder);
-    boolean isOpen = false;
     try {
-      Storage storage =
-          new Storage(folder, lock, new StorageOpener(folder, identity).open(initial));
-      isOpen = true;
-      return storage;
-    } finally {
-      if (!isOpen) {
-        lock.close();
-      }
+      return new Storage(folder, lock, new StorageOpener(folder, identity).open(initial));
+    } catch (IOException | StorageException | RuntimeException | Error e) {
+      lock.close();
+      throw e;
     }
   }
 

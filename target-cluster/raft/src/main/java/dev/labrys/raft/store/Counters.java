@@ -8,12 +8,8 @@ import java.util.Map;
 
 /// The counters of a store, in the order in which they first changed from zero.
 final class Counters {
-  private final StoreLimits limits;
-  private final Map<String, Long> totals = new LinkedHashMap<>();
 
-  Counters(StoreLimits limits) {
-    this.limits = limits;
-  }
+  private final Map<String, Long> totals = new LinkedHashMap<>();
 
   long total(String counter) {
     return totals.getOrDefault(counter, 0L);
@@ -21,10 +17,11 @@ final class Counters {
 
   StepResult add(String counter, long delta) {
     long total = total(counter) + delta;
-    if (!hasCapacity(counter)) {
-      return new StepResult.Refused(StepResult.Reason.FULL);
+    if (total == 0) {
+      totals.remove(counter);
+    } else {
+      totals.put(counter, total);
     }
-    set(counter, total);
     return new StepResult.Found(Datum.of(total));
   }
 
@@ -32,24 +29,9 @@ final class Counters {
     if (total(from) < amount) {
       return new StepResult.Bool(false);
     }
-    if (!hasCapacity(to) || !hasCapacity(from)) {
-      return new StepResult.Refused(StepResult.Reason.FULL);
-    }
-    set(from, total(from) - amount);
-    set(to, total(to) + amount);
+    add(from, -amount);
+    add(to, amount);
     return new StepResult.Bool(true);
-  }
-
-  private boolean hasCapacity(String counter) {
-    return totals.size() < limits.items() || totals.containsKey(counter);
-  }
-
-  private void set(String counter, long total) {
-    if (total == 0) {
-      totals.remove(counter);
-    } else {
-      totals.put(counter, total);
-    }
   }
 
   void write(WireWriter writer) {
@@ -57,12 +39,9 @@ final class Counters {
     totals.forEach((counter, total) -> writer.text(counter).signed(total));
   }
 
-  static Counters read(StoreLimits limits, WireReader reader) throws WireFormatException {
-    Counters counters = new Counters(limits);
-    int count = reader.count();
-    for (int i = 0; i < count; i++) {
-      counters.totals.put(reader.text(), reader.signed());
+  void read(WireReader reader) throws WireFormatException {
+    for (int remaining = reader.count(); remaining > 0; remaining--) {
+      totals.put(reader.text(), reader.signed());
     }
-    return counters;
   }
 }

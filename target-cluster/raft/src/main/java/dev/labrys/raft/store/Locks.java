@@ -10,12 +10,8 @@ import java.util.Map;
 ///
 /// Released locks are kept, because their next token must be larger than their last.
 final class Locks {
-  private final StoreLimits limits;
-  private final Map<String, Lock> locks = new LinkedHashMap<>();
 
-  Locks(StoreLimits limits) {
-    this.limits = limits;
-  }
+  private final Map<String, Lock> locks = new LinkedHashMap<>();
 
   /// A lock that has been acquired before.
   ///
@@ -38,9 +34,7 @@ final class Locks {
   StepResult acquire(Command.Acquire acquire) {
     Lock lock = locks.getOrDefault(acquire.lock(), Lock.NEW);
     if (lock.holds() == 0) {
-      if (lock.equals(Lock.NEW) && locks.size() >= limits.items()) {
-        return new StepResult.Refused(StepResult.Reason.FULL);
-      }
+
       return grant(acquire.lock(), new Lock(acquire.owner(), 1, lock.token() + 1));
     }
     if (lock.isHeldBy(acquire.owner()) && acquire.reentrancy() == Command.Reentrancy.REENTRANT) {
@@ -69,17 +63,14 @@ final class Locks {
         writer.text(name).text(lock.owner()).number(lock.holds()).number(lock.token()));
   }
 
-  static Locks read(StoreLimits limits, WireReader reader) throws WireFormatException {
-    Locks locks = new Locks(limits);
-    int count = reader.count();
-    for (int i = 0; i < count; i++) {
-      locks.locks.put(
+  void read(WireReader reader) throws WireFormatException {
+    for (int remaining = reader.count(); remaining > 0; remaining--) {
+      locks.put(
           reader.text(),
           new Lock(
               reader.text(),
               reader.numberWithin(0, Long.MAX_VALUE),
               reader.numberWithin(1, Long.MAX_VALUE)));
     }
-    return locks;
   }
 }

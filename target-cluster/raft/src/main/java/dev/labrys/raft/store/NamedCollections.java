@@ -12,13 +12,12 @@ import java.util.function.Supplier;
 ///
 /// @param <C> the type of the collections
 final class NamedCollections<C extends Collection<Datum>> {
-  private final StoreLimits limits;
+
   private final Supplier<C> factory;
   private final C empty;
   private final Map<String, C> byName = new LinkedHashMap<>();
 
-  NamedCollections(StoreLimits limits, Supplier<C> factory) {
-    this.limits = limits;
+  NamedCollections(Supplier<C> factory) {
     this.factory = factory;
     this.empty = factory.get();
   }
@@ -28,20 +27,9 @@ final class NamedCollections<C extends Collection<Datum>> {
     return byName.getOrDefault(name, empty);
   }
 
-  /// Returns whether the collection named `name` can grow.
-  boolean hasRoom(String name) {
-    C found = byName.get(name);
-    return found == null ? byName.size() < limits.items() : found.size() < limits.items();
-  }
-
   /// Adds an element, and returns whether that changed the collection.
   boolean add(String name, Datum element) {
-    C found = byName.get(name);
-    if (found == null) {
-      found = factory.get();
-      byName.put(name, found);
-    }
-    return found.add(element.compact());
+    return byName.computeIfAbsent(name, _ -> factory.get()).add(element.compact());
   }
 
   /// Must be called after each removal from the collection named `name`.
@@ -59,17 +47,10 @@ final class NamedCollections<C extends Collection<Datum>> {
     });
   }
 
-  static <C extends Collection<Datum>> NamedCollections<C> read(
-      StoreLimits limits, Supplier<C> factory, WireReader reader) throws WireFormatException {
-    NamedCollections<C> collections = new NamedCollections<>(limits, factory);
-    int count = reader.count();
-    for (int i = 0; i < count; i++) {
+  void read(WireReader reader) throws WireFormatException {
+    for (int remaining = reader.count(); remaining > 0; remaining--) {
       String name = reader.text();
-      int size = reader.count();
-      for (int k = 0; k < size; k++) {
-        collections.add(name, Datum.read(reader));
-      }
+      reader.list(Datum::read).forEach(element -> add(name, element));
     }
-    return collections;
   }
 }

@@ -31,11 +31,6 @@ public final class Session {
     unanswered.remove(request.number());
   }
 
-  /// Returns the number of unanswered requests.
-  public int unanswered() {
-    return unanswered.size();
-  }
-
   /// Returns the command that closes the session.
   public SessionCommand.Close close() {
     return new SessionCommand.Close(id);

@@ -23,21 +23,15 @@ final class SessionCodec {
   private SessionCodec() {}
 
   static Bytes encode(SessionCommand command) {
-    return switch (command) {
-      case SessionCommand.Open _ -> new WireWriter(1).octet(OPEN).toBytes();
-      case SessionCommand.Close(long session) ->
-          new WireWriter(11).octet(CLOSE).number(session).toBytes();
-      case SessionCommand.Request(long session, long number, long lowestUnanswered, Bytes inner) ->
-          new WireWriter(16 + inner.length())
-              .octet(REQUEST)
-              .number(session)
-              .number(number)
-              .number(number - lowestUnanswered)
-              .rest(inner)
-              .toBytes();
-      case SessionCommand.Unprotected(Bytes inner) ->
-          new WireWriter(1 + inner.length()).octet(UNPROTECTED).rest(inner).toBytes();
-    };
+    WireWriter writer = new WireWriter(32);
+    switch (command) {
+      case SessionCommand.Open _ -> writer.octet(OPEN);
+      case SessionCommand.Close(long session) -> writer.octet(CLOSE).number(session);
+      case SessionCommand.Request(long session, long number, long lowest, Bytes inner) ->
+          writer.octet(REQUEST).number(session).number(number).number(number - lowest).rest(inner);
+      case SessionCommand.Unprotected(Bytes inner) -> writer.octet(UNPROTECTED).rest(inner);
+    }
+    return writer.toBytes();
   }
 
   static SessionCommand command(Bytes bytes) throws WireFormatException {
@@ -62,23 +56,21 @@ final class SessionCodec {
   }
 
   static Bytes encode(SessionResponse answer) {
-    return switch (answer) {
-      case SessionResponse.Opened(long session) ->
-          new WireWriter(11).octet(OPENED).number(session).toBytes();
-      case SessionResponse.Closed _ -> new WireWriter(1).octet(CLOSED).toBytes();
-      case SessionResponse.Executed(Bytes inner) ->
-          new WireWriter(1 + inner.length()).octet(EXECUTED).rest(inner).toBytes();
+    WireWriter writer = new WireWriter(16);
+    switch (answer) {
+      case SessionResponse.Opened(long session) -> writer.octet(OPENED).number(session);
+      case SessionResponse.Closed _ -> writer.octet(CLOSED);
+      case SessionResponse.Executed(Bytes inner) -> writer.octet(EXECUTED).rest(inner);
       case SessionResponse.Refused(SessionResponse.Reason reason) ->
-          new WireWriter(1)
-              .octet(
-                  switch (reason) {
-                    case MALFORMED -> MALFORMED;
-                    case EXPIRED -> EXPIRED;
-                    case ANSWERED -> ANSWERED;
-                    case TOO_MANY -> TOO_MANY;
-                  })
-              .toBytes();
-    };
+          writer.octet(
+              switch (reason) {
+                case MALFORMED -> MALFORMED;
+                case EXPIRED -> EXPIRED;
+                case ANSWERED -> ANSWERED;
+                case TOO_MANY -> TOO_MANY;
+              });
+    }
+    return writer.toBytes();
   }
 
   static SessionResponse decodeResponse(Bytes bytes) throws WireFormatException {

@@ -20,21 +20,14 @@ public sealed interface SessionResponse {
 
   /// The reason for a refusal.
   enum Reason {
-    MALFORMED("malformed or unsupported request"),
-    EXPIRED("unknown or expired session; open a new one"),
-    ANSWERED("the client has already acknowledged or abandoned this request"),
-    TOO_MANY("too many requests in flight; wait for some to complete");
-
-    private final String meaning;
-
-    Reason(String meaning) {
-      this.meaning = meaning;
-    }
-
-    /// Returns the description of this reason.
-    public String meaning() {
-      return meaning;
-    }
+    /// The request is malformed or unsupported.
+    MALFORMED,
+    /// The session is unknown or has expired.
+    EXPIRED,
+    /// The client has already acknowledged or abandoned the request.
+    ANSWERED,
+    /// Too many requests are in flight.
+    TOO_MANY
   }
 
   /// Encodes this response in the format returned by [Sessions].

@@ -94,13 +94,12 @@ public final class Sessions implements StateMachine {
   @Override
   public Bytes query(Bytes query) {
     try {
-      if (SessionCommand.of(query) instanceof SessionCommand.Unprotected(Bytes unprotected)) {
-        return new SessionResponse.Executed(delegate.query(unprotected)).toBytes();
-      }
+      return SessionCommand.of(query) instanceof SessionCommand.Unprotected(Bytes unprotected)
+          ? new SessionResponse.Executed(delegate.query(unprotected)).toBytes()
+          : refused(SessionResponse.Reason.MALFORMED);
     } catch (WireFormatException e) {
       return refused(SessionResponse.Reason.MALFORMED);
     }
-    return refused(SessionResponse.Reason.MALFORMED);
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.labrys.raft.Bytes;
 import dev.labrys.raft.wire.WireFormatException;
 import dev.labrys.raft.wire.WireReader;
 import dev.labrys.raft.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Encodes steps as a version byte, a type byte and the fields.
@@ -54,16 +53,12 @@ final class StepCodec {
 
   private static void write(Command command, WireWriter writer) {
     switch (command) {
-      case Command.Put(String register, Datum value) -> {
-        writer.octet(PUT).text(register);
-        value.write(writer);
-      }
+      case Command.Put(String register, Datum value) -> write(PUT, register, value, writer);
       case Command.Append(String register, Datum.Text suffix) ->
           writer.octet(APPEND).text(register).bytes(suffix.utf8());
       case Command.Delete(String register) -> writer.octet(DELETE).text(register);
       case Command.CompareAndSet(String register, Datum expected, Datum replacement) -> {
-        writer.octet(COMPARE_AND_SET).text(register);
-        expected.write(writer);
+        write(COMPARE_AND_SET, register, expected, writer);
         replacement.write(writer);
       }
       case Command.AppendItem(String list, Datum item) -> write(APPEND_ITEM, list, item, writer);
@@ -74,20 +69,10 @@ final class StepCodec {
       case Command.Remove(String set, Datum element) -> write(REMOVE, set, element, writer);
       case Command.Enqueue(String queue, Datum element) -> write(ENQUEUE, queue, element, writer);
       case Command.Dequeue(String queue, Command.End end) ->
-          writer
-              .octet(
-                  switch (end) {
-                    case OLDEST -> DEQUEUE_OLDEST;
-                    case NEWEST -> DEQUEUE_NEWEST;
-                  })
-              .text(queue);
+          writer.octet(end == Command.End.OLDEST ? DEQUEUE_OLDEST : DEQUEUE_NEWEST).text(queue);
       case Command.Acquire(String lock, String owner, Command.Reentrancy reentrancy) ->
           writer
-              .octet(
-                  switch (reentrancy) {
-                    case NON_REENTRANT -> ACQUIRE;
-                    case REENTRANT -> ACQUIRE_REENTRANT;
-                  })
+              .octet(reentrancy == Command.Reentrancy.REENTRANT ? ACQUIRE_REENTRANT : ACQUIRE)
               .text(lock)
               .text(owner);
       case Command.Release(String lock, String owner) ->
@@ -134,33 +119,23 @@ final class StepCodec {
     int position = reader.position();
     int kind = reader.octet();
     return switch (kind) {
-      case ALL_STEPS -> new Command.All(steps(reader));
-      case ALL_QUERIES -> new Query.All(queries(reader));
+      case ALL_STEPS -> new Command.All(reader.list(StepCodec::readPart));
+      case ALL_QUERIES -> new Query.All(reader.list(StepCodec::readQuery));
       default -> read(kind, position, reader);
     };
   }
 
-  private static List<Step> steps(WireReader reader) throws WireFormatException {
-    int count = reader.count();
-    List<Step> steps = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      int position = reader.position();
-      steps.add(read(reader.octet(), position, reader));
-    }
-    return steps;
+  private static Step readPart(WireReader reader) throws WireFormatException {
+    int position = reader.position();
+    return read(reader.octet(), position, reader);
   }
 
-  private static List<Query> queries(WireReader reader) throws WireFormatException {
-    int count = reader.count();
-    List<Query> queries = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      int position = reader.position();
-      if (!(read(reader.octet(), position, reader) instanceof Query query)) {
-        throw reader.malformedAt(position, "expected a query, not a command");
-      }
-      queries.add(query);
+  private static Query readQuery(WireReader reader) throws WireFormatException {
+    int position = reader.position();
+    if (readPart(reader) instanceof Query query) {
+      return query;
     }
-    return queries;
+    throw reader.malformedAt(position, "expected a query, not a command");
   }
 
   /// Reads a step that is not compound.

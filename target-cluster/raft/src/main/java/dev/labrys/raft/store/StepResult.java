@@ -42,21 +42,14 @@ public sealed interface StepResult {
 
   /// The reason for a refusal.
   enum Reason {
-    MALFORMED("malformed or unsupported step"),
-    NOT_A_QUERY("a command cannot be sent as a query"),
-    NOT_A_TEXT("cannot append text to a register that holds a number"),
-    FULL("size limit reached");
-
-    private final String meaning;
-
-    Reason(String meaning) {
-      this.meaning = meaning;
-    }
-
-    /// Returns the description of this reason.
-    public String meaning() {
-      return meaning;
-    }
+    /// The step is malformed or unsupported.
+    MALFORMED,
+    /// A command was sent as a query.
+    NOT_A_QUERY,
+    /// Text was appended to a register that holds a number.
+    NOT_A_TEXT,
+    /// A size limit has been reached.
+    FULL
   }
 
   /// Encodes this result in the format returned by a [Store].

@@ -4,7 +4,6 @@ import dev.labrys.raft.Bytes;
 import dev.labrys.raft.wire.WireFormatException;
 import dev.labrys.raft.wire.WireReader;
 import dev.labrys.raft.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Encodes results as a version byte, a type byte and the fields.
@@ -25,26 +24,15 @@ final class StepResultCodec {
   private StepResultCodec() {}
 
   static Bytes encode(StepResult answer) {
-    WireWriter writer = new WireWriter(estimateSize(answer)).octet(VERSION);
+    WireWriter writer = new WireWriter(32).octet(VERSION);
     write(answer, writer);
     return writer.toBytes();
-  }
-
-  private static int estimateSize(StepResult answer) {
-    return switch (answer) {
-      case StepResult.Found(Datum.Text(Bytes utf8)) -> 8 + utf8.length();
-      case StepResult.Items(List<Datum> items) -> 8 + 4 * items.size();
-      default -> 8;
-    };
   }
 
   private static void write(StepResult answer, WireWriter writer) {
     switch (answer) {
       case StepResult.Done _ -> writer.octet(DONE);
-      case StepResult.Found(Datum datum) -> {
-        writer.octet(FOUND);
-        datum.write(writer);
-      }
+      case StepResult.Found(Datum datum) -> datum.write(writer.octet(FOUND));
       case StepResult.Bool(boolean value) -> writer.octet(value ? TRUE : FALSE);
       case StepResult.Items(List<Datum> items) -> {
         writer.octet(ITEMS).number(items.size());
@@ -73,19 +61,16 @@ final class StepResultCodec {
     int position = reader.position();
     int kind = reader.octet();
     StepResult answer =
-        kind == EACH ? new StepResult.Batch(parts(reader)) : read(kind, position, reader);
+        kind == EACH
+            ? new StepResult.Batch(reader.list(StepResultCodec::readPart))
+            : read(kind, position, reader);
     reader.end();
     return answer;
   }
 
-  private static List<StepResult> parts(WireReader reader) throws WireFormatException {
-    int count = reader.count();
-    List<StepResult> parts = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      int position = reader.position();
-      parts.add(read(reader.octet(), position, reader));
-    }
-    return parts;
+  private static StepResult readPart(WireReader reader) throws WireFormatException {
+    int position = reader.position();
+    return read(reader.octet(), position, reader);
   }
 
   /// Reads an answer other than [StepResult.Batch].
@@ -96,21 +81,12 @@ final class StepResultCodec {
       case FOUND -> new StepResult.Found(Datum.read(reader));
       case TRUE -> new StepResult.Bool(true);
       case FALSE -> new StepResult.Bool(false);
-      case ITEMS -> new StepResult.Items(items(reader));
+      case ITEMS -> new StepResult.Items(reader.list(Datum::read));
       case MALFORMED -> new StepResult.Refused(StepResult.Reason.MALFORMED);
       case NOT_A_QUERY -> new StepResult.Refused(StepResult.Reason.NOT_A_QUERY);
       case NOT_A_TEXT -> new StepResult.Refused(StepResult.Reason.NOT_A_TEXT);
       case FULL -> new StepResult.Refused(StepResult.Reason.FULL);
       default -> throw reader.malformedAt(position, "unknown result type");
     };
-  }
-
-  private static List<Datum> items(WireReader reader) throws WireFormatException {
-    int count = reader.count();
-    List<Datum> items = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      items.add(Datum.read(reader));
-    }
-    return items;
   }
 }

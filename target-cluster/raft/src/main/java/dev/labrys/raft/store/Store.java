@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 
 /// The state machine for workloads: named registers, lists, counters, sets, queues and locks.
 ///
@@ -18,54 +18,34 @@ import java.util.Optional;
 public final class Store implements StateMachine {
   private static final int VERSION = 1;
 
-  private final StoreLimits limits;
-  private Registers registers;
-  private Counters counters;
-  private Locks locks;
-  private NamedCollections<List<Datum>> lists;
-  private NamedCollections<LinkedHashSet<Datum>> sets;
-  private NamedCollections<ArrayDeque<Datum>> queues;
-
-  /// Creates an empty store with default limits.
-  public Store() {
-    this(StoreLimits.DEFAULTS);
-  }
-
-  /// Creates an empty store.
-  public Store(StoreLimits limits) {
-    this.limits = limits;
-    registers = new Registers(limits);
-    counters = new Counters(limits);
-    locks = new Locks(limits);
-    lists = new NamedCollections<>(limits, ArrayList::new);
-    sets = new NamedCollections<>(limits, LinkedHashSet::new);
-    queues = new NamedCollections<>(limits, ArrayDeque::new);
-  }
+  private Registers registers = new Registers();
+  private Counters counters = new Counters();
+  private Locks locks = new Locks();
+  private NamedCollections<List<Datum>> lists = new NamedCollections<>(ArrayList::new);
+  private NamedCollections<LinkedHashSet<Datum>> sets = new NamedCollections<>(LinkedHashSet::new);
+  private NamedCollections<ArrayDeque<Datum>> queues = new NamedCollections<>(ArrayDeque::new);
 
   @Override
   public Bytes apply(long index, Bytes command) {
-    StepResult answer;
-    try {
-      answer = perform(Step.of(command));
-    } catch (WireFormatException e) {
-      answer = new StepResult.Refused(StepResult.Reason.MALFORMED);
-    }
-    return answer.toBytes();
+    return respond(command, this::perform);
   }
 
   @Override
   public Bytes query(Bytes query) {
-    StepResult answer;
+    return respond(
+        query,
+        step ->
+            step instanceof Query read
+                ? evaluate(read)
+                : new StepResult.Refused(StepResult.Reason.NOT_A_QUERY));
+  }
+
+  private static Bytes respond(Bytes step, Function<Step, StepResult> action) {
     try {
-      answer =
-          switch (Step.of(query)) {
-            case Query decoded -> evaluate(decoded);
-            case Command _ -> new StepResult.Refused(StepResult.Reason.NOT_A_QUERY);
-          };
+      return action.apply(Step.of(step)).toBytes();
     } catch (WireFormatException e) {
-      answer = new StepResult.Refused(StepResult.Reason.MALFORMED);
+      return new StepResult.Refused(StepResult.Reason.MALFORMED).toBytes();
     }
-    return answer.toBytes();
   }
 
   /// Executes a step directly.
@@ -78,16 +58,16 @@ public final class Store implements StateMachine {
 
   private StepResult execute(Command command) {
     return switch (command) {
-      case Command.Put(String register, Datum value) -> done(registers.put(register, value));
-      case Command.Append(String register, Datum.Text suffix) ->
-          done(registers.append(register, suffix.utf8()));
-      case Command.Delete(String register) -> done(registers.put(register, Datum.nothing()));
-      case Command.CompareAndSet cas -> compareAndSet(cas);
+      case Command.Put(String register, Datum value) -> registers.put(register, value);
+      case Command.Append(String register, Datum.Text suffix) -> registers.append(register, suffix);
+      case Command.Delete(String register) -> registers.put(register, Datum.nothing());
+      case Command.CompareAndSet cas ->
+          registers.compareAndSet(cas.register(), cas.expected(), cas.replacement());
       case Command.AppendItem(String list, Datum item) -> appendItem(list, item);
       case Command.Add(String counter, long delta) -> counters.add(counter, delta);
       case Command.Transfer(String from, String to, long amount) ->
           counters.transfer(from, to, amount);
-      case Command.Insert(String set, Datum element) -> insert(set, element);
+      case Command.Insert(String set, Datum element) -> new StepResult.Bool(sets.add(set, element));
       case Command.Remove(String set, Datum element) -> remove(set, element);
       case Command.Enqueue(String queue, Datum element) -> enqueue(queue, element);
       case Command.Dequeue(String queue, Command.End end) -> dequeue(queue, end);
@@ -98,34 +78,11 @@ public final class Store implements StateMachine {
     };
   }
 
-  private static StepResult done(Optional<StepResult.Reason> refusal) {
-    return refusal.isEmpty() ? new StepResult.Done() : new StepResult.Refused(refusal.get());
-  }
-
-  private StepResult compareAndSet(Command.CompareAndSet cas) {
-    if (!registers.value(cas.register()).equals(cas.expected())) {
-      return new StepResult.Bool(false);
-    }
-    Optional<StepResult.Reason> refusal = registers.put(cas.register(), cas.replacement());
-    return refusal.isEmpty() ? new StepResult.Bool(true) : new StepResult.Refused(refusal.get());
-  }
-
   private StepResult appendItem(String list, Datum item) {
-    if (!lists.hasRoom(list)) {
-      return new StepResult.Refused(StepResult.Reason.FULL);
-    }
+
     int index = lists.named(list).size();
     lists.add(list, item);
     return new StepResult.Found(Datum.of(index));
-  }
-
-  private StepResult insert(String set, Datum element) {
-    if (!sets.hasRoom(set)) {
-      return sets.named(set).contains(element)
-          ? new StepResult.Bool(false)
-          : new StepResult.Refused(StepResult.Reason.FULL);
-    }
-    return new StepResult.Bool(sets.add(set, element));
   }
 
   private StepResult remove(String set, Datum element) {
@@ -135,25 +92,16 @@ public final class Store implements StateMachine {
   }
 
   private StepResult enqueue(String queue, Datum element) {
-    if (!queues.hasRoom(queue)) {
-      return new StepResult.Refused(StepResult.Reason.FULL);
-    }
+
     queues.add(queue, element);
     return new StepResult.Done();
   }
 
   private StepResult dequeue(String queue, Command.End end) {
     ArrayDeque<Datum> elements = queues.named(queue);
-    if (elements.isEmpty()) {
-      return new StepResult.Found(Datum.nothing());
-    }
-    Datum dequeued =
-        switch (end) {
-          case OLDEST -> elements.removeFirst();
-          case NEWEST -> elements.removeLast();
-        };
+    Datum dequeued = end == Command.End.OLDEST ? elements.pollFirst() : elements.pollLast();
     queues.removed(queue);
-    return new StepResult.Found(dequeued);
+    return new StepResult.Found(dequeued == null ? Datum.nothing() : dequeued);
   }
 
   private StepResult evaluate(Query query) {
@@ -191,7 +139,7 @@ public final class Store implements StateMachine {
 
   @Override
   public void restore(Bytes state) {
-    Store restored = new Store(limits);
+    Store restored = new Store();
     if (state.length() > 0) {
       try {
         restored.read(new WireReader(state));
@@ -211,12 +159,12 @@ public final class Store implements StateMachine {
     if (reader.octet() != VERSION) {
       throw reader.malformedAt(0, "expected snapshot format version " + VERSION);
     }
-    registers = Registers.read(limits, reader);
-    counters = Counters.read(limits, reader);
-    locks = Locks.read(limits, reader);
-    lists = NamedCollections.read(limits, ArrayList::new, reader);
-    sets = NamedCollections.read(limits, LinkedHashSet::new, reader);
-    queues = NamedCollections.read(limits, ArrayDeque::new, reader);
+    registers.read(reader);
+    counters.read(reader);
+    locks.read(reader);
+    lists.read(reader);
+    sets.read(reader);
+    queues.read(reader);
     reader.end();
   }
 }

@@ -2,6 +2,8 @@ package dev.labrys.raft.wire;
 
 import dev.labrys.raft.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Reads the values written by a [WireWriter], in the same order.
 ///
@@ -78,6 +80,21 @@ public final class WireReader {
               .formatted(Long.toUnsignedString(count), end - next));
     }
     return (int) count;
+  }
+
+  /// Reads one item of a list.
+  @FunctionalInterface
+  public interface Item<T> {
+    T read(WireReader reader) throws WireFormatException;
+  }
+
+  /// Reads a [count][#count], and that many items.
+  public <T> List<T> list(Item<T> item) throws WireFormatException {
+    List<T> items = new ArrayList<>();
+    for (int remaining = count(); remaining > 0; remaining--) {
+      items.add(item.read(this));
+    }
+    return items;
   }
 
   /// Reads a value written by [WireWriter#bytes]. The result shares the memory of the input.

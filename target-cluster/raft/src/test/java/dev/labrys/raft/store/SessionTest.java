@@ -15,7 +15,6 @@ final class SessionTest {
   void requestsAreNumberedFromOne() {
     assertThat(session.request(COMMAND)).isEqualTo(new SessionCommand.Request(7, 1, 1, COMMAND));
     assertThat(session.request(COMMAND)).isEqualTo(new SessionCommand.Request(7, 2, 1, COMMAND));
-    assertThat(session.unanswered()).isEqualTo(2);
   }
 
   @Test
@@ -27,7 +26,6 @@ final class SessionTest {
     assertThat(session.request(COMMAND).lowestUnanswered()).isEqualTo(1);
     session.finished(first);
     assertThat(session.request(COMMAND).lowestUnanswered()).isEqualTo(3);
-    assertThat(session.unanswered()).isEqualTo(2);
   }
 
   @Test
@@ -36,7 +34,6 @@ final class SessionTest {
     session.finished(first);
     session.finished(first);
 
-    assertThat(session.unanswered()).isZero();
     assertThat(session.request(COMMAND)).isEqualTo(new SessionCommand.Request(7, 2, 2, COMMAND));
   }
 

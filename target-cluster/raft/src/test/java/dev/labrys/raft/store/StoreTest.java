@@ -270,33 +270,10 @@ final class StoreTest {
   }
 
   @Test
-  void sizeLimitsAreEnforced() {
-    Store small = new Store(new StoreLimits(3, 2));
-    for (int i = 1; i <= 2; i++) {
-      String name = "x" + i;
-      assertThat(apply(small, new Command.Put(name, Datum.of("ab")))).isEqualTo(DONE);
-      assertThat(apply(small, new Command.Add(name, 9))).isEqualTo(found(9));
-      apply(small, new Command.AppendItem("x1", Datum.of(i)));
-      apply(small, new Command.Insert("x1", Datum.of(i)));
-      apply(small, new Command.Enqueue("x1", Datum.of(i)));
-      apply(small, new Command.Acquire(name, "ann", Command.Reentrancy.NON_REENTRANT));
-    }
-
-    assertThat(apply(small, new Command.Append("x1", Datum.of("c")))).isEqualTo(DONE);
-    assertThat(apply(small, new Command.Append("x1", Datum.of("d")))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Put("x3", Datum.of(1)))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.CompareAndSet("x3", Datum.nothing(), Datum.of(1))))
-        .isEqualTo(FULL);
-    assertThat(apply(small, new Command.Append("x3", Datum.of("e")))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Add("x3", 1))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Transfer("x1", "x3", 1))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Acquire("x3", "ann", Command.Reentrancy.NON_REENTRANT)))
-        .isEqualTo(FULL);
-    assertThat(apply(small, new Command.AppendItem("x1", Datum.of(3)))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Insert("x1", Datum.of(2)))).isEqualTo(NO);
-    assertThat(apply(small, new Command.Insert("x1", Datum.of(3)))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Enqueue("x1", Datum.of(3)))).isEqualTo(FULL);
-    assertThat(apply(small, new Command.Enqueue("x2", Datum.of(3)))).isEqualTo(DONE);
-    assertThat(apply(small, new Command.Enqueue("x3", Datum.of(3)))).isEqualTo(FULL);
+  void appendingStopsAtTheSizeLimit() {
+    assertThat(apply(new Command.Put("x", Datum.of("a".repeat(Registers.MAX_TEXT_BYTES - 1)))))
+        .isEqualTo(DONE);
+    assertThat(apply(new Command.Append("x", Datum.of("b")))).isEqualTo(DONE);
+    assertThat(apply(new Command.Append("x", Datum.of("c")))).isEqualTo(FULL);
   }
 }
