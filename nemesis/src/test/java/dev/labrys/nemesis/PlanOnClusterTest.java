@@ -12,6 +12,7 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Incident.Phase;
 import dev.labrys.raft.sim.SimulatedRaft;
+import dev.labrys.sim.Observer;
 import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
@@ -239,7 +240,7 @@ final class PlanOnClusterTest {
       assertThat(one.times(Phase.BEGINS)).hasSizeGreaterThan(10);
       assertThat(one.text()).isEqualTo(other.text());
       assertThat(one.recorder.history()).isEqualTo(other.recorder.history());
-      assertThat(one.simulation.fingerprint()).isEqualTo(other.simulation.fingerprint());
+      assertThat(one.stepsHash).isEqualTo(other.stepsHash);
       assertThat(one.ends).containsExactly(55 * SECOND);
     }
   }
@@ -265,10 +266,18 @@ final class PlanOnClusterTest {
     private final Recorder recorder;
     private final Nemesis nemesis;
     private long succeeded;
+    private long stepsHash;
 
     Trial(long seed, String yaml) {
       SimulatedRaft raft = Simulations.raft("snapshot-entries=200");
       simulation = Simulations.start(raft, 5, 5, new Seed(seed));
+      simulation.observe(
+          new Observer() {
+            @Override
+            public void stepped(long nanos, int node) {
+              stepsHash = 31 * (31 * stepsHash + nanos) + node;
+            }
+          });
       cluster = new StubbornCluster(new SimCluster(simulation));
       recorder = Recorder.inMemory(simulation::nowNanos);
       for (int client = 0; client < 4; client++) {

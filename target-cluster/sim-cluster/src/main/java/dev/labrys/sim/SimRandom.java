@@ -31,18 +31,8 @@ public final class SimRandom implements RandomGenerator {
   }
 
   @Override
-  public int nextInt() {
-    return (int) (nextLong() >>> 32);
-  }
-
-  @Override
   public boolean nextBoolean() {
     return nextLong() < 0;
-  }
-
-  @Override
-  public double nextDouble() {
-    return (nextLong() >>> 11) * 0x1p-53;
   }
 
   @Override

@@ -7,9 +7,7 @@ import dev.labrys.sim.api.Feature;
 import dev.labrys.sim.api.Input;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.api.Output;
-import dev.labrys.sim.time.EventHandler;
 import dev.labrys.sim.time.EventQueue;
-import dev.labrys.sim.time.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +23,6 @@ import java.util.stream.IntStream;
 /// Every method that advances time or starts a node throws a [ViolationException] if a node crashes
 /// or an observer detects a violation, and an [AdapterException] if a node misbehaves.
 public final class Simulation implements AutoCloseable {
-  private static final EventHandler TASK =
-      (_, task) -> {
-        if (task instanceof Runnable runnable) {
-          runnable.run();
-        }
-      };
 
   /// A cluster that handles more inputs than this in [#FLOOD_WINDOW_NANOS] is in a loop.
   private static final int MAX_STEPS_PER_WINDOW = 100_000;
@@ -42,8 +34,8 @@ public final class Simulation implements AutoCloseable {
   private final Map<String, String> settings;
   private final List<Integer> members;
   private final Nodes adapter;
-  private final Fingerprint fingerprint = new Fingerprint();
-  private final EventQueue queue = new EventQueue(fingerprint);
+
+  private final EventQueue queue = new EventQueue();
   private final List<Observer> observers = new ArrayList<>();
 
   private final List<SimNode> nodes = new ArrayList<>();
@@ -108,7 +100,7 @@ public final class Simulation implements AutoCloseable {
 
   /// Runs `task` at `timeNanos`, or next if that time has passed.
   public void at(long timeNanos, Runnable task) {
-    queue.schedule(Math.max(timeNanos, nowNanos()), TASK, 0, task);
+    queue.schedule(timeNanos, task);
   }
 
   public void after(long nanos, Runnable task) {
@@ -135,11 +127,6 @@ public final class Simulation implements AutoCloseable {
   /// Returns the random stream with this name.
   public RandomGenerator random(String name) {
     return SimRandom.of(seed, name);
-  }
-
-  /// Returns a hash of all events so far.
-  public long fingerprint() {
-    return fingerprint.value();
   }
 
   EventQueue queue() {
@@ -174,7 +161,7 @@ public final class Simulation implements AutoCloseable {
               .formatted(
                   MAX_STEPS_PER_WINDOW, Trace.line(nowNanos(), node, input).toString().strip()));
     }
-    fingerprint.mix(node, clockNanos);
+
     adapter.step(node, clockNanos, input, outputs);
   }
 

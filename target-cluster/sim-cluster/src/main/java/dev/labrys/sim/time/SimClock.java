@@ -35,14 +35,10 @@ public final class SimClock {
     if (gainPpm == this.gainPpm) {
       return;
     }
-    rebase();
-    this.gainPpm = gainPpm;
-    onChange.run();
-  }
-
-  private void rebase() {
     baseLocal = nowNanos();
     baseGlobal = queue.now();
+    this.gainPpm = gainPpm;
+    onChange.run();
   }
 
   private long localAt(long time) {

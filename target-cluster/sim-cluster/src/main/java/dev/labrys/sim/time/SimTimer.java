@@ -1,12 +1,10 @@
 package dev.labrys.sim.time;
 
-import org.jspecify.annotations.Nullable;
-
 /// A server's timer.
 ///
 /// Every heartbeat resets the timer, usually to a later deadline. To make that cheap, the scheduled
 /// event is left in the queue, and reschedules itself if it fires too early.
-public final class SimTimer implements EventHandler {
+public final class SimTimer {
   private static final long NEVER = Long.MAX_VALUE;
 
   /// No event is scheduled beyond this time (over thirty years), because it would keep a stopped
@@ -52,19 +50,15 @@ public final class SimTimer implements EventHandler {
     long due = Math.max(clock.timeOf(deadline), stalledUntil);
     if (due < scheduledFor && due < HORIZON) {
       scheduledFor = due;
-      queue.schedule(due, this, due, null);
+      queue.schedule(due, () -> wake(due));
     }
   }
 
-  @Override
-  public void handle(long due, @Nullable Object unused) {
+  private void wake(long due) {
     if (due != scheduledFor) {
       return;
     }
     scheduledFor = NEVER;
-    if (deadline == NEVER) {
-      return;
-    }
     if (isDue()) {
       onDue.run();
     } else {
@@ -72,8 +66,7 @@ public final class SimTimer implements EventHandler {
     }
   }
 
-  /// Returns whether the timer is due.
-  public boolean isDue() {
+  private boolean isDue() {
     return deadline != NEVER && clock.nowNanos() >= deadline && queue.now() >= stalledUntil;
   }
 }

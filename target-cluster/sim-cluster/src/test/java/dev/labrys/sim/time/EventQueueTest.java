@@ -11,10 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class EventQueueTest {
-  private final Fingerprint fingerprint = new Fingerprint();
-  private final EventQueue queue = new EventQueue(fingerprint);
+
+  private final EventQueue queue = new EventQueue();
   private final List<Long> happened = new ArrayList<>();
-  private final EventHandler recorder = (number, _) -> happened.add(number);
 
   /// What is planned: its time, and when it was planned.
   private record Plan(long time, long number) {}
@@ -24,8 +23,9 @@ final class EventQueueTest {
     SimRandom random = SimRandom.of(new Seed(7), "agenda");
     List<Plan> plans = new ArrayList<>();
     for (long number = 0; number < 5_000; number++) {
-      plans.add(new Plan(Randoms.below(random, 300), number));
-      queue.schedule(plans.getLast().time(), recorder, number, null);
+      Plan plan = new Plan(Randoms.below(random, 300), number);
+      plans.add(plan);
+      queue.schedule(plan.time(), () -> happened.add(plan.number()));
     }
 
     while (queue.handleNext(Long.MAX_VALUE)) {}
@@ -37,26 +37,26 @@ final class EventQueueTest {
   @Test
   void eventsScheduledByHandlersRunInOrder() {
     SimRandom random = SimRandom.of(new Seed(8), "agenda");
-    List<Long> times = new ArrayList<>();
-    EventHandler[] busy = new EventHandler[1];
-    busy[0] =
-        (left, _) -> {
-          times.add(queue.now());
-          for (int i = 0; i < 2 && left > 0; i++) {
-            queue.schedule(queue.now() + Randoms.below(random, 50), busy[0], left - 1, null);
-          }
-        };
-
-    queue.schedule(0, busy[0], 10, null);
+    scheduleTree(random, 0, 10);
     while (queue.handleNext(Long.MAX_VALUE)) {}
 
-    assertThat(times).hasSize(2_047).isSorted();
-    assertThat(queue.size()).isZero();
+    assertThat(happened).hasSize(2_047).isSorted();
+  }
+
+  private void scheduleTree(SimRandom random, long time, int depth) {
+    queue.schedule(
+        time,
+        () -> {
+          happened.add(queue.now());
+          for (int i = 0; i < 2 && depth > 0; i++) {
+            scheduleTree(random, queue.now() + Randoms.below(random, 50), depth - 1);
+          }
+        });
   }
 
   @Test
   void nothingHappensBeforeItIsDue() {
-    queue.schedule(10, recorder, 1, null);
+    queue.schedule(10, () -> {});
 
     assertThat(queue.handleNext(9)).isFalse();
     assertThat(queue.now()).isZero();
@@ -66,22 +66,10 @@ final class EventQueueTest {
 
   @Test
   void overdueEventsRunImmediately() {
-    queue.schedule(10, (_, _) -> queue.schedule(5, recorder, 1, null), 0, null);
+    queue.schedule(10, () -> queue.schedule(5, () -> happened.add(1L)));
     while (queue.handleNext(Long.MAX_VALUE)) {}
 
     assertThat(happened).containsExactly(1L);
     assertThat(queue.now()).isEqualTo(10);
-  }
-
-  @Test
-  void theFingerprintDependsOnTheOrder() {
-    Fingerprint other = new Fingerprint();
-
-    fingerprint.mix(1, 2);
-    fingerprint.mix(3, 4);
-    other.mix(3, 4);
-    other.mix(1, 2);
-
-    assertThat(fingerprint.value()).isNotEqualTo(other.value());
   }
 }

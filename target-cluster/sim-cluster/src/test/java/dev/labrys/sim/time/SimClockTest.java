@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class SimClockTest {
   private static final long SECOND = 1_000_000_000L;
 
-  private final EventQueue queue = new EventQueue(new Fingerprint());
+  private final EventQueue queue = new EventQueue();
   private final SimClock clock = new SimClock(queue, 500, () -> {});
 
   @Test
