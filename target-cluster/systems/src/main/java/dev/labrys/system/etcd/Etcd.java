@@ -277,7 +277,7 @@ public final class Etcd implements Program, Closeable {
       throws IOException {
     for (NodeId node : nodes) {
       Address client = ports.apply(node, CLIENT_PORT);
-      if (status(client).filter(EtcdStatus::isLeader).isPresent()) {
+      if (status(client).filter(found -> found.status().isLeader()).isPresent()) {
         return new EtcdGateway(client, access);
       }
     }

@@ -10,9 +10,9 @@ import java.util.TreeSet;
 /// The options of etcd and its clients.
 ///
 /// @param flags additional command-line flags for etcd
-/// @param reads the consistency of reads
+/// @param readsLocally whether a server reads from its local state, which may be stale
 /// @param executable the path of the etcd binary, or empty to search the `PATH`
-record EtcdOptions(List<String> flags, Reads reads, String executable) {
+record EtcdOptions(List<String> flags, boolean readsLocally, String executable) {
   private static final Set<String> FLAGS =
       new TreeSet<>(
           Set.of(
@@ -47,14 +47,14 @@ record EtcdOptions(List<String> flags, Reads reads, String executable) {
   /// @throws InvalidInputException if an option is unknown; the message lists the valid options
   static EtcdOptions parse(List<String> settings) {
     List<String> flags = new ArrayList<>();
-    Reads reads = Reads.LINEARIZABLE;
+    boolean readsLocally = false;
     String executable = "";
     for (String setting : settings) {
       int equals = setting.indexOf('=');
       String key = equals < 0 ? setting : setting.substring(0, equals);
       String value = setting.substring(equals + 1);
-      if (key.equals("reads") && equals > 0) {
-        reads = Reads.named(value);
+      if (key.equals("reads") && value.matches("linearizable|local")) {
+        readsLocally = value.equals("local");
       } else if (key.equals("bin") && equals > 0 && !value.isEmpty()) {
         executable = value;
       } else if (FLAGS.contains(key) && value.matches("[a-z0-9]{1,20}")) {
@@ -65,6 +65,6 @@ record EtcdOptions(List<String> flags, Reads reads, String executable) {
                 .formatted(setting, String.join("=VALUE, ", FLAGS)));
       }
     }
-    return new EtcdOptions(flags, reads, executable);
+    return new EtcdOptions(flags, readsLocally, executable);
   }
 }

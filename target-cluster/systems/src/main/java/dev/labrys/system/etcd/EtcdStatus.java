@@ -10,7 +10,7 @@ import java.util.Optional;
 /// applied entry, which would make a new leader appear to lead its predecessor's term.
 ///
 /// @param member the member ID in decimal, as the API expects it
-record EtcdStatus(String member, boolean isLeader, long term, long committed, long applied) {
+record EtcdStatus(String member, NodeStatus status) {
 
   private static final int HEXADECIMAL = 16;
 
@@ -18,18 +18,15 @@ record EtcdStatus(String member, boolean isLeader, long term, long committed, lo
   static Optional<EtcdStatus> of(JsonNode json) {
     JsonNode raft = json.path("raft.status");
     String id = raft.path("id").asText();
-    return id.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new EtcdStatus(
-                Long.toUnsignedString(Long.parseUnsignedLong(id, HEXADECIMAL)),
-                raft.path("raftState").asText().equals("StateLeader"),
-                raft.path("term").asLong(),
-                raft.path("commit").asLong(),
-                raft.path("applied").asLong(-1)));
-  }
-
-  NodeStatus status() {
-    return new NodeStatus(isLeader, term, new NodeStatus.Log(committed, -1, -1, applied, -1));
+    if (id.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isLeader = raft.path("raftState").asText().equals("StateLeader");
+    NodeStatus.Log log =
+        new NodeStatus.Log(
+            raft.path("commit").asLong(), -1, -1, raft.path("applied").asLong(-1), -1);
+    String member = Long.toUnsignedString(Long.parseUnsignedLong(id, HEXADECIMAL));
+    return Optional.of(
+        new EtcdStatus(member, new NodeStatus(isLeader, raft.path("term").asLong(), log)));
   }
 }

@@ -1,25 +1,17 @@
 package dev.labrys.system.etcd;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.labrys.cluster.Address;
 import dev.labrys.keyvalue.KeyValueStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
 /// The key/value store of an etcd cluster, reached through one server.
-final class EtcdStore implements KeyValueStore {
-  private final EtcdGateway gateway;
-  private final Reads reads;
-
-  EtcdStore(Address server, EtcdAccess access, Reads reads) {
-    this.gateway = new EtcdGateway(server, access);
-    this.reads = reads;
-  }
+record EtcdStore(EtcdGateway gateway, boolean readsLocally) implements KeyValueStore {
 
   @Override
   public Optional<String> get(String key, Duration timeout) throws IOException {
-    ObjectNode range = Requests.key(key).put("serializable", reads == Reads.LOCAL);
+    ObjectNode range = Requests.key(key).put("serializable", readsLocally);
     return EtcdGateway.decode(gateway.send("/v3/kv/range", range, timeout).at("/kvs/0/value"));
   }
 

@@ -48,11 +48,12 @@ public final class EtcdSystem implements SystemUnderTest {
 
   @Override
   public Etcd program(SystemSettings settings) {
-    Reads reads = EtcdOptions.parse(settings.options()).reads();
+    boolean isLocal = EtcdOptions.parse(settings.options()).readsLocally();
     return program(
         settings,
         (server, access) ->
-            new KeyValueClient(new EtcdStore(server, access, reads), settings.keyPrefix()));
+            new KeyValueClient(
+                new EtcdStore(new EtcdGateway(server, access), isLocal), settings.keyPrefix()));
   }
 
   /// @param clients creates a client for a server address

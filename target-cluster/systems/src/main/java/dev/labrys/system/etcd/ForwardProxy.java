@@ -5,7 +5,6 @@ import dev.labrys.cluster.host.Await;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -35,7 +34,7 @@ final class ForwardProxy implements Closeable {
   private static final Duration ACCEPT_BACKOFF = Duration.ofMillis(10);
 
   private static final Pattern REQUEST =
-      Pattern.compile("([A-Z]+) http://([^/ :]+)(?::\\d+)?(/\\S*)? (HTTP/1\\.1)");
+      Pattern.compile("([A-Z]+) http://([^/ :]+)(?::\\d+)?(/\\S*)? (HTTP/1\\.1)\\r\\n");
   private static final Pattern CONNECTION =
       Pattern.compile("(?im)^(proxy-)?connection:[^\\r\\n]*\\r\\n");
 
@@ -109,7 +108,8 @@ final class ForwardProxy implements Closeable {
       peer.setTcpNoDelay(true);
       server.setTcpNoDelay(true);
       peer.connect(new InetSocketAddress(target.get().host(), target.get().port()));
-      peer.getOutputStream().write(request.orElseThrow().bytes());
+      peer.getOutputStream()
+          .write(request.orElseThrow().head().getBytes(StandardCharsets.ISO_8859_1));
       CountDownLatch responded = new CountDownLatch(1);
       Thread sender =
           Thread.ofPlatform().daemon().start(() -> forwardRequest(server, in, peer, responded));
@@ -142,8 +142,7 @@ final class ForwardProxy implements Closeable {
   /// closes both sockets.
   private static void copy(Socket from, InputStream in, Socket to) {
     try {
-      OutputStream out = to.getOutputStream();
-      in.transferTo(out);
+      in.transferTo(to.getOutputStream());
       to.shutdownOutput();
     } catch (IOException _) {
       close(from);
@@ -181,24 +180,16 @@ final class ForwardProxy implements Closeable {
         }
         head.append((char) octet);
       }
-      int line = head.indexOf("\r\n");
-      if (line < 0 || !isEndOfHead(head)) {
-        return Optional.empty();
-      }
-      Matcher request = REQUEST.matcher(head.substring(0, line));
-      if (!request.matches()) {
+      Matcher request = REQUEST.matcher(head);
+      if (!isEndOfHead(head) || !request.lookingAt()) {
         return Optional.empty();
       }
       String path = Optional.ofNullable(request.group(3)).orElse("/");
-      String fields = CONNECTION.matcher(head.substring(line + 2)).replaceAll("");
+      String fields = CONNECTION.matcher(head.substring(request.end())).replaceAll("");
       String origin =
           "%s %s %s\r\nConnection: close\r\n%s"
               .formatted(request.group(1), path, request.group(4), fields);
       return Optional.of(new Request(request.group(2), origin));
-    }
-
-    byte[] bytes() {
-      return head.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private static boolean isEndOfHead(StringBuilder head) {

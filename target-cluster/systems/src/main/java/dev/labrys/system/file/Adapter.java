@@ -3,22 +3,22 @@ package dev.labrys.system.file;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.LogTail;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /// A process that translates the line protocol to a node's native protocol. Faults never affect it,
 /// and it terminates with this JVM, even if the JVM is killed.
-final class Adapter implements Closeable {
-  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
-  private static final long POLL_MILLIS = 20;
+record Adapter(Process process, Address address, Path folder) implements Closeable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /// Runs a command until standard input is closed. The kernel closes it when this JVM exits for
   /// any reason, including a signal to its whole process group.
@@ -41,16 +41,6 @@ final class Adapter implements Closeable {
       kill -s KILL -- "-$adapter" 2>/dev/null
       exit $code
       """;
-
-  private final Process process;
-  private final Address address;
-  private final Path folder;
-
-  private Adapter(Process process, Address address, Path folder) {
-    this.process = process;
-    this.address = address;
-    this.folder = folder;
-  }
 
   /// Starts an adapter and waits until it accepts connections.
   ///
@@ -81,34 +71,13 @@ final class Adapter implements Closeable {
   }
 
   private void awaitReady(Credentials credentials) throws IOException {
-    long deadline = System.nanoTime() + TIMEOUT_NANOS;
-    while (!address.isOpen()) {
-      boolean isTimedOut = System.nanoTime() > deadline;
-      if (isTimedOut || hasExited()) {
-        throw new IOException(
-            "the adapter %s: %s"
-                .formatted(
-                    isTimedOut ? "did not start within 30 s" : "exited during startup",
-                    credentials.redact(LogTail.brief(log(folder), 0))));
-      }
+    if (!Await.until(TIMEOUT, () -> !process.isAlive() || address.isOpen()) || !address.isOpen()) {
+      throw new IOException(
+          "the adapter %s: %s"
+              .formatted(
+                  process.isAlive() ? "did not start within 30 s" : "exited during startup",
+                  credentials.redact(LogTail.brief(log(folder), 0))));
     }
-  }
-
-  private boolean hasExited() throws IOException {
-    try {
-      return process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted");
-    }
-  }
-
-  boolean isAlive() {
-    return process.isAlive();
-  }
-
-  Address address() {
-    return address;
   }
 
   @Override

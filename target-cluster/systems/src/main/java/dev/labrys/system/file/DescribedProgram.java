@@ -40,17 +40,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The program of a system defined in a YAML file.
 final class DescribedProgram implements Program, Closeable {
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Pattern STATUS =
-      Pattern.compile("(leader|follower) (\\d{1,18})( \\d{1,18})?((?: [a-z-]+=\\S{1,128}){0,16})");
+      Pattern.compile(
+          "(leader|follower) (\\d{1,18})(?: (\\d{1,18}))?((?: [a-z-]+=\\S{1,128}){0,16})");
+
+  private static final Pattern FIELD = Pattern.compile("([a-z-]+)=(\\S+)");
 
   private final SystemFile file;
   private final Map<String, List<String>> settings;
@@ -263,25 +266,18 @@ final class DescribedProgram implements Program, Closeable {
       return Optional.empty();
     }
     Map<String, String> fields = new HashMap<>();
-    matcher
-        .group(4)
-        .strip()
-        .lines()
-        .flatMap(line -> Stream.of(line.split(" ", -1)))
-        .map(field -> field.split("=", 2))
-        .forEach(pair -> fields.put(pair[0], pair[1]));
-    ToLongFunction<String> index =
-        name ->
-            fields.getOrDefault(name, "").matches("\\d{1,18}")
-                ? Long.parseLong(fields.getOrDefault(name, ""))
-                : -1;
+    FIELD
+        .matcher(matcher.group(4))
+        .results()
+        .forEach(each -> fields.put(each.group(1), each.group(2)));
+
     NodeStatus.Log log =
         new NodeStatus.Log(
-            matcher.group(3) == null ? -1 : Long.parseLong(matcher.group(3).strip()),
-            index.applyAsLong("last"),
-            index.applyAsLong("snapshot"),
-            index.applyAsLong("applied"),
-            index.applyAsLong("last-term"));
+            index(matcher.group(3)),
+            index(fields.get("last")),
+            index(fields.get("snapshot")),
+            index(fields.get("applied")),
+            index(fields.get("last-term")));
     String hash = fields.get("hash");
     return Optional.of(
         new NodeStatus(
@@ -291,6 +287,11 @@ final class DescribedProgram implements Program, Closeable {
             hash == null || log.applied() < 0
                 ? OptionalLong.empty()
                 : OptionalLong.of(hash.hashCode())));
+  }
+
+  /// Parses an index; -1 if it is absent or malformed.
+  private static long index(@Nullable String text) {
+    return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
   }
 
   @Override

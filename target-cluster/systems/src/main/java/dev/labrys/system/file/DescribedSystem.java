@@ -114,7 +114,7 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
 
   @Override
   public Set<Tolerance> tolerances(SystemSettings settings) {
-    return file.hunts().tolerances(file.settings(), settings.options());
+    return file.hunts().tolerances(file.settingsWith(settings.options()));
   }
 
   @Override
@@ -155,14 +155,9 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
       throw new InvalidInputException(
           "%s has no 'start' command, so it can only be simulated".formatted(name()));
     }
-    switch (settings.deployment()) {
-      case PROCESSES -> file.preparation().requirePrograms(name());
-      case CONTAINERS -> {
-        if (!hasImage(settings)) {
-          file.preparation().requirePrograms(name());
-        }
-      }
-      case RUNNING, SIMULATION -> {}
+    if (settings.deployment() == Deployment.PROCESSES
+        || (settings.deployment() == Deployment.CONTAINERS && !hasImage(settings))) {
+      file.preparation().requirePrograms(name());
     }
     return new DescribedProgram(
         file, file.values(settings.options()), hasImage(settings), settings);

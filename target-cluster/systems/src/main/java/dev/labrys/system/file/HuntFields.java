@@ -5,8 +5,6 @@ import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +61,7 @@ record HuntFields(List<VariedSetting> varied, List<Rule> rules, List<Integer> si
   /// Parses `NAME` or `NAME: {SETTING: VALUE, ...}`.
   private static Rule rule(Yaml yaml, Set<String> settings) {
     if (!(yaml instanceof Yaml.Mapping(int _, Map<String, Yaml> fields))) {
-      return new Rule(tolerance(yaml, YamlFields.text(yaml)), Map.of());
+      return new Rule(SystemFile.constant(Tolerance.class, yaml, YamlFields.text(yaml)), Map.of());
     }
     if (fields.size() != 1) {
       throw yaml.error("expected one item, such as 'partial-partitions: {pre-vote: true}'");
@@ -73,25 +71,12 @@ record HuntFields(List<VariedSetting> varied, List<Rule> rules, List<Integer> si
     settingFields(only.getValue(), settings)
         .fields()
         .forEach((name, value) -> required.put(name, YamlFields.text(value)));
-    return new Rule(tolerance(yaml, only.getKey()), Map.copyOf(required));
+    return new Rule(
+        SystemFile.constant(Tolerance.class, yaml, only.getKey()), Map.copyOf(required));
   }
 
-  private static Tolerance tolerance(Yaml yaml, String name) {
-    return Arrays.stream(Tolerance.values())
-        .filter(tolerance -> tolerance.toString().equals(name))
-        .findFirst()
-        .orElseThrow(() -> yaml.error("expected one of " + EnumSet.allOf(Tolerance.class)));
-  }
-
-  /// Returns the tolerances that hold with the given settings.
-  ///
-  /// @param given the settings that override `defaults`, each as `KEY=VALUE`
-  Set<Tolerance> tolerances(Map<String, String> defaults, List<String> given) {
-    Map<String, String> values = new HashMap<>(defaults);
-    for (String assignment : given) {
-      String[] parts = assignment.split("=", 2);
-      values.put(parts[0], parts.length == 2 ? parts[1] : "");
-    }
+  /// Returns the tolerances that hold with the given values of all settings.
+  Set<Tolerance> tolerances(Map<String, String> values) {
     return rules.stream()
         .filter(rule -> values.entrySet().containsAll(rule.required().entrySet()))
         .map(Rule::tolerance)

@@ -15,18 +15,10 @@ import java.util.concurrent.TimeUnit;
 
 /// A line protocol connection, with one outstanding request at a time. A reply is `ok ...`, `fail
 /// REASON` if the request definitely had no effect, or `unknown REASON`.
-final class LineConnection implements Closeable {
+record LineConnection(String server, Socket socket) implements Closeable {
   private static final int MAX_BYTES = 16 << 20;
   private static final int MAX_QUOTED_LENGTH = 100;
   private static final String NOT_LEADER = "not-leader";
-
-  private final String server;
-  private final Socket socket;
-
-  private LineConnection(String server, Socket socket) {
-    this.server = server;
-    this.socket = socket;
-  }
 
   /// Connects to a server.
   ///

@@ -32,20 +32,17 @@ import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 
 /// Resolves libraries with Maven Resolver and the user's `settings.xml`. Maven itself need not be
 /// installed.
-final class MavenLibraries {
+///
+/// @param coordinates the libraries, as `GROUP:ARTIFACT:VERSION`
+/// @param cache the directory in which resolved class paths are cached
+record MavenLibraries(List<String> coordinates, Path cache) {
   private static final Pattern COORDINATES = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.-]+");
 
   /// The maximum time without data from a repository. Resolver's default is 30 minutes.
   private static final int READ_TIMEOUT_MILLIS = 120_000;
 
-  private final List<String> coordinates;
-  private final Path cache;
-
-  /// @param coordinates the libraries, as `GROUP:ARTIFACT:VERSION`
-  /// @param cache the directory in which resolved class paths are cached
-  MavenLibraries(List<String> coordinates, Path cache) {
-    this.coordinates = List.copyOf(coordinates);
-    this.cache = cache;
+  MavenLibraries {
+    coordinates = List.copyOf(coordinates);
     for (String library : coordinates) {
       if (!COORDINATES.matcher(library).matches()) {
         throw new InvalidInputException("expected GROUP:ARTIFACT:VERSION, not: " + library);

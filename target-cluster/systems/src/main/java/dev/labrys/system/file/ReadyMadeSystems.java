@@ -43,7 +43,7 @@ final class ReadyMadeSystems {
   private static SortedMap<Path, byte[]> readFolder(Path classes) throws IOException {
     SortedMap<Path, byte[]> files = new TreeMap<>();
     try (Stream<Path> found = Files.walk(classes.resolve(FOLDER))) {
-      for (Path file : (Iterable<Path>) found.filter(Files::isRegularFile)::iterator) {
+      for (Path file : found.filter(Files::isRegularFile).toList()) {
         files.put(classes.relativize(file), Files.readAllBytes(file));
       }
     }
@@ -53,7 +53,7 @@ final class ReadyMadeSystems {
   private static SortedMap<Path, byte[]> readJar(Path file) throws IOException {
     SortedMap<Path, byte[]> files = new TreeMap<>();
     try (JarFile jar = new JarFile(file.toFile())) {
-      for (JarEntry entry : (Iterable<JarEntry>) jar.stream()::iterator) {
+      for (JarEntry entry : jar.stream().toList()) {
         Path path = Path.of(entry.getName()).normalize();
         if (!entry.isDirectory() && path.startsWith(FOLDER)) {
           try (InputStream content = jar.getInputStream(entry)) {

@@ -15,7 +15,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -228,19 +227,17 @@ record SystemFile(
 
   private static Map<String, String> settings(YamlFields fields) {
     Map<String, String> settings = fields.map("settings", SystemFile::setting);
-    settings.keySet().stream()
-        .filter(name ->
-            !NAME.matcher(name).matches()
-                || union(
-                        union(CLUSTER_PLACEHOLDERS, COMMON_ADDRESS_PLACEHOLDERS),
-                        union(NODE_PLACEHOLDERS, ADAPTER_PLACEHOLDERS))
-                    .contains(name))
-        .findFirst()
-        .ifPresent(name -> {
-          throw fields
-              .required("settings")
-              .error("setting name '%s' is invalid or reserved".formatted(name));
-        });
+    Set<String> reserved =
+        union(
+            union(CLUSTER_PLACEHOLDERS, COMMON_ADDRESS_PLACEHOLDERS),
+            union(NODE_PLACEHOLDERS, ADAPTER_PLACEHOLDERS));
+    for (String name : settings.keySet()) {
+      if (!NAME.matcher(name).matches() || reserved.contains(name)) {
+        throw fields
+            .required("settings")
+            .error("setting name '%s' is invalid or reserved".formatted(name));
+      }
+    }
     return settings;
   }
 
@@ -253,20 +250,29 @@ record SystemFile(
 
   private static Template electionTimeout(Yaml yaml, Map<String, String> settings) {
     Template template = Template.parse(yaml, settings.keySet());
-    Map<String, List<String>> defaults = new HashMap<>();
-    settings.forEach((name, value) -> defaults.put(name, List.of(value)));
-    Duration _ = YamlFields.duration(new Yaml.Scalar(yaml.line(), template.text(defaults)));
+    Duration _ = YamlFields.duration(new Yaml.Scalar(yaml.line(), template.text(words(settings))));
     return template;
   }
 
   /// Returns the election timeout with the user's settings.
   Duration electionTimeout(List<String> given) {
-    Map<String, List<String>> values = new HashMap<>();
-    settings.forEach((name, value) -> values.put(name, List.of(value)));
-    given.stream()
-        .map(setting -> setting.split("=", 2))
-        .forEach(pair -> values.put(pair[0], List.of(pair[pair.length - 1])));
-    return Duration.ofNanos(Durations.parse(electionTimeout.text(values)));
+    return Duration.ofNanos(Durations.parse(electionTimeout.text(words(settingsWith(given)))));
+  }
+
+  /// Returns the defaults of the settings, overridden by `given` without validation.
+  Map<String, String> settingsWith(List<String> given) {
+    Map<String, String> values = new HashMap<>(settings);
+    for (String assignment : given) {
+      String[] parts = assignment.split("=", 2);
+      values.put(parts[0], parts[parts.length - 1]);
+    }
+    return values;
+  }
+
+  private static Map<String, List<String>> words(Map<String, String> settings) {
+    Map<String, List<String>> words = new HashMap<>();
+    settings.forEach((name, value) -> words.put(name, List.of(value)));
+    return words;
   }
 
   private static Capability admin(Yaml yaml) {
@@ -301,17 +307,19 @@ record SystemFile(
     if (!fields.fields().containsKey("adapter")) {
       throw yaml.error("'credentials' requires an 'adapter'");
     }
-    return Arrays.stream(Credentials.Kind.values())
-        .filter(kind -> kind.toString().equals(YamlFields.text(yaml)))
-        .findFirst()
-        .orElseThrow(() -> yaml.error("expected one of " + EnumSet.allOf(Credentials.Kind.class)));
+    return constant(Credentials.Kind.class, yaml, YamlFields.text(yaml));
   }
 
   private static Hazard hazard(Yaml yaml) {
-    return Arrays.stream(Hazard.values())
-        .filter(hazard -> hazard.toString().equals(YamlFields.text(yaml)))
+    return constant(Hazard.class, yaml, YamlFields.text(yaml));
+  }
+
+  /// Returns the constant with the given text, which occurs in `yaml`.
+  static <E extends Enum<E>> E constant(Class<E> type, Yaml yaml, String text) {
+    return EnumSet.allOf(type).stream()
+        .filter(constant -> constant.toString().equals(text))
         .findFirst()
-        .orElseThrow(() -> yaml.error("expected one of " + EnumSet.allOf(Hazard.class)));
+        .orElseThrow(() -> yaml.error("expected one of " + EnumSet.allOf(type)));
   }
 
   private static Control control(Yaml yaml) {
@@ -343,8 +351,7 @@ record SystemFile(
   /// @param given the user's settings, as `KEY=VALUE`
   /// @throws InvalidInputException if a setting is unknown, or a required one is missing
   Map<String, List<String>> values(List<String> given) {
-    Map<String, List<String>> values = new HashMap<>();
-    settings.forEach((key, value) -> values.put(key, List.of(value)));
+    Map<String, List<String>> values = words(settings);
     for (String assignment : given) {
       int equals = assignment.indexOf('=');
       String key = equals < 0 ? assignment : assignment.substring(0, equals);

@@ -41,17 +41,14 @@ record Template(List<String> words) {
       throw yaml.error("the command is empty");
     }
     for (String word : words) {
-      PLACEHOLDER
-          .matcher(word)
-          .results()
-          .map(found -> found.group(1))
-          .filter(name -> !known.contains(name))
-          .findFirst()
-          .ifPresent(name -> {
-            throw yaml.error(
-                "unknown placeholder {%s}; available: {%s}"
-                    .formatted(name, String.join("}, {", new TreeSet<>(known))));
-          });
+      Matcher placeholder = PLACEHOLDER.matcher(word);
+      while (placeholder.find()) {
+        if (!known.contains(placeholder.group(1))) {
+          throw yaml.error(
+              "unknown placeholder %s; available: {%s}"
+                  .formatted(placeholder.group(), String.join("}, {", new TreeSet<>(known))));
+        }
+      }
     }
     return new Template(words);
   }

@@ -3,6 +3,7 @@ package dev.labrys.system.raft;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
@@ -15,6 +16,7 @@ import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.raft.node.NodeControl;
 import dev.labrys.raft.node.ServerStatus;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +63,28 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
     return new RaftProgram(List.of(), cluster, List.of(), keyPrefix);
   }
 
+  /// Returns the image built on `base`, or on a base that needs no download if `base` is empty.
+  static ImageRecipe image(String base) {
+    return new ImageRecipe.Classes("localhost/labrys-node", base, List.of(classPath()));
+  }
+
+  /// Returns the program for the container image.
+  static RaftProgram inImage(String cluster, List<String> options) {
+    return new RaftProgram(
+        List.of("java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MaxRAMPercentage=50"),
+        cluster,
+        options);
+  }
+
+  /// Returns the jar or directory that contains the server, which has no dependencies.
+  private static Path classPath() {
+    try {
+      return Path.of(NodeControl.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   /// Returns a program that runs the server with the JDK and classes of this JVM.
   public static RaftProgram ofThisJvm(String cluster, List<String> options) {
     String executable = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -74,7 +98,7 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
             "-Xmx256m",
             "-XX:-UsePerfData",
             "-cp",
-            RaftImage.classPath().getFirst().toString());
+            classPath().toString());
     return new RaftProgram(java, cluster, options);
   }
 

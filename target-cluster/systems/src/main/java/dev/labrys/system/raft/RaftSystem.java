@@ -65,7 +65,7 @@ public final class RaftSystem implements SystemUnderTest {
     // Concurrent runs may reuse each other's ports, so each cluster gets a unique name.
     String unique = name() + "-" + RunTag.next().text();
     return switch (settings.deployment()) {
-      case CONTAINERS -> RaftImage.program(unique, options);
+      case CONTAINERS -> RaftProgram.inImage(unique, options);
       case PROCESSES, SIMULATION -> RaftProgram.ofThisJvm(unique, options);
       case RUNNING -> RaftProgram.running(name(), settings.keyPrefix());
     };
@@ -78,7 +78,7 @@ public final class RaftSystem implements SystemUnderTest {
 
   @Override
   public ImageRecipe image(SystemSettings settings) {
-    return RaftImage.on(settings.image());
+    return RaftProgram.image(settings.image());
   }
 
   @Override

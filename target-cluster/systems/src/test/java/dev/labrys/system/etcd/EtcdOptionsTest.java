@@ -13,8 +13,8 @@ final class EtcdOptionsTest {
   @Test
   void settingsBecomeFlagsAndReads() {
     assertThat(EtcdOptions.parse(List.of("pre-vote=true", "reads=local", "bin=/opt/etcd")))
-        .isEqualTo(new EtcdOptions(List.of("--pre-vote=true"), Reads.LOCAL, "/opt/etcd"));
-    assertThat(EtcdOptions.parse(List.of()).reads()).isEqualTo(Reads.LINEARIZABLE);
+        .isEqualTo(new EtcdOptions(List.of("--pre-vote=true"), true, "/opt/etcd"));
+    assertThat(EtcdOptions.parse(List.of()).readsLocally()).isFalse();
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ final class EtcdStoreTest {
 
   private static KeyValueClient client(Address server) {
     return new KeyValueClient(
-        new EtcdStore(server, new EtcdAccess(Credentials.NONE), Reads.LINEARIZABLE));
+        new EtcdStore(new EtcdGateway(server, new EtcdAccess(Credentials.NONE)), false));
   }
 
   private static Reply ask(ServerSocket server, Action action, Duration timeout) {

@@ -76,7 +76,7 @@ final class AdapterTest {
 
     adapter.close();
 
-    assertThat(adapter.isAlive()).isFalse();
+    assertThat(adapter.process().isAlive()).isFalse();
     assertThat(adapter.address().isOpen()).isFalse();
   }
 

@@ -45,11 +45,11 @@ final class RaftContainers {
       Engine engine, Path folder, Links links, Set<NodeProvision> provisions, List<String> options)
       throws IOException {
     List<String> defaults = List.of("--set", "snapshot-entries=20");
-    Image image = new ImageBuild(engine).ensure(RaftImage.on(ImageBuild.LOCAL_BASE));
+    Image image = new ImageBuild(engine).ensure(RaftProgram.image(ImageBuild.LOCAL_BASE));
     return ContainerCluster.start(
         engine,
         ContainerOptions.of(folder, 3, image).withSpares(1).withLinks(links).providing(provisions),
-        RaftImage.program("test", RealCluster.with(defaults, options)));
+        RaftProgram.inImage("test", RealCluster.with(defaults, options)));
   }
 
   static RaftNodes over(ContainerCluster cluster) {
