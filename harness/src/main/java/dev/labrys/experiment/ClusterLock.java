@@ -9,23 +9,14 @@ import dev.labrys.history.Value;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 
 /// A lock, stored in a key of a running cluster, that prevents concurrent runs on that cluster.
-final class ClusterLock implements Closeable {
+record ClusterLock(Client client, Value owner) implements Closeable {
   private static final String MODEL = "cas-register";
   private static final Value KEY = Value.of("claim");
   private static final Value FREE = Value.of("free");
   private static final Value DONE = Value.of(true);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  private final Client client;
-  private final Value owner;
-
-  private ClusterLock(Client client, Value owner) {
-    this.client = client;
-    this.owner = owner;
-  }
 
   /// Acquires the lock for this process. A stale lock left by a terminated local process is
   /// ignored.
@@ -68,7 +59,7 @@ final class ClusterLock implements Closeable {
   private static boolean isHeld(Value previous) {
     return previous instanceof Value.Text(String owner)
         && !previous.equals(FREE)
-        && !Optional.of(owner).flatMap(RunTag::parse).map(RunTag::isGone).orElse(false);
+        && !RunTag.parse(owner).map(RunTag::isGone).orElse(false);
   }
 
   private Reply replace(Value previous, Value replacement) {

@@ -281,7 +281,7 @@ final class ClusterMonitor implements AutoCloseable {
     if (running.isEmpty()) {
       return Optional.empty();
     }
-    Requirement requirement = Requirement.of(running, fromNanos, electionTimeout, (int) timeout);
+    Requirement requirement = new Requirement(running, fromNanos, electionTimeout, (int) timeout);
     return Optional.of(Liveness.judge(requirement, snapshots));
   }
 

@@ -36,11 +36,6 @@ public sealed interface FaultPlan {
   /// The reason reported for a run that the user stopped.
   String ENDED_EARLY = "the run was stopped early";
 
-  /// Returns whether all faults and their times are known before the run.
-  default boolean isFixed() {
-    return this instanceof Fixed;
-  }
-
   /// Returns the plan of a run.
   ///
   /// @throws UnsupportedOperationException if the cluster does not support a requested fault
@@ -51,7 +46,9 @@ public sealed interface FaultPlan {
   }
 
   /// Returns a message for each kind of fault that is skipped as unsupported.
-  List<String> omitted();
+  default List<String> omitted() {
+    return List.of();
+  }
 
   /// Executes this plan on `nemesis`.
   ///
@@ -70,10 +67,6 @@ public sealed interface FaultPlan {
 
   /// Steps that may depend on the state of the cluster.
   record Planned(Plan plan, Seed seed) implements FaultPlan {
-    @Override
-    public List<String> omitted() {
-      return List.of();
-    }
 
     @Override
     public void play(Nemesis nemesis, LongSupplier operations, Runnable onFinished) {
@@ -83,10 +76,6 @@ public sealed interface FaultPlan {
 
   /// Faults that another thread injects one by one.
   record Manual(ManualRun run, Cluster cluster) implements FaultPlan {
-    @Override
-    public List<String> omitted() {
-      return List.of();
-    }
 
     @Override
     public void play(Nemesis nemesis, LongSupplier operations, Runnable onFinished) {

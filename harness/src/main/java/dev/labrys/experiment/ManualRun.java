@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -45,7 +46,7 @@ public final class ManualRun {
   private record Started(Cluster cluster, Nemesis nemesis) {}
 
   private ManualRun(Experiment experiment, RunFolder folder, Path registry) {
-    this.run = Run.of(experiment, folder, registry, this);
+    this.run = new Run(experiment, folder, registry, Optional.of(this));
     this.isSimulated = experiment.cluster().deployment() == Deployment.SIMULATION;
   }
 

@@ -227,8 +227,7 @@ final class RealRun {
       recordExclusions(recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ = new NodeEvents(context, folder, recorder);
-          HostMonitor _ =
-              HostMonitor.start(started.cluster(), folder.history(), recorder, origin)) {
+          HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
         RunPhases course =
             new RunPhases(
                 context,

@@ -6,7 +6,6 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
-import dev.labrys.experiment.store.NodeData;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunnerMarker;
@@ -16,6 +15,7 @@ import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
 import dev.labrys.sim.api.Feature;
 import dev.labrys.sim.protocol.EventFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class Run {
   private boolean keepsData;
   private Optional<Consumer<Trace.Line>> trace = Optional.empty();
 
-  private Run(Experiment experiment, RunFolder folder, Path registry, Optional<ManualRun> manual) {
+  Run(Experiment experiment, RunFolder folder, Path registry, Optional<ManualRun> manual) {
     this.context = new RunContext(experiment, manual);
     this.folder = folder;
     this.registry = registry;
@@ -45,11 +45,6 @@ public final class Run {
   /// @param registry the directory in which processes are registered for cleanup
   public static Run of(Experiment experiment, RunFolder folder, Path registry) {
     return new Run(experiment, folder, registry, Optional.empty());
-  }
-
-  /// Creates a run whose faults `manual` injects.
-  static Run of(Experiment experiment, RunFolder folder, Path registry, ManualRun manual) {
-    return new Run(experiment, folder, registry, Optional.of(manual));
   }
 
   /// Checks that an experiment is valid and supported on this machine, without starting anything.
@@ -119,7 +114,7 @@ public final class Run {
     Progress progress = context.progress();
     boolean isSimulated = experiment.cluster().deployment() == Deployment.SIMULATION;
     Watchdog watchdog = new Watchdog(context, folder, Watchdog.Limits.of(experiment));
-    try (RunnerMarker _ = RunnerMarker.create(folder);
+    try (Closeable _ = RunnerMarker.create(folder);
         LiveCheck live =
             new LiveCheck(
                 context.workload(),
@@ -140,7 +135,7 @@ public final class Run {
                 progress.snapshot().loadNanos()));
       }
       if (!keepsData) {
-        NodeData.delete(folder.nodes());
+        folder.deleteNodeData();
       }
       progress.step("judging");
       RunReport report =

@@ -28,7 +28,8 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
       case LinkPlan.Embedded _ -> embedded(framing, seed);
       case LinkPlan.Contained(String image) -> contained(image, framing);
       case LinkPlan.Kernel _ -> new RunLinks(KernelLinks.begin(), () -> {});
-      case LinkPlan.Server(Address api) -> new RunLinks(shared(api, framing), () -> {});
+      case LinkPlan.Server(Address api) ->
+          new RunLinks(withFraming(framing, LinkProxies.shared(api)), () -> {});
     };
   }
 
@@ -42,10 +43,6 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
     }
   }
 
-  private static LinkProxies shared(Address api, Optional<String> framing) throws IOException {
-    return withFraming(framing, LinkProxies.shared(api));
-  }
-
   private static LinkProxies withFraming(Optional<String> framing, LinkProxies links)
       throws IOException {
     return framing.isPresent() ? links.withFraming(framing.get()) : links;
@@ -54,7 +51,7 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
   private static RunLinks contained(String image, Optional<String> framing) throws IOException {
     ToxiproxyContainer server = ToxiproxyContainer.start(Engine.find(), image);
     try {
-      return new RunLinks(shared(server.api(), framing), server);
+      return new RunLinks(withFraming(framing, LinkProxies.shared(server.api())), server);
     } catch (IOException | RuntimeException e) {
       server.close();
       throw e;

@@ -207,7 +207,7 @@ final class RunPhases implements ClientPool.Listener {
             || (isQuiet && mayEndEarly())
             || timeline.nowNanos() >= experiment.quietNanos());
     if (!isPlanFinished) {
-      if (!plan.isFixed() && !isFinished.getAsBoolean()) {
+      if (!(plan instanceof FaultPlan.Fixed) && !isFinished.getAsBoolean()) {
         Notes.deviation(recorder, FaultPlan.PLAN_UNFINISHED);
       }
       heal();

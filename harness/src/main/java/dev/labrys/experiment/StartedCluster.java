@@ -156,22 +156,18 @@ public final class StartedCluster implements AutoCloseable {
   public static List<String> clean(Experiment.ClusterPlan plan, boolean isForced)
       throws IOException {
     try (Pods pods = Pods.connect(plan.running().orElseThrow())) {
-      return clean(plan, pods, isForced);
-    }
-  }
 
-  private static List<String> clean(Experiment.ClusterPlan plan, Pods pods, boolean isForced)
-      throws IOException {
-    Program program = plan.program(KEY_PREFIX);
-    SequencedMap<NodeId, Address> nodes = new LinkedHashMap<>();
-    pods.file().nodes().forEach((name, host) -> nodes.put(name, host.client()));
-    ClusterLock.releaseStale(program.client(nodes, Routing.LEADER), isForced);
-    List<String> cleaned = new ArrayList<>(RunningCluster.clean(pods));
-    cleaned.add(
-        removeKeys(program, nodes.values())
-            ? "all keys under " + KEY_PREFIX
-            : "the claim of a run; its keys under %s were not removed".formatted(KEY_PREFIX));
-    return cleaned;
+      Program program = plan.program(KEY_PREFIX);
+      SequencedMap<NodeId, Address> nodes = new LinkedHashMap<>();
+      pods.file().nodes().forEach((name, host) -> nodes.put(name, host.client()));
+      ClusterLock.releaseStale(program.client(nodes, Routing.LEADER), isForced);
+      List<String> cleaned = new ArrayList<>(RunningCluster.clean(pods));
+      cleaned.add(
+          removeKeys(program, nodes.values())
+              ? "all keys under " + KEY_PREFIX
+              : "the claim of a run; its keys under %s were not removed".formatted(KEY_PREFIX));
+      return cleaned;
+    }
   }
 
   /// Removes the program's keys, trying each node until one succeeds.
@@ -255,10 +251,10 @@ public final class StartedCluster implements AutoCloseable {
   /// Returns the first crash message in each node's log.
   Map<NodeId, String> loggedCrashes() throws IOException {
     Map<NodeId, String> crashes = new LinkedHashMap<>();
+    if (program.crashTexts().isEmpty()) {
+      return crashes;
+    }
     for (NodeId node : cluster.nodes()) {
-      if (program.crashTexts().isEmpty()) {
-        continue;
-      }
       Optional<NodeLog> log =
           cluster
               .liveLog(node)

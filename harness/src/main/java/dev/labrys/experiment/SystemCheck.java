@@ -3,6 +3,7 @@ package dev.labrys.experiment;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
@@ -24,10 +25,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Checks that a system is ready to be tested: its nodes persist their data, and its clients report
 /// outcomes correctly.
@@ -42,6 +46,7 @@ public final class SystemCheck {
   private static final int MAX_EXAMPLES = 3;
 
   private final StartedCluster started;
+  private final Cluster cluster;
   private final long electionTimeoutNanos;
   private final Consumer<Finding> listener;
   private final AtomicLong keys = new AtomicLong();
@@ -59,6 +64,7 @@ public final class SystemCheck {
   private SystemCheck(
       StartedCluster started, long electionTimeoutNanos, Consumer<Finding> listener) {
     this.started = started;
+    this.cluster = started.cluster();
     this.electionTimeoutNanos = electionTimeoutNanos;
     this.listener = listener;
   }
@@ -89,11 +95,11 @@ public final class SystemCheck {
     }
     checkCas();
     reportStatus();
-    for (NodeId node : started.cluster().nodes()) {
-      started.cluster().act(NodeAction.KILL, node);
+    for (NodeId node : cluster.nodes()) {
+      cluster.act(NodeAction.KILL, node);
     }
-    for (NodeId node : started.cluster().nodes()) {
-      started.cluster().act(NodeAction.START, node);
+    for (NodeId node : cluster.nodes()) {
+      cluster.act(NodeAction.START, node);
     }
     if (acceptsWrites("after all nodes were killed and restarted")) {
       progress.accept("isolating, pausing and killing nodes while clients write");
@@ -122,7 +128,7 @@ public final class SystemCheck {
     try (Client client = started.client(0, Client.Routing.LEADER)) {
       Reply reply;
       do {
-        reply = send(client, started.cluster().nodes().getFirst(), "write");
+        reply = send(client, cluster.nodes().getFirst(), "write");
         if (reply.outcome() instanceof Outcome.Ok) {
           report(true, "clients can write " + when);
           return true;
@@ -194,51 +200,37 @@ public final class SystemCheck {
   }
 
   private Optional<NodeId> leader() {
-    return started.cluster().nodes().stream()
-        .filter(node -> started.cluster().status(node).filter(NodeStatus::isLeader).isPresent())
+    return cluster.nodes().stream()
+        .filter(node -> cluster.status(node).filter(NodeStatus::isLeader).isPresent())
         .findFirst();
   }
 
   /// Isolates, pauses and kills nodes, preferably the leader, while a client sends requests to each
   /// node.
   private void injectFaults() throws IOException {
-    List<Thread> clients = new ArrayList<>();
-    List<NodeId> nodes = started.cluster().nodes();
+    ExecutorService clients =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name("client").factory());
+    List<NodeId> nodes = cluster.nodes();
     for (int i = 0; i < nodes.size(); i++) {
       int number = i;
-      clients.add(
-          Thread.ofPlatform().daemon().start(() -> sendRequests(number, nodes.get(number))));
+      clients.execute(() -> sendRequests(number, nodes.get(number)));
     }
     try {
       for (NodeId fallback : nodes) {
-        injectFaults(
-            Capability.CUT_LINKS,
-            fallback,
-            this::isolate,
-            _ -> started.cluster().network(Map.of()));
+        injectFaults(Capability.CUT_LINKS, fallback, this::isolate, _ -> cluster.network(Map.of()));
         injectFaults(
             Capability.PAUSE,
             fallback,
-            node -> started.cluster().act(NodeAction.PAUSE, node),
-            node -> started.cluster().act(NodeAction.RESUME, node));
+            node -> cluster.act(NodeAction.PAUSE, node),
+            node -> cluster.act(NodeAction.RESUME, node));
       }
       NodeId killed = leader().orElse(nodes.getFirst());
-      started.cluster().act(NodeAction.KILL, killed);
-      started.cluster().act(NodeAction.START, killed);
+      cluster.act(NodeAction.KILL, killed);
+      cluster.act(NodeAction.START, killed);
       pause(2 * electionTimeoutNanos);
     } finally {
       isStopped = true;
-      for (Thread client : clients) {
-        join(client);
-      }
-    }
-  }
-
-  private static void join(Thread client) {
-    try {
-      client.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      clients.close();
     }
   }
 
@@ -259,7 +251,7 @@ public final class SystemCheck {
 
   private void injectFaults(Capability required, NodeId fallback, Fault fault, Fault heal)
       throws IOException {
-    if (started.cluster().capabilities().unsupportedReason(required).isPresent()) {
+    if (cluster.capabilities().unsupportedReason(required).isPresent()) {
       return;
     }
     NodeId node = leader().orElse(fallback);
@@ -271,13 +263,13 @@ public final class SystemCheck {
 
   private void isolate(NodeId node) throws IOException {
     Map<DirectedLink, LinkState> links = new HashMap<>();
-    for (NodeId other : started.cluster().nodes()) {
+    for (NodeId other : cluster.nodes()) {
       if (!other.equals(node)) {
         links.put(DirectedLink.between(node, other), LinkState.Blocked.HELD);
         links.put(DirectedLink.between(other, node), LinkState.Blocked.HELD);
       }
     }
-    started.cluster().network(links);
+    cluster.network(links);
   }
 
   /// Retries a read until it succeeds, for up to ten election timeouts.
@@ -350,8 +342,7 @@ public final class SystemCheck {
                         request.key(),
                         request.node(),
                         describe(request.reply())))
-            .reduce((first, second) -> first + "; " + second)
-            .orElse("");
+            .collect(Collectors.joining("; "));
     report(
         failing.isEmpty(),
         failing.isEmpty()

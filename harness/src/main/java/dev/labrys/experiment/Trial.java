@@ -104,7 +104,7 @@ public record Trial(
   /// @throws IOException if it can't be read
   public static Trial of(RunFolder folder) throws IOException {
     Experiment experiment = folder.readExperiment();
-    RunHistory.require(folder.history());
+
     return of(experiment, RunHistory.read(folder.history(), new RunContext(experiment).workload()));
   }
 

@@ -219,7 +219,7 @@ public final class StallScript {
   /// restarts whenever this machine was too busy to observe the cluster.
   private LivenessVerdict checkLiveness(long healed, long entry) {
     Requirement requirement =
-        Requirement.of(nodes(), healed, setting.electionNanos(), setting.timeout());
+        new Requirement(nodes(), healed, setting.electionNanos(), setting.timeout());
     long deadline = healed + MAX_WINDOWS * requirement.nanos();
     while (true) {
       ClusterSnapshot snapshot = poll();

@@ -3,7 +3,6 @@ package dev.labrys.repro;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.StartedCluster;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.experiment.store.NodeData;
 import dev.labrys.experiment.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,7 +81,7 @@ public final class StallSeries {
         notifyListener(outcome);
       }
     }
-    NodeData.delete(clusterFolder.nodes());
+    clusterFolder.deleteNodeData();
     return outcomes;
   }
 

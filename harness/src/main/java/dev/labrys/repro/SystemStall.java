@@ -14,7 +14,6 @@ import dev.labrys.experiment.events.ClusterSnapshot;
 import dev.labrys.experiment.host.HostStall;
 import dev.labrys.experiment.host.StallWatch;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.experiment.store.NodeData;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -108,7 +107,7 @@ public final class SystemStall {
         clients.forEach(Client::close);
       }
     }
-    NodeData.delete(folder.nodes());
+    folder.deleteNodeData();
     return commands;
   }
 

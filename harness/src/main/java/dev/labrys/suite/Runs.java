@@ -242,13 +242,11 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
       found.add(found(violation, 1, folder, report));
     }
     long slowest =
-        report.availability() instanceof RunReport.Availability.Measured measured
-            ? measured.recoveries().stream()
-                .mapToLong(RunReport.Recovery::nanos)
-                .filter(recovery -> recovery != RunReport.NEVER)
-                .max()
-                .orElse(0)
-            : 0;
+        report.availability().recoveries().stream()
+            .mapToLong(RunReport.Recovery::nanos)
+            .filter(recovery -> recovery != RunReport.NEVER)
+            .max()
+            .orElse(0);
     return new Result(
         cell.id(),
         cell.system(),

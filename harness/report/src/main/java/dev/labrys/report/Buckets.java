@@ -16,14 +16,12 @@ record Buckets(long nanos, int count) {
   private static final int[] MANTISSAS = {1, 2, 5};
 
   static Buckets of(RunClock clock) {
-    long power = 1;
-    for (int i = 0; ; i++) {
-      long length = power * MANTISSAS[i % MANTISSAS.length];
-      if (clock.endNanos() / length < MAX) {
-        return new Buckets(length, (int) (clock.endNanos() / length) + 1);
-      }
-      if (i % MANTISSAS.length == MANTISSAS.length - 1) {
-        power *= 10;
+    for (long power = 1; ; power *= 10) {
+      for (int mantissa : MANTISSAS) {
+        long length = power * mantissa;
+        if (clock.endNanos() / length < MAX) {
+          return new Buckets(length, (int) (clock.endNanos() / length) + 1);
+        }
       }
     }
   }

@@ -2,7 +2,6 @@ package dev.labrys.report;
 
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
-import dev.labrys.history.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -106,11 +105,7 @@ public record Latencies(List<FunctionStats> functions) {
   private static FunctionStats of(String function, List<Operation> operations, LongStream omitted) {
     long[] ok = operations.stream().filter(Operation::isOk).mapToLong(Latencies::nanos).toArray();
     long[] sorted = LongStream.concat(LongStream.of(ok), omitted).sorted().toArray();
-    int failed =
-        Math.toIntExact(
-            operations.stream()
-                .filter(operation -> operation.outcome() instanceof Outcome.Failed)
-                .count());
+    int failed = (int) operations.stream().filter(each -> !each.mayHaveHappened()).count();
     return new FunctionStats(
         function,
         ok.length,

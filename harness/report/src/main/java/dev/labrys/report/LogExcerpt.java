@@ -2,9 +2,9 @@ package dev.labrys.report;
 
 import dev.labrys.report.RunReport.Level;
 import dev.labrys.report.RunReport.LogLine;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// The lines of a node's log that a page shows, limited to keep the file small. More severe levels
 /// take priority. If a level does not fit, its first and last lines are kept.
@@ -47,18 +47,14 @@ record LogExcerpt(List<LogLine> lines, int omitted) {
 
   /// Keeps lines from both ends alternately until the budget is used up.
   private static Budget keep(List<LogLine> log, Level level, Budget budget, BitSet kept) {
-    List<Integer> indices = new ArrayList<>();
-    for (int i = 0; i < log.size(); i++) {
-      if (log.get(i).level() == level) {
-        indices.add(i);
-      }
-    }
+    int[] indices =
+        IntStream.range(0, log.size()).filter(i -> log.get(i).level() == level).toArray();
     int first = 0;
-    int last = indices.size() - 1;
+    int last = indices.length - 1;
     int lines = budget.lines();
     long characters = budget.characters();
     for (int taken = 0; first <= last && lines > 0; taken++) {
-      int index = indices.get(taken % 2 == 0 ? first++ : last--);
+      int index = indices[taken % 2 == 0 ? first++ : last--];
       int length = Math.min(MAX_LINE, log.get(index).text().length());
       if (length > characters) {
         break;

@@ -160,8 +160,6 @@ final class PageData {
 
   private int text(String raw) {
     String displayText = DisplayText.text(raw, TEXT_LIMIT);
-    Integer next = texts.size();
-    Integer existing = texts.putIfAbsent(displayText, next);
-    return existing == null ? next : existing;
+    return texts.computeIfAbsent(displayText, unseen -> texts.size());
   }
 }

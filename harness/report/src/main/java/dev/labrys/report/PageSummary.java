@@ -9,17 +9,9 @@ import java.util.Locale;
 
 /// The static HTML part of a verdict page: the verdict, its reason, the checker's statistics, and a
 /// table of the counterexample. It needs no script and is accessible to screen readers.
-final class PageSummary {
+record PageSummary(CheckResult checkResult, Excerpt excerpt) {
   private static final int REASON_LIMIT = 4000;
   private static final int TEXT_LIMIT = 200;
-
-  private final CheckResult checkResult;
-  private final Excerpt excerpt;
-
-  PageSummary(CheckResult checkResult, Excerpt excerpt) {
-    this.checkResult = checkResult;
-    this.excerpt = excerpt;
-  }
 
   String header() {
     return switch (checkResult.verdict()) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /// Writes the chart and log data of a run's page, which `run-model.js` reads.
 final class RunData {
@@ -52,7 +53,7 @@ final class RunData {
     data.arrays.objects("faults", limit(report.faults()), data::fault);
     data.arrays.objects("nodes", report.nodes(), data::node);
     data.arrays.objects("leaderTerms", limit(report.leaderTerms()), data::leaderTerm);
-    data.intervals("outages", data.outages());
+    data.intervals("outages", report.availability().outages());
     data.intervals("stalls", report.stalls().intervals());
     data.culprits();
     json.writeEndObject();
@@ -96,11 +97,8 @@ final class RunData {
     }
     List<long[]> percentiles = buckets.percentiles(operations, PER_MILLE);
     for (int line = 0; line < PER_MILLE.size(); line++) {
-      json.writeArrayFieldStart("p" + PER_MILLE.get(line) / 10);
-      for (long nanos : percentiles.get(line)) {
-        json.writeNumber(round(nanos));
-      }
-      json.writeEndArray();
+      json.writeFieldName("p" + PER_MILLE.get(line) / 10);
+      tuple(LongStream.of(percentiles.get(line)).map(RunData::round).toArray());
     }
   }
 
@@ -126,16 +124,17 @@ final class RunData {
 
   private void node(Node node) throws IOException {
     text("name", node.name());
-    json.writeArrayFieldStart("intervals");
-    for (StateInterval state : limit(node.states())) {
-      json.writeStartArray();
-      json.writeNumber(code(state.health()));
-      json.writeNumber(clock.clamp(state.interval().fromNanos()));
-      json.writeNumber(clock.clamp(state.interval().toNanos()));
-      json.writeEndArray();
-    }
-    json.writeEndArray();
+    arrays.values("intervals", limit(node.states()), this::state);
     log(LogExcerpt.of(node.log(), LogExcerpt.Budget.of(report.nodes().size())));
+  }
+
+  private void state(StateInterval state) throws IOException {
+    Interval interval = state.interval();
+    tuple(code(state.health()), clock.clamp(interval.fromNanos()), clock.clamp(interval.toNanos()));
+  }
+
+  private void tuple(long... numbers) throws IOException {
+    json.writeArray(numbers, 0, numbers.length);
   }
 
   private static int code(NodeHealth health) {
@@ -174,22 +173,11 @@ final class RunData {
     time("to", leaderTerm.interval().toNanos());
   }
 
-  private List<Interval> outages() {
-    return switch (report.availability()) {
-      case RunReport.Availability.Measured measured -> measured.outages();
-      case RunReport.Availability.Unmeasured none -> List.of();
-    };
-  }
-
   private void intervals(String name, List<Interval> intervals) throws IOException {
-    json.writeArrayFieldStart(name);
-    for (Interval interval : limit(intervals)) {
-      json.writeStartArray();
-      json.writeNumber(clock.clamp(interval.fromNanos()));
-      json.writeNumber(clock.clamp(interval.toNanos()));
-      json.writeEndArray();
-    }
-    json.writeEndArray();
+    arrays.values(
+        name,
+        limit(intervals),
+        each -> tuple(clock.clamp(each.fromNanos()), clock.clamp(each.toNanos())));
   }
 
   /// Writes the invocation times of the culprits of all counterexamples.

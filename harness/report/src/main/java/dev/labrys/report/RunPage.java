@@ -1,10 +1,10 @@
 package dev.labrys.report;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.Verdict;
 import dev.labrys.report.RunReport.Finding;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -81,16 +81,11 @@ public final class RunPage {
   /// Returns the check result to show in the timeline: the first invalid one, or else the first
   /// one.
   private static Optional<CheckResult> selectResult(RunReport report) {
-    List<CheckResult> judgements =
-        report.findings().stream()
-            .filter(Finding.Checked.class::isInstance)
-            .map(finding -> ((Finding.Checked) finding).checkResult())
-            .filter(checkResult -> checkResult.history().size() > 0)
-            .toList();
-    return judgements.stream()
-        .filter(checkResult -> checkResult.verdict() instanceof Verdict.Invalid)
-        .findFirst()
-        .or(() -> judgements.stream().findFirst());
+    return report.findings().stream()
+        .filter(Finding.Checked.class::isInstance)
+        .map(finding -> ((Finding.Checked) finding).checkResult())
+        .filter(checkResult -> checkResult.history().size() > 0)
+        .min(Comparator.comparing(checkResult -> checkResult.status() != Status.INVALID));
   }
 
   static String word(RunReport report) {

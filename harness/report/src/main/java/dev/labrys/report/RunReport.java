@@ -346,35 +346,26 @@ public record RunReport(
   }
 
   /// The availability of the system as a whole.
-  public sealed interface Availability {
+  ///
+  /// @param outages the long intervals without a successful operation, in time order
+  /// @param recoveries the recovery times after faults
+  /// @param boundNanos the maximum acceptable recovery time, or [#NEVER] if there is no bound
+  public record Availability(List<Interval> outages, List<Recovery> recoveries, long boundNanos) {
 
-    /// The measured availability.
-    ///
-    /// @param outages the long intervals without a successful operation, in time order
-    /// @param recoveries the recovery times after faults
-    /// @param boundNanos the maximum acceptable recovery time, or [#NEVER] if there is no bound
-    record Measured(List<Interval> outages, List<Recovery> recoveries, long boundNanos)
-        implements Availability {
-      public Measured {
-        outages = List.copyOf(outages);
-        recoveries = List.copyOf(recoveries);
-      }
-
-      /// Returns the longest outage, if there was any.
-      public Optional<Interval> longestOutage() {
-        return outages.stream().max(Comparator.comparingLong(Interval::nanos));
-      }
-
-      /// Returns whether every recovery was within the bound.
-      public boolean holds() {
-        return recoveries.stream().allMatch(recovery -> recovery.nanos() <= boundNanos);
-      }
+    public Availability {
+      outages = List.copyOf(outages);
+      recoveries = List.copyOf(recoveries);
     }
 
-    /// The availability was not measured.
-    ///
-    /// @param reason the reason, in a sentence
-    record Unmeasured(String reason) implements Availability {}
+    /// Returns the longest outage, if there was any.
+    public Optional<Interval> longestOutage() {
+      return outages.stream().max(Comparator.comparingLong(Interval::nanos));
+    }
+
+    /// Returns whether every recovery was within the bound.
+    public boolean holds() {
+      return recoveries.stream().allMatch(recovery -> recovery.nanos() <= boundNanos);
+    }
   }
 
   /// The time that the system took to recover from a fault.

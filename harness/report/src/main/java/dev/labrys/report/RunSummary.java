@@ -8,13 +8,14 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// The static HTML at the top and bottom of a run's page. The top has the verdict, its reasons and
 /// the key facts; the bottom has the configuration and the replay command.
-final class RunSummary {
+record RunSummary(RunReport report) {
   private static final int REASON_LIMIT = 4000;
   private static final int TEXT_LIMIT = 300;
   private static final int MAX_REASONS = 50;
@@ -23,12 +24,6 @@ final class RunSummary {
   private static final DateTimeFormatter WALL_CLOCK =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
-
-  private final RunReport report;
-
-  RunSummary(RunReport report) {
-    this.report = report;
-  }
 
   String header() {
     List<String> reasons = report.conclusion().reasons();
@@ -62,23 +57,19 @@ final class RunSummary {
   }
 
   private static String otherReasons(List<String> reasons) {
-    if (reasons.size() == 1) {
-      return "";
-    }
-    StringBuilder list = new StringBuilder("<ul class=\"reasons\">\n");
-    for (String reason : reasons.subList(1, Math.min(reasons.size(), MAX_REASONS))) {
-      item(list, reason);
-    }
+    List<String> others =
+        new ArrayList<>(reasons.subList(1, Math.min(reasons.size(), MAX_REASONS)));
     if (reasons.size() > MAX_REASONS) {
-      item(list, "and " + DisplayText.count(reasons.size() - MAX_REASONS, "more reason"));
+      others.add("and " + DisplayText.count(reasons.size() - MAX_REASONS, "more reason"));
     }
-    return list.append("</ul>\n").toString();
+    return others.isEmpty() ? "" : list("reasons", others);
   }
 
-  private static void item(StringBuilder list, String sentence) {
-    list.append("<li>")
-        .append(Html.escape(DisplayText.sentence(sentence, REASON_LIMIT)))
-        .append("</li>\n");
+  private static String list(String kind, List<String> sentences) {
+    return sentences.stream()
+        .limit(MAX_REASONS)
+        .map(text -> "<li>" + Html.escape(DisplayText.sentence(text, REASON_LIMIT)) + "</li>\n")
+        .collect(Collectors.joining("", "<ul class=\"" + kind + "\">\n", "</ul>\n"));
   }
 
   private static String mark(Status status) {
@@ -223,12 +214,8 @@ final class RunSummary {
   }
 
   private String remarks() {
-    if (report.setup().remarks().isEmpty()) {
-      return "";
-    }
-    StringBuilder list = new StringBuilder("<h3>Notes</h3>\n<ul class=\"remarks\">\n");
-    report.setup().remarks().stream().limit(MAX_REASONS).forEach(remark -> item(list, remark));
-    return list.append("</ul>\n").toString();
+    List<String> remarks = report.setup().remarks();
+    return remarks.isEmpty() ? "" : "<h3>Notes</h3>\n" + list("remarks", remarks);
   }
 
   private static String settings(String title, List<Setting> settings) {

@@ -22,19 +22,13 @@ import java.util.stream.LongStream;
 
 /// The tables of a run's page, as static HTML. They need no script and are accessible to screen
 /// readers.
-final class RunTables {
+record RunTables(RunReport report) {
   private static final int TEXT_LIMIT = 300;
   private static final int REASON_LIMIT = 2000;
   private static final int MAX_ROWS = 1000;
 
   /// The duration of a recovery that was not measured.
   private static final long UNKNOWN = -1;
-
-  private final RunReport report;
-
-  RunTables(RunReport report) {
-    this.report = report;
-  }
 
   String findings() {
     StringBuilder rows = new StringBuilder();
@@ -71,20 +65,18 @@ final class RunTables {
   }
 
   private static String cost(Finding finding) {
-    return switch (finding) {
-      case Finding.StatusOnly statusOnly -> "";
-      case Finding.Violated violated -> "";
-      case Finding.Checked checked -> {
-        Effort effort = checked.checkResult().verdict().effort();
-        yield DisplayText.count(effort.operations(), "operation")
-            + ", "
-            + DisplayText.count(effort.configurations(), "configuration");
-      }
-    };
+    if (!(finding instanceof Finding.Checked checked)) {
+      return "";
+    }
+    Effort effort = checked.checkResult().verdict().effort();
+    return DisplayText.count(effort.operations(), "operation")
+        + ", "
+        + DisplayText.count(effort.configurations(), "configuration");
   }
 
   String faults() {
-    Map<Integer, Long> recoveries = recoveries();
+    Map<Integer, Long> recoveries = new TreeMap<>();
+    report.availability().recoveries().forEach(each -> recoveries.put(each.fault(), each.nanos()));
     StringBuilder rows = new StringBuilder();
     List<Fault> faults = report.faults();
     for (int i = 0; i < Math.min(faults.size(), MAX_ROWS); i++) {
@@ -106,14 +98,6 @@ final class RunTables {
             rows,
             "No faults were injected.")
         + more;
-  }
-
-  private Map<Integer, Long> recoveries() {
-    Map<Integer, Long> nanos = new TreeMap<>();
-    if (report.availability() instanceof Availability.Measured measured) {
-      measured.recoveries().forEach(recovery -> nanos.put(recovery.fault(), recovery.nanos()));
-    }
-    return nanos;
   }
 
   private static String fault(int index, Fault fault, Map<Integer, Long> recoveries) {
@@ -140,9 +124,8 @@ final class RunTables {
   }
 
   private static String time(long nanos) {
-    return nanos == RunReport.NEVER
-        ? "<td class=\"number\" data-sort=\"%d\">–</td>".formatted(nanos)
-        : "<td class=\"number\" data-sort=\"%d\">%s</td>".formatted(nanos, seconds(nanos));
+    return "<td class=\"number\" data-sort=\"%d\">%s</td>"
+        .formatted(nanos, nanos == RunReport.NEVER ? "–" : seconds(nanos));
   }
 
   private static String recovery(long nanos) {
@@ -158,19 +141,16 @@ final class RunTables {
   }
 
   String availability() {
-    String facts =
-        switch (report.availability()) {
-          case Availability.Unmeasured(String reason) ->
-              fact("Availability", "not measured: " + escape(reason));
-          case Availability.Measured measured ->
-              fact("Longest outage", longestOutage(measured))
-                  + fact("Slowest recovery", slowestRecovery(measured))
-                  + fact("Recovery bound", bound(measured));
-        };
-    return "<dl class=\"facts\">\n" + facts + fact("Host stalls", stalls()) + "</dl>\n";
+    Availability measured = report.availability();
+    return "<dl class=\"facts\">\n"
+        + fact("Longest outage", longestOutage(measured))
+        + fact("Slowest recovery", slowestRecovery(measured))
+        + fact("Recovery bound", bound(measured))
+        + fact("Host stalls", stalls())
+        + "</dl>\n";
   }
 
-  private static String longestOutage(Availability.Measured measured) {
+  private static String longestOutage(Availability measured) {
     return measured
         .longestOutage()
         .map((Interval outage) ->
@@ -182,7 +162,7 @@ final class RunTables {
         .orElse("none");
   }
 
-  private String slowestRecovery(Availability.Measured measured) {
+  private String slowestRecovery(Availability measured) {
     return measured.recoveries().stream()
         .max(Comparator.comparingLong(Recovery::nanos))
         .map(slowest ->
@@ -198,7 +178,7 @@ final class RunTables {
         : "";
   }
 
-  private static String bound(Availability.Measured measured) {
+  private static String bound(Availability measured) {
     if (measured.boundNanos() == RunReport.NEVER) {
       return "none set";
     }

@@ -1,9 +1,12 @@
 package dev.labrys.report;
 
 import dev.labrys.history.Operation;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /// The operations of one function that a page plots as points, downsampled to what a browser can
 /// handle. The fastest and slowest operations of each outcome and time slice are always kept, so
@@ -40,29 +43,20 @@ record Sample(List<Operation> operations, int total) {
   }
 
   private static BitSet extremes(List<Operation> all, int slices, RunClock clock) {
-    int[] min = new int[slices * OUTCOMES];
-    int[] max = new int[slices * OUTCOMES];
-    Arrays.fill(min, -1);
-    Arrays.fill(max, -1);
+    Comparator<Integer> byLatency = Comparator.comparingLong(i -> clock.latency(all.get(i)));
+    Map<Integer, Integer> fastest = new HashMap<>();
+    Map<Integer, Integer> slowest = new HashMap<>();
     for (int i = 0; i < all.size(); i++) {
       Operation operation = all.get(i);
-      long slice = clock.slice(operation.callTime(), slices);
-      int cell = (int) slice * OUTCOMES + OutcomeCode.of(operation.outcome());
-      long latency = clock.latency(operation);
-      if (min[cell] < 0 || latency < clock.latency(all.get(min[cell]))) {
-        min[cell] = i;
-      }
-      if (max[cell] < 0 || latency > clock.latency(all.get(max[cell]))) {
-        max[cell] = i;
-      }
+      int cell =
+          clock.slice(operation.callTime(), slices) * OUTCOMES
+              + OutcomeCode.of(operation.outcome());
+      fastest.merge(cell, i, BinaryOperator.minBy(byLatency));
+      slowest.merge(cell, i, BinaryOperator.maxBy(byLatency));
     }
     BitSet kept = new BitSet(all.size());
-    for (int cell = 0; cell < min.length; cell++) {
-      if (min[cell] >= 0) {
-        kept.set(min[cell]);
-        kept.set(max[cell]);
-      }
-    }
+    fastest.values().forEach(kept::set);
+    slowest.values().forEach(kept::set);
     return kept;
   }
 }

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Locale;
 
 /// Embeds a [Story] in a page, for `story-view.js` to draw.
-final class StoryData {
+record StoryData(JsonGenerator json, JsonArrays arrays) {
   static final List<String> SCRIPTS = List.of("story-diagram.js", "story-logs.js", "story-view.js");
 
   private static final int LIMIT = 2_000;
-
-  private StoryData() {}
 
   /// Returns the story as text, which the script replaces, followed by its data.
   static String html(String id, Story story) throws IOException {
@@ -20,71 +18,52 @@ final class StoryData {
     %s\
     """
         .formatted(
-            id, Html.escape(StoryText.of(story)), HtmlFile.data(id, json -> write(json, story)));
+            id,
+            Html.escape(StoryText.of(story)),
+            HtmlFile.data(id, json -> new StoryData(json, new JsonArrays(json)).story(story)));
   }
 
-  private static void write(JsonGenerator json, Story story) throws IOException {
+  private void story(Story story) throws IOException {
     json.writeStartObject();
     json.writeStringField("title", DisplayText.sentence(story.violation().describe(), LIMIT));
     json.writeStringField("rule", story.rule());
-    numbers(json, "indexes", story.indexes());
-    texts(json, "notes", story.notes());
-    json.writeArrayFieldStart("steps");
-    for (Story.Step step : story.steps()) {
-      write(json, step);
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("messages");
-    for (Story.Message message : story.messages()) {
-      json.writeStartObject();
-      json.writeNumberField("from", message.from());
-      json.writeNumberField("to", message.to());
-      json.writeNumberField("sent", message.sent());
-      json.writeNumberField("received", message.received());
-      json.writeStringField("label", DisplayText.text(message.label(), LIMIT));
-      json.writeBooleanField("isContext", message.isContext());
-      texts(json, "details", message.details());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    arrays.numbers("indexes", story.indexes(), Long::longValue);
+    texts("notes", story.notes());
+    arrays.objects("steps", story.steps(), this::step);
+    arrays.objects("messages", story.messages(), this::message);
     json.writeEndObject();
   }
 
-  private static void write(JsonGenerator json, Story.Step step) throws IOException {
-    json.writeStartObject();
+  private void message(Story.Message message) throws IOException {
+    json.writeNumberField("from", message.from());
+    json.writeNumberField("to", message.to());
+    json.writeNumberField("sent", message.sent());
+    json.writeNumberField("received", message.received());
+    json.writeStringField("label", DisplayText.text(message.label(), LIMIT));
+    json.writeBooleanField("isContext", message.isContext());
+    texts("details", message.details());
+  }
+
+  private void step(Story.Step step) throws IOException {
     json.writeNumberField("nanos", step.nanos());
     json.writeNumberField("order", step.order());
     json.writeNumberField("node", step.node());
     json.writeNumberField("omitted", step.omitted());
     json.writeStringField("kind", step.kind().name().toLowerCase(Locale.ROOT));
     json.writeStringField("text", DisplayText.text(step.text(), LIMIT));
-    texts(json, "details", step.details());
-    json.writeArrayFieldStart("replicas");
-    for (Story.Replica replica : step.replicas()) {
-      json.writeStartObject();
-      json.writeStringField("role", replica.role());
-      json.writeNumberField("term", replica.term());
-      json.writeNumberField("commit", replica.commit());
-      json.writeStringField("text", DisplayText.text(replica.describe(), LIMIT));
-      numbers(json, "log", replica.log());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeEndObject();
+    texts("details", step.details());
+    arrays.objects("replicas", step.replicas(), this::replica);
   }
 
-  private static void numbers(JsonGenerator json, String name, List<Long> values)
-      throws IOException {
-    json.writeFieldName(name);
-    json.writeArray(values.stream().mapToLong(Long::longValue).toArray(), 0, values.size());
+  private void replica(Story.Replica replica) throws IOException {
+    json.writeStringField("role", replica.role());
+    json.writeNumberField("term", replica.term());
+    json.writeNumberField("commit", replica.commit());
+    json.writeStringField("text", DisplayText.text(replica.describe(), LIMIT));
+    arrays.numbers("log", replica.log(), Long::longValue);
   }
 
-  private static void texts(JsonGenerator json, String name, List<String> values)
-      throws IOException {
-    json.writeArrayFieldStart(name);
-    for (String value : values) {
-      json.writeString(DisplayText.text(value, LIMIT));
-    }
-    json.writeEndArray();
+  private void texts(String name, List<String> values) throws IOException {
+    arrays.values(name, values, value -> json.writeString(DisplayText.text(value, LIMIT)));
   }
 }

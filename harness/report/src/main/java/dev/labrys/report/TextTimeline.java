@@ -39,11 +39,11 @@ final class TextTimeline {
   }
 
   List<String> lines() {
-    String margin = margin(widestProcess());
+    int margin = "process ".length() + widestProcess() + 2;
     for (int limit : LABEL_LIMITS) {
       Map<Integer, Bar> bars = layout(limit);
       int right = bars.values().stream().mapToInt(Bar::to).max().orElse(0);
-      if (margin.length() + right + 2 + CULPRIT.length() < width) {
+      if (margin + right + 2 + CULPRIT.length() < width) {
         return rows(bars, limit);
       }
     }
@@ -55,10 +55,6 @@ final class TextTimeline {
         .mapToInt(operation -> Integer.toString(operation.process()).length())
         .max()
         .orElse(1);
-  }
-
-  private static String margin(int widest) {
-    return "process " + " ".repeat(widest + 2);
   }
 
   private Map<Integer, Bar> layout(int limit) {
@@ -80,7 +76,7 @@ final class TextTimeline {
         column += 2;
       } else {
         int from = starts.getOrDefault(operation.index(), 0);
-        int to = Math.max(column, from + label(operation, limit).length() + 3);
+        int to = Math.max(column, from + DisplayText.exchange(operation, limit).length() + 3);
         bars.put(operation.index(), new Bar(from, to));
         column = to + 2;
       }
@@ -88,7 +84,7 @@ final class TextTimeline {
     for (Operation operation : operations) {
       if (!isClosed(operation)) {
         int from = starts.getOrDefault(operation.index(), 0);
-        int to = Math.max(column, from + label(operation, limit).length() + 4);
+        int to = Math.max(column, from + DisplayText.exchange(operation, limit).length() + 4);
         bars.put(operation.index(), new Bar(from, to));
       }
     }
@@ -127,13 +123,9 @@ final class TextTimeline {
     boolean isCulprit = operation.index() == culprit.index();
     String stroke = isCulprit ? "=" : operation.mayHaveHappened() ? "-" : ".";
     String end = isClosed(operation) ? "|" : ">";
-    String label = label(operation, limit);
+    String label = DisplayText.exchange(operation, limit);
     int rest = bar.to() - bar.from() - 3 - label.length();
     return "|" + stroke + label + stroke.repeat(Math.max(1, rest + 1)) + end;
-  }
-
-  private static String label(Operation operation, int limit) {
-    return DisplayText.exchange(operation, limit);
   }
 
   /// Lists the last operations, one per line. Used when there are too many to draw.

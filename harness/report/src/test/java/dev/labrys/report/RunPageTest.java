@@ -105,7 +105,7 @@ final class RunPageTest {
 
     assertThat(page)
         .contains("Vacuous", "No operations were recorded.", "No checkers were run.")
-        .contains("No faults were injected.", "not measured: there was no operation")
+        .contains("No faults were injected.", "not measured", "none set")
         .doesNotContain("id=\"stage\"", "id=\"data\"");
     assertThat(Json.array(data(page, "run").get("functions"))).isEmpty();
   }

@@ -105,7 +105,7 @@ final class RunReports {
         List.of(),
         List.of(),
         List.of(),
-        new Availability.Unmeasured("there was no operation"),
+        new Availability(List.of(), List.of(), RunReport.NEVER),
         new Stalls(0, List.of()),
         new Setup(List.of(), List.of(), List.of()),
         List.of());
@@ -143,8 +143,7 @@ final class RunReports {
                     new LogLine(1_000_000, Level.ERROR, text),
                     new LogLine(2_000_000, Level.INFO, text)))),
         List.of(new LeaderTerm(text, 1, new Interval(0, 4_000_000))),
-        new Availability.Measured(
-            List.of(new Interval(100, 200)), List.of(new Recovery(0, 100)), 1_000),
+        new Availability(List.of(new Interval(100, 200)), List.of(new Recovery(0, 100)), 1_000),
         new Stalls(5, List.of(new Interval(300, 500))),
         new Setup(List.of(setting), List.of(setting), List.of(text)),
         List.of());
@@ -174,7 +173,7 @@ final class RunReports {
         List.of(),
         report.nodes(),
         report.leaderTerms(),
-        new Availability.Measured(List.of(), List.of(), 10 * SECOND),
+        new Availability(List.of(), List.of(), 10 * SECOND),
         new Stalls(0, List.of()),
         report.setup(),
         List.of());
@@ -267,7 +266,7 @@ final class RunReports {
         faults(),
         nodes(400),
         leaderTerms(),
-        new Availability.Measured(
+        new Availability(
             List.of(interval(30, 42), interval(101, 113), interval(190, 199)),
             List.of(
                 new Recovery(0, 212_000_000),

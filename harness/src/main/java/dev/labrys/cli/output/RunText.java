@@ -98,16 +98,15 @@ public final class RunText {
                   .map(RunText::latency)
                   .collect(Collectors.joining("\n                ")));
     }
-    if (report.availability() instanceof RunReport.Availability.Measured measured) {
-      lines.add(
-          "  availability  "
-              + measured
-                  .longestOutage()
-                  .map(outage ->
-                      "longest outage %s, starting at %s"
-                          .formatted(seconds(outage.nanos()), seconds(outage.fromNanos())))
-                  .orElse("no outage of half a second or more"));
-    }
+    lines.add(
+        "  availability  "
+            + report
+                .availability()
+                .longestOutage()
+                .map(outage ->
+                    "longest outage %s, starting at %s"
+                        .formatted(seconds(outage.nanos()), seconds(outage.fromNanos())))
+                .orElse("no outage of half a second or more"));
   }
 
   private static String latency(Latencies.FunctionStats functionStats) {

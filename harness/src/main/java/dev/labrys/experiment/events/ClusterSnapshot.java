@@ -3,7 +3,7 @@ package dev.labrys.experiment.events;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeStatus;
 import java.util.Collections;
-import java.util.Map;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,27 +24,19 @@ public record ClusterSnapshot(long nanos, SortedMap<NodeId, NodeStatus> nodes) {
 
   /// Returns the leader with the highest term among the given nodes.
   public Optional<Leader> leader(Set<NodeId> among) {
-    Leader latest = null;
-    for (Map.Entry<NodeId, NodeStatus> entry : nodes.entrySet()) {
-      NodeStatus status = entry.getValue();
-      if (status.isLeader()
-          && among.contains(entry.getKey())
-          && (latest == null || status.term() > latest.status().term())) {
-        latest = new Leader(entry.getKey(), status);
-      }
-    }
-    return Optional.ofNullable(latest);
+    return nodes.entrySet().stream()
+        .filter(entry -> entry.getValue().isLeader() && among.contains(entry.getKey()))
+        .map(entry -> new Leader(entry.getKey(), entry.getValue()))
+        .max(Comparator.comparingLong(leader -> leader.status().term()));
   }
 
   /// Returns the highest term among the given nodes, or -1 if none of them responded.
   public long term(Set<NodeId> among) {
-    long latest = -1;
-    for (Map.Entry<NodeId, NodeStatus> entry : nodes.entrySet()) {
-      if (among.contains(entry.getKey())) {
-        latest = Math.max(latest, entry.getValue().term());
-      }
-    }
-    return latest;
+    return among.stream()
+        .flatMap(node -> of(node).stream())
+        .mapToLong(NodeStatus::term)
+        .max()
+        .orElse(-1);
   }
 
   /// A node that claims to be the leader.

@@ -8,8 +8,7 @@ import dev.labrys.experiment.events.LivenessVerdict.Undecided;
 import dev.labrys.experiment.events.LivenessVerdict.Violated;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Decides from snapshots whether a cluster made progress and, if not, where it stalled: electing a
 /// leader, committing, applying, or responding.
@@ -65,9 +64,15 @@ public final class Liveness {
   }
 
   private Optional<Leader> lastLeader() {
-    return snapshots.reversed().stream()
-        .flatMap(snapshot -> snapshot.leader(requirement.healthy()).stream())
-        .findFirst();
+    return leaders(snapshots.reversed()).findFirst();
+  }
+
+  private Stream<Leader> leaders(List<ClusterSnapshot> among) {
+    return among.stream().flatMap(snapshot -> snapshot.leader(requirement.healthy()).stream());
+  }
+
+  private List<ClusterSnapshot> since(long nanos) {
+    return snapshots.stream().filter(snapshot -> snapshot.nanos() >= nanos).toList();
   }
 
   /// Returns the start of the last period in which no gap between snapshots exceeded half an
@@ -88,8 +93,7 @@ public final class Liveness {
 
   /// Returns the last log index of `leader` when it was first observed as the leader.
   private long initialLastIndex(Leader leader) {
-    return snapshots.stream()
-        .flatMap(snapshot -> snapshot.leader(requirement.healthy()).stream())
+    return leaders(snapshots)
         .filter(leader::isSame)
         .findFirst()
         .map(first -> Math.max(first.status().log().last(), first.status().log().applied()))
@@ -144,11 +148,9 @@ public final class Liveness {
   /// Returns whether `leader` has been the only leader since `nanos`, and appears in more than half
   /// of the snapshots since then.
   private boolean hasLedSince(Leader leader, long nanos) {
-    List<ClusterSnapshot> since =
-        snapshots.stream().filter(snapshot -> snapshot.nanos() >= nanos).toList();
+    List<ClusterSnapshot> since = since(nanos);
     List<Leader> leaders =
-        since.stream()
-            .flatMap(snapshot -> snapshot.leader(requirement.healthy()).stream())
+        leaders(since)
             .filter(candidate -> candidate.status().term() >= leader.status().term())
             .toList();
     return leaders.size() * 2 > since.size() && leaders.stream().allMatch(leader::isSame);
@@ -158,14 +160,7 @@ public final class Liveness {
   /// `middle`.
   private LivenessVerdict diagnoseStuckLeader(Leader leader, long middle) {
     NodeStatus.Log earlierLog =
-        snapshots.stream()
-            .filter(snapshot -> snapshot.nanos() >= middle)
-            .flatMap(snapshot -> snapshot.leader(requirement.healthy()).stream())
-            .filter(leader::isSame)
-            .findFirst()
-            .orElse(leader)
-            .status()
-            .log();
+        leaders(since(middle)).filter(leader::isSame).findFirst().orElse(leader).status().log();
     if (earlierLog.isKnown() && leader.status().log().committed() < earlierLog.last()) {
       return new Violated(
           LivenessFailure.LEADER_WITHOUT_COMMIT, describeUncommitted(leader, earlierLog.last()));
@@ -216,16 +211,10 @@ public final class Liveness {
   }
 
   private LivenessVerdict diagnoseNoLeader(long start) {
-    List<ClusterSnapshot> window =
-        snapshots.stream().filter(snapshot -> snapshot.nanos() >= start).toList();
-    Set<Long> termsWithLeader = new TreeSet<>();
-    Set<Long> outsiderTerms = new TreeSet<>();
-    for (ClusterSnapshot snapshot : window) {
-      snapshot
-          .leader(requirement.healthy())
-          .ifPresent(leader -> termsWithLeader.add(leader.status().term()));
-      partitionedNodeTerm(snapshot).ifPresent(outsiderTerms::add);
-    }
+    List<ClusterSnapshot> window = since(start);
+    long termsWithLeader = leaders(window).map(leader -> leader.status().term()).distinct().count();
+    long outsiderTerms =
+        window.stream().flatMap(each -> partitionedNodeTerm(each).stream()).distinct().count();
     long before =
         window.stream()
             .mapToLong(snapshot -> snapshot.term(requirement.healthy()))
@@ -246,15 +235,15 @@ public final class Liveness {
       return new Violated(
           LivenessFailure.NO_LEADER, "there is no leader in term %d%s".formatted(after, outsider));
     }
-    if (!termsWithLeader.isEmpty() && outsiderTerms.size() > TOLERATED_TERMS) {
+    if (termsWithLeader > 0 && outsiderTerms > TOLERATED_TERMS) {
       return new Violated(
           LivenessFailure.DEPOSED_BY_OUTSIDER,
           "%s, %d of them had a leader, and a partitioned node reached %d of them no later than the others"
-              .formatted(terms, termsWithLeader.size(), outsiderTerms.size()));
+              .formatted(terms, termsWithLeader, outsiderTerms));
     }
     return new Violated(
         LivenessFailure.ELECTION_LIVELOCK,
-        "%s, and %d of them had a leader".formatted(terms, termsWithLeader.size()));
+        "%s, and %d of them had a leader".formatted(terms, termsWithLeader));
   }
 
   /// Returns a partitioned node's term if no healthy node is the leader of that term, and it is

@@ -80,44 +80,23 @@ public final class Notes {
     DOWN
   }
 
-  /// An entry in the history that is neither an operation nor a fault.
-  public sealed interface Note {
-    record Began(Phase phase) implements Note {}
+  /// The notes that have several fields.
+  public interface Note {
 
     /// The first note of a run.
     ///
     /// @param monotonicNanos the monotonic clock of the machine at the start of the run
     /// @param wallMillis the wall clock at the start of the run
-    record Origin(long monotonicNanos, long wallMillis) implements Note {}
-
-    /// The number of snapshots that nodes were seen to take or install.
-    record Snapshots(long count) implements Note {}
-
-    record Flagged(Flag flag) implements Note {}
-
-    /// A hazard that the system declares it does not tolerate.
-    record NotTolerated(Hazard hazard) implements Note {}
-
-    /// A remark for readers of the report.
-    record Remark(String sentence) implements Note {}
-
-    /// A deviation of the run from its experiment.
-    record Deviation(String sentence) implements Note {}
-
-    /// The cluster stopped making progress although no fault was active.
-    record Stuck(LivenessVerdict.Violated why) implements Note {}
+    record Origin(long monotonicNanos, long wallMillis) {}
 
     /// The cluster stopped making progress while the only fault was that clients were cut off.
-    record StuckIdle(long fromNanos, long toNanos, LivenessVerdict.Violated why) implements Note {}
-
-    /// A violation that was observed in the internal state or the log of a node.
-    record InvariantViolated(Violation violation) implements Note {}
+    record StuckIdle(long fromNanos, long toNanos, LivenessVerdict.Violated why) {}
 
     /// A change in the observed state of a node.
     ///
     /// @param term the node's term, or 0 if it did not respond
     /// @param committed the node's commit index, or -1 if it is not reported
-    record Observed(String node, ObservedState state, long term, long committed) implements Note {
+    record Observed(String node, ObservedState state, long term, long committed) {
       /// Creates the note for a node without a status.
       public Observed(String node, ObservedState state) {
         this(node, state, 0, -1);
@@ -132,17 +111,17 @@ public final class Notes {
     /// An unexpected exit of a node.
     ///
     /// @param exit the exit, with an excerpt of the node's output
-    record Exited(long nanos, String node, UnexpectedExit exit) implements Note {}
+    record Exited(long nanos, String node, UnexpectedExit exit) {}
 
     /// A stall of the host.
     ///
     /// @param cause a description of the cause
-    record Stalled(long fromNanos, long nanos, String cause) implements Note {}
+    record Stalled(long fromNanos, long nanos, String cause) {}
 
     /// The time until which the host was monitored.
     ///
     /// @param longestNanos the longest stall so far, including those too short to be recorded
-    record Watched(long untilNanos, long longestNanos) implements Note {}
+    record Watched(long untilNanos, long longestNanos) {}
   }
 
   public static void began(Recorder recorder, Phase phase) {
@@ -156,6 +135,7 @@ public final class Notes {
         Value.sequence(Value.of(origin.monotonicNanos()), Value.of(origin.wallMillis())));
   }
 
+  /// Records the number of snapshots that nodes were seen to take or install.
   public static void snapshots(Recorder recorder, long count) {
     recorder.note(RUN, SNAPSHOTS, Value.of(count));
   }
@@ -164,6 +144,7 @@ public final class Notes {
     recorder.note(RUN, REMARK, Value.of(sentence));
   }
 
+  /// Records a deviation of the run from its experiment.
   public static void deviation(Recorder recorder, String sentence) {
     recorder.note(RUN, DEVIATION, Value.of(sentence));
   }
@@ -176,6 +157,7 @@ public final class Notes {
     recorder.note(RUN, FLAG, toValue(flag));
   }
 
+  /// Records that the cluster stopped making progress although no fault was active.
   public static void stuck(Recorder recorder, LivenessVerdict.Violated why) {
     recorder.note(RUN, STUCK, value(why));
   }
@@ -277,26 +259,25 @@ public final class Notes {
     return Value.of(constant.name().toLowerCase(Locale.ROOT));
   }
 
-  /// Parses `note`, or returns empty if it is unknown or malformed.
-  static Optional<Note> read(Event.Note note) {
+  /// Adds `note` to `events`, unless it is unknown or malformed.
+  static void read(Event.Note note, RunEvents.Builder events) {
     try {
-      return switch (note.source()) {
-        case RUN -> readRunNote(note);
-        case HOST -> readHostNote(note);
+      switch (note.source()) {
+        case RUN -> readRunNote(note, events);
+        case HOST -> readHostNote(note, events);
         case WATCH -> {
           List<Value> items = items(note.value(), 3);
-          yield Optional.of(
-              new Note.Observed(
-                  note.label(),
-                  constant(ObservedState.class, items.get(0)),
-                  integer(items.get(1)),
-                  integer(items.get(2))));
+          ObservedState state = constant(ObservedState.class, items.get(0));
+          events.observe(
+              note.time(),
+              new Note.Observed(note.label(), state, integer(items.get(1)), integer(items.get(2))));
         }
-        case EXIT -> Optional.of(new Note.Exited(note.time(), note.label(), exit(note.value())));
-        default -> Optional.empty();
-      };
+        case EXIT ->
+            events.exits.add(new Note.Exited(note.time(), note.label(), exit(note.value())));
+        default -> {}
+      }
     } catch (IllegalArgumentException | ArithmeticException _) {
-      return Optional.empty();
+      // The history may have been edited, or written by another version.
     }
   }
 
@@ -313,54 +294,45 @@ public final class Notes {
         code, isMemoryKill, text(items.get(2)), hasStart ? integer(items.get(3)) : 0);
   }
 
-  private static Optional<Note> readHostNote(Event.Note note) {
-    return switch (note.label()) {
-      case STALL -> {
-        List<Value> items = items(note.value(), 3);
-        yield Optional.of(
-            new Note.Stalled(integer(items.get(0)), integer(items.get(1)), text(items.get(2))));
-      }
-      case WATCHED -> {
-        List<Value> items = items(note.value(), 2);
-        yield Optional.of(new Note.Watched(integer(items.get(0)), integer(items.get(1))));
-      }
-      default -> Optional.empty();
-    };
+  private static void readHostNote(Event.Note note, RunEvents.Builder events) {
+    if (note.label().equals(STALL)) {
+      List<Value> items = items(note.value(), 3);
+      events.stalls.add(
+          new Note.Stalled(integer(items.get(0)), integer(items.get(1)), text(items.get(2))));
+    } else if (note.label().equals(WATCHED)) {
+      List<Value> items = items(note.value(), 2);
+      events.watched = new Note.Watched(integer(items.get(0)), integer(items.get(1)));
+    }
   }
 
-  private static Optional<Note> readRunNote(Event.Note note) {
-    return switch (note.label()) {
-      case PHASE -> Optional.of(new Note.Began(constant(Phase.class, note.value())));
-      case DEVIATION -> Optional.of(new Note.Deviation(text(note.value())));
-      case STUCK -> Optional.of(new Note.Stuck(liveness(note.value())));
+  private static void readRunNote(Event.Note note, RunEvents.Builder events) {
+    Value value = note.value();
+    switch (note.label()) {
+      case PHASE -> events.phases.putIfAbsent(constant(Phase.class, value), note.time());
+      case DEVIATION -> events.deviations.add(text(value));
+      case STUCK -> events.stuck.add(liveness(value));
       case STUCK_IDLE -> {
-        List<Value> items = items(note.value(), 2);
-        yield Optional.of(
+        List<Value> items = items(value, 2);
+        events.stuckIdle.add(
             new Note.StuckIdle(integer(items.get(0)), note.time(), liveness(items.get(1))));
       }
-      case SNAPSHOTS -> Optional.of(new Note.Snapshots(integer(note.value())));
-      case REMARK -> Optional.of(new Note.Remark(text(note.value())));
-      case NOT_TOLERATED ->
-          Optional.of(new Note.NotTolerated(constant(Hazard.class, note.value())));
-      case FLAG -> Optional.of(new Note.Flagged(constant(Flag.class, note.value())));
+      case SNAPSHOTS -> events.snapshots = integer(value);
+      case REMARK -> events.remarks.add(text(value));
+      case NOT_TOLERATED -> events.notTolerated.add(constant(Hazard.class, value));
+      case FLAG -> events.flags.add(constant(Flag.class, value));
       case BROKEN -> {
-        List<Value> items = items(note.value(), 4);
+        List<Value> items = items(value, 4);
+        Violation.Kind kind = constant(Violation.Kind.class, items.get(1));
         List<String> nodes = items(items.get(2)).stream().map(Notes::text).toList();
-        yield Optional.of(
-            new Note.InvariantViolated(
-                new Violation(
-                    text(items.get(0)),
-                    constant(Violation.Kind.class, items.get(1)),
-                    nodes,
-                    note.time(),
-                    text(items.get(3)))));
+        events.broken.add(
+            new Violation(text(items.get(0)), kind, nodes, note.time(), text(items.get(3))));
       }
       case ORIGIN -> {
-        List<Value> items = items(note.value(), 2);
-        yield Optional.of(new Note.Origin(integer(items.get(0)), integer(items.get(1))));
+        List<Value> items = items(value, 2);
+        events.origin = new Note.Origin(integer(items.get(0)), integer(items.get(1)));
       }
-      default -> Optional.empty();
-    };
+      default -> {}
+    }
   }
 
   private static <E extends Enum<E>> E constant(Class<E> type, Value value) {

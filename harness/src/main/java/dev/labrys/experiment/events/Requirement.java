@@ -3,7 +3,6 @@ package dev.labrys.experiment.events;
 import dev.labrys.cluster.NodeId;
 import java.util.Collections;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /// The progress required of a cluster: its healthy nodes must elect a leader and apply its entries
@@ -13,20 +12,13 @@ import java.util.TreeSet;
 /// @param fromNanos the time at which the last fault of the healthy nodes was healed
 /// @param electionNanos the maximum election timeout
 /// @param elections the number of election timeouts allowed
-public record Requirement(
-    SortedSet<NodeId> healthy, long fromNanos, long electionNanos, int elections) {
+public record Requirement(Set<NodeId> healthy, long fromNanos, long electionNanos, int elections) {
   public Requirement {
     healthy = Collections.unmodifiableSortedSet(new TreeSet<>(healthy));
     if (healthy.isEmpty() || electionNanos <= 0 || elections < 1) {
       throw new IllegalArgumentException(
           "a requirement needs healthy nodes and a positive timeout");
     }
-  }
-
-  /// Returns a requirement for the given healthy nodes.
-  public static Requirement of(
-      Set<NodeId> nodes, long fromNanos, long electionNanos, int elections) {
-    return new Requirement(new TreeSet<>(nodes), fromNanos, electionNanos, elections);
   }
 
   /// Returns how long a cluster must be observed before it can fail this requirement.

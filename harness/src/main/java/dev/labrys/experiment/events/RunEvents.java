@@ -66,7 +66,7 @@ public record RunEvents(
     for (Event event : history.annotations()) {
       builder.endNanos = Math.max(builder.endNanos, event.time());
       if (event instanceof Event.Note note) {
-        Notes.read(note).ifPresent(parsed -> builder.add(note.time(), parsed));
+        Notes.read(note, builder);
         AdminAttempt.read(note).ifPresent(builder.adminAttempts::add);
       }
     }
@@ -126,51 +126,34 @@ public record RunEvents(
   }
 
   /// Accumulates the notes of a history.
-  private static final class Builder {
-    private final Map<Notes.Phase, Long> phases = new TreeMap<>();
+  static final class Builder {
+    final Map<Notes.Phase, Long> phases = new TreeMap<>();
     private final Map<String, StatusSample> currentSamples = new TreeMap<>();
     private final List<StatusSample> samples = new ArrayList<>();
     private final Map<String, List<RunReport.StateInterval>> stretches = new TreeMap<>();
     private final List<RunReport.LeaderTerm> leaderTerms = new ArrayList<>();
 
-    private final List<Notes.Note.Stalled> stalls = new ArrayList<>();
-    private final List<Notes.Note.Exited> exits = new ArrayList<>();
+    final List<Notes.Note.Stalled> stalls = new ArrayList<>();
+    final List<Notes.Note.Exited> exits = new ArrayList<>();
     private final List<AdminAttempt> adminAttempts = new ArrayList<>();
 
-    private final List<Violation> broken = new ArrayList<>();
-    private final List<String> deviations = new ArrayList<>();
-    private final List<LivenessVerdict.Violated> stuck = new ArrayList<>();
-    private final List<Notes.Note.StuckIdle> stuckIdle = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
-    private final Set<Hazard> notTolerated = EnumSet.noneOf(Hazard.class);
-    private final Set<Notes.Flag> flags = EnumSet.noneOf(Notes.Flag.class);
-    private Notes.Note.Watched watched = new Notes.Note.Watched(0, 0);
-    private Notes.Note.Origin origin = new Notes.Note.Origin(0, 0);
-    private long snapshots;
+    final List<Violation> broken = new ArrayList<>();
+    final List<String> deviations = new ArrayList<>();
+    final List<LivenessVerdict.Violated> stuck = new ArrayList<>();
+    final List<Notes.Note.StuckIdle> stuckIdle = new ArrayList<>();
+    final List<String> remarks = new ArrayList<>();
+    final Set<Hazard> notTolerated = EnumSet.noneOf(Hazard.class);
+    final Set<Notes.Flag> flags = EnumSet.noneOf(Notes.Flag.class);
+    Notes.Note.Watched watched = new Notes.Note.Watched(0, 0);
+    Notes.Note.Origin origin = new Notes.Note.Origin(0, 0);
+    long snapshots;
     private long endNanos;
 
-    private void add(long time, Notes.Note note) {
-      switch (note) {
-        case Notes.Note.Origin parsed -> origin = parsed;
-        case Notes.Note.Exited exited -> exits.add(exited);
-        case Notes.Note.Deviation(String message) -> deviations.add(message);
-        case Notes.Note.Stuck(LivenessVerdict.Violated why) -> stuck.add(why);
-        case Notes.Note.StuckIdle idle -> stuckIdle.add(idle);
-        case Notes.Note.Remark(String message) -> remarks.add(message);
-        case Notes.Note.InvariantViolated(Violation violation) -> broken.add(violation);
-        case Notes.Note.NotTolerated(Hazard hazard) -> notTolerated.add(hazard);
-        case Notes.Note.Flagged(Notes.Flag flag) -> flags.add(flag);
-        case Notes.Note.Began(Notes.Phase phase) -> phases.putIfAbsent(phase, time);
-        case Notes.Note.Snapshots(long count) -> snapshots = count;
-        case Notes.Note.Stalled stalled -> stalls.add(stalled);
-        case Notes.Note.Watched parsed -> watched = parsed;
-        case Notes.Note.Observed seen -> {
-          close(seen.node(), time);
-          StatusSample sample = new StatusSample(time, seen);
-          currentSamples.put(seen.node(), sample);
-          samples.add(sample);
-        }
-      }
+    void observe(long time, Notes.Note.Observed seen) {
+      close(seen.node(), time);
+      StatusSample sample = new StatusSample(time, seen);
+      currentSamples.put(seen.node(), sample);
+      samples.add(sample);
     }
 
     private void close(String node, long time) {
@@ -200,7 +183,7 @@ public record RunEvents(
 
     private RunEvents build(List<RecordedFault> faults) {
       List.copyOf(currentSamples.keySet()).forEach(node -> close(node, endNanos));
-      leaderTerms.sort((a, b) -> Long.compare(a.interval().fromNanos(), b.interval().fromNanos()));
+      leaderTerms.sort(Comparator.comparingLong(term -> term.interval().fromNanos()));
       return new RunEvents(
           origin,
           exits,

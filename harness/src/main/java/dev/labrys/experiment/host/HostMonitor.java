@@ -28,23 +28,16 @@ public final class HostMonitor implements AutoCloseable {
   private long recordedUntilNanos = host.report().fromNanos();
   private volatile boolean isClosed;
 
-  private HostMonitor(Cluster cluster, Path history, Recorder recorder, long originNanos) {
-    this.cluster = cluster;
-    this.history = history;
-    this.recorder = recorder;
-    this.originNanos = originNanos;
-    this.thread = Thread.ofPlatform().name("host monitor").unstarted(this::watch);
-  }
-
   /// Starts monitoring.
   ///
   /// @param history the file that `recorder` writes
   /// @param originNanos the value of [System#nanoTime] at the start of the run
-  public static HostMonitor start(
-      Cluster cluster, Path history, Recorder recorder, long originNanos) {
-    HostMonitor monitor = new HostMonitor(cluster, history, recorder, originNanos);
-    monitor.thread.start();
-    return monitor;
+  public HostMonitor(Cluster cluster, Path history, Recorder recorder, long originNanos) {
+    this.cluster = cluster;
+    this.history = history;
+    this.recorder = recorder;
+    this.originNanos = originNanos;
+    this.thread = Thread.ofPlatform().name("host monitor").start(this::watch);
   }
 
   /// Records measurements periodically, so that they survive if the runner is killed.
@@ -98,15 +91,10 @@ public final class HostMonitor implements AutoCloseable {
   public void close() {
     isClosed = true;
     LockSupport.unpark(thread);
-    boolean isInterrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        isInterrupted = true;
-      }
-    }
+    StallWatch.join(thread);
     host.close();
+    // An interrupt must not abort the last measurements.
+    boolean isInterrupted = Thread.interrupted();
     recordReport(host.report());
     if (isInterrupted) {
       Thread.currentThread().interrupt();

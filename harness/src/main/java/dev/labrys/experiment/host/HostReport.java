@@ -29,20 +29,9 @@ public record HostReport(
 
   /// Returns the longest stall.
   public Optional<HostStall> worst() {
-    return worst(fromNanos, toNanos);
-  }
-
-  /// Returns the longest stall that overlaps the given period.
-  public Optional<HostStall> worst(long from, long to) {
     return stalls.stream()
-        .filter(stall -> stall.overlaps(from, to))
+        .filter(stall -> stall.overlaps(fromNanos, toNanos))
         .max(Comparator.comparingLong(HostStall::nanos));
-  }
-
-  /// Returns whether all stalls in the given period were shorter than `limitNanos`, in which case
-  /// the host did not affect the system under test.
-  public boolean isStallFree(long from, long to, long limitNanos) {
-    return worst(from, to).filter(stall -> stall.nanos() >= limitNanos).isEmpty();
   }
 
   /// Summarizes whether the host stalled. Times are relative to the start of the measurement.

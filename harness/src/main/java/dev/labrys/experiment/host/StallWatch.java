@@ -1,5 +1,6 @@
 package dev.labrys.experiment.host;
 
+import dev.labrys.cluster.host.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 /// It uses about 0.1% of one CPU.
 public final class StallWatch implements AutoCloseable {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final long INTERVAL = NANOS_PER_MILLI;
   private static final long MIN_STALL = 2 * NANOS_PER_MILLI;
   private static final long COUNTER_INTERVAL = 100 * NANOS_PER_MILLI;
 
@@ -20,29 +22,21 @@ public final class StallWatch implements AutoCloseable {
 
   private static final int MAX_STALLS = 10_000;
 
-  private final long intervalNanos;
   private final long startNanos = System.nanoTime();
   private final DelayHistogram.Counter lateness = new DelayHistogram.Counter();
   private final List<HostStall> stalls = new ArrayList<>();
-  private final Thread thread;
+  private final Thread thread =
+      Thread.ofPlatform().daemon().name("labrys-stall-watch").unstarted(this::watch);
   private volatile boolean isClosed;
   private Counters counters = Counters.read();
   private long lastCounterReadNanos = startNanos;
   private long lastWakeupNanos = startNanos;
 
-  private StallWatch(Duration interval) {
-    this.intervalNanos = interval.toNanos();
-    this.thread = Thread.ofPlatform().daemon().name("labrys-stall-watch").unstarted(this::watch);
-  }
+  private StallWatch() {}
 
   /// Starts a watch that sleeps 1 ms at a time.
   public static StallWatch start() {
-    return start(Duration.ofMillis(1));
-  }
-
-  /// Starts a watch that sleeps for `interval` at a time.
-  public static StallWatch start(Duration interval) {
-    StallWatch watch = new StallWatch(interval);
+    StallWatch watch = new StallWatch();
     watch.thread.start();
     return watch;
   }
@@ -51,7 +45,7 @@ public final class StallWatch implements AutoCloseable {
     long wall = System.currentTimeMillis();
     long before = System.nanoTime();
     while (!isClosed) {
-      LockSupport.parkNanos(intervalNanos);
+      LockSupport.parkNanos(INTERVAL);
       long now = System.nanoTime();
       long wallNow = System.currentTimeMillis();
       record(before, now, (wallNow - wall) * NANOS_PER_MILLI);
@@ -61,16 +55,16 @@ public final class StallWatch implements AutoCloseable {
   }
 
   private synchronized void record(long before, long now, long wallNanos) {
-    long delay = Math.max(0, now - before - intervalNanos);
+    long delay = Math.max(0, now - before - INTERVAL);
     lateness.add(delay);
     lastWakeupNanos = now;
     boolean hasJumped = Math.abs(wallNanos - (now - before)) > CLOCK_STEP;
     if (hasJumped) {
       long jump = Math.max(delay, wallNanos - (now - before));
-      add(new HostStall(before + intervalNanos, jump, StallCause.CLOCK_JUMPED));
+      add(new HostStall(before + INTERVAL, jump, StallCause.CLOCK_JUMPED));
     } else if (delay >= MIN_STALL) {
       Counters after = Counters.read();
-      add(new HostStall(before + intervalNanos, delay, after.explain(counters, delay)));
+      add(new HostStall(before + INTERVAL, delay, after.explain(counters, delay)));
       count(after, now);
     }
     if (now - lastCounterReadNanos > COUNTER_INTERVAL) {
@@ -113,16 +107,11 @@ public final class StallWatch implements AutoCloseable {
   public void close() {
     isClosed = true;
     LockSupport.unpark(thread);
-    boolean isInterrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        isInterrupted = true;
-      }
-    }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
-    }
+    join(thread);
+  }
+
+  /// Waits for `thread` to exit, even if this thread is interrupted.
+  static void join(Thread thread) {
+    Await.untilUninterruptibly(Duration.ofNanos(Long.MAX_VALUE), () -> !thread.isAlive());
   }
 }

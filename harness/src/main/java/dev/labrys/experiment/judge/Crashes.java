@@ -88,7 +88,7 @@ public final class Crashes {
 
   /// Returns whether faults of a kind can make a correct node fail.
   public static boolean excuses(FaultKind kind) {
-    return RESOURCE_FAULTS.contains(kind) || StatusCheck.DATA_LOSS.contains(kind);
+    return RESOURCE_FAULTS.contains(kind) || losesData(kind);
   }
 
   /// Returns whether faults of a kind can erase data that a node has stored.

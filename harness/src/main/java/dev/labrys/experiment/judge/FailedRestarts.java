@@ -21,19 +21,13 @@ import java.util.TreeMap;
 /// in a row, although their disk and their resources are intact.
 ///
 /// A startup timeout is not recorded as an exit, so it is never reported here.
-final class FailedRestarts {
+record FailedRestarts(RunEvents events) {
   /// The faults after which a Raft node has to be able to restart.
   private static final Set<FaultKind> RESTART_REQUIRED_FAULTS =
       EnumSet.of(FaultKind.KILL, FaultKind.STOP, FaultKind.POWER_LOSS);
 
   /// The exit codes of a shell that can't find or execute the program.
   private static final Set<Integer> EXEC_FAILURE_CODES = Set.of(126, 127);
-
-  private final RunEvents events;
-
-  FailedRestarts(RunEvents events) {
-    this.events = events;
-  }
 
   /// Returns at most one violation per node.
   List<Violation> violations() {

@@ -151,17 +151,13 @@ public final class Findings {
     List<FaultInterval> faults = FaultInterval.of(history);
     long successes = history.operations().stream().filter(Operation::isOk).count();
     if (successes < MIN_SUCCESSES) {
-      return stated(
-          "coverage",
-          Status.VACUOUS,
+      return vacuous(
           "too few operations succeeded",
           "only %d of %d operations succeeded, too few for a verdict"
               .formatted(successes, history.size()));
     }
     if (service.isReadOnly()) {
-      return stated(
-          "coverage",
-          Status.VACUOUS,
+      return vacuous(
           "no write succeeded",
           "%,d operations succeeded, but none of them was a write".formatted(successes));
     }
@@ -173,8 +169,7 @@ public final class Findings {
     }
     long overlapping = countOverlapping(faults);
     if (overlapping == 0) {
-      return stated(
-          "coverage", Status.VACUOUS, "no fault under load", "no operation overlapped a fault");
+      return vacuous("no fault under load", "no operation overlapped a fault");
     }
     long terms =
         events.leaderTerms().stream().mapToLong(RunReport.LeaderTerm::term).distinct().count();
@@ -183,9 +178,7 @@ public final class Findings {
         && mayDeposeLeader()
         && !isSingleNodeRestarted()
         && !events.flags().contains(Notes.Flag.MANUAL_FAULTS)) {
-      return stated(
-          "coverage",
-          Status.VACUOUS,
+      return vacuous(
           "no leader change",
           "no fault caused a change of leader, so failover was not tested; make the run"
               + " longer, or target the leader");
@@ -199,6 +192,10 @@ public final class Findings {
                 overlapping,
                 faults.size() == 1 ? "the fault" : "one of %d faults".formatted(faults.size()),
                 terms == 0 ? "the leaders are not known" : count(terms, "term") + " had a leader"));
+  }
+
+  private static RunReport.Finding vacuous(String cause, String reason) {
+    return stated("coverage", Status.VACUOUS, cause, reason);
   }
 
   /// Returns the number of operations that overlapped a fault. This avoids comparing all pairs,
@@ -277,12 +274,10 @@ public final class Findings {
   private RunReport.Finding checkHarness() {
     Optional<String> adapterFailure = events.adapterFailure();
     if (adapterFailure.isPresent()) {
-      return stated("harness", Status.INCONCLUSIVE, "adapter failed", adapterFailure.get());
+      return harnessFailure("adapter failed", adapterFailure.get());
     }
     if (!events.isComplete()) {
-      return stated(
-          "harness",
-          Status.INCONCLUSIVE,
+      return harnessFailure(
           "run cut short",
           events.deviations().isEmpty()
               ? "the run was cut short: only the recorded part is judged"
@@ -290,9 +285,7 @@ public final class Findings {
     }
     List<RecordedFault> failed = events.failedFaults();
     if (!failed.isEmpty()) {
-      return stated(
-          "harness",
-          Status.INCONCLUSIVE,
+      return harnessFailure(
           "fault injection failed",
           "%s could not be injected or healed; the first: %s: %s"
               .formatted(
@@ -302,9 +295,7 @@ public final class Findings {
     }
     List<RecordedFault> slow = events.faults().stream().filter(this::isSlow).toList();
     if (!slow.isEmpty()) {
-      return stated(
-          "harness",
-          Status.INCONCLUSIVE,
+      return harnessFailure(
           "slow fault injection",
           "%s took longer than %s to inject or heal; the first: %s"
               .formatted(
@@ -313,11 +304,7 @@ public final class Findings {
                   slow.getFirst().fault()));
     }
     if (!events.deviations().isEmpty()) {
-      return stated(
-          "harness",
-          Status.INCONCLUSIVE,
-          "run differs from its plan",
-          events.deviations().getFirst());
+      return harnessFailure("run differs from its plan", events.deviations().getFirst());
     }
     long missed = events.faults().stream().filter(RecordedFault::isMissed).count();
     return stated(
@@ -327,6 +314,10 @@ public final class Findings {
             ? "every fault was injected as planned, and healed"
             : "every fault was injected as planned, and healed, except %d that had no target"
                 .formatted(missed));
+  }
+
+  private static RunReport.Finding harnessFailure(String cause, String reason) {
+    return stated("harness", Status.INCONCLUSIVE, cause, reason);
   }
 
   private boolean isSlow(RecordedFault fault) {
@@ -353,7 +344,7 @@ public final class Findings {
         }
       }
     }
-    return new RunReport.Availability.Measured(service.outages(from, to), recoveries, bound);
+    return new RunReport.Availability(service.outages(from, to), recoveries, bound);
   }
 
   /// Returns whether no fault is active within the recovery bound after `time`, so that no other

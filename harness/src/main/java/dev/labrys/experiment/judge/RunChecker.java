@@ -144,11 +144,8 @@ public final class RunChecker {
 
   /// Returns the worst of all findings as the conclusion.
   public static RunReport.Conclusion conclusion(List<RunReport.Finding> findings) {
-    Status worst = Status.VALID;
-    for (RunReport.Finding finding : findings) {
-      worst = worst.worse(finding.status());
-    }
-    Status status = worst;
+    Status status =
+        findings.stream().map(RunReport.Finding::status).reduce(Status.VALID, Status::worse);
     if (status == Status.VALID) {
       return new RunReport.Conclusion(status, List.of("no problems found"));
     }

@@ -95,10 +95,8 @@ public final class JsonFiles {
       throw new MalformedRunException("%s is larger than %d bytes".formatted(file, MAX_BYTES));
     }
     try {
-      return parse(
-          file,
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString(),
-          type);
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return parse(file, text, type);
     } catch (CharacterCodingException e) {
       throw new MalformedRunException(file + " is not UTF-8 text", e);
     }

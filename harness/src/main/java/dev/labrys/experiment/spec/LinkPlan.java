@@ -19,11 +19,9 @@ public sealed interface LinkPlan {
 
   /// Proxies embedded in the runner process.
   record Embedded() implements LinkPlan {
-    static final String TEXT = "embedded";
-
     @Override
     public String text() {
-      return TEXT;
+      return "embedded";
     }
   }
 
@@ -68,7 +66,6 @@ public sealed interface LinkPlan {
   ///
   /// @param image the image of the container
   record Contained(String image) implements LinkPlan {
-    static final String TEXT = "container";
 
     public Contained {
       if (!Image.isName(image)) {
@@ -76,30 +73,18 @@ public sealed interface LinkPlan {
       }
     }
 
-    /// Parses `container` or `container:IMAGE`; empty for any other text.
-    static Optional<LinkPlan> of(String text) {
-      if (text.equals(TEXT)) {
-        return Optional.of(new Contained(ToxiproxyContainer.IMAGE));
-      }
-      return text.startsWith(TEXT + ":")
-          ? Optional.of(new Contained(text.substring(TEXT.length() + 1)))
-          : Optional.empty();
-    }
-
     @Override
     public String text() {
-      return TEXT + ":" + image;
+      return "container:" + image;
     }
   }
 
   /// No proxies: the kernel drops packets between the nodes, whose processes are in network
   /// namespaces.
   record Kernel() implements LinkPlan {
-    static final String TEXT = "kernel";
-
     @Override
     public String text() {
-      return TEXT;
+      return "kernel";
     }
   }
 
@@ -108,8 +93,8 @@ public sealed interface LinkPlan {
   /// @throws InvalidInputException if `text` is none of these
   static LinkPlan parse(String text) {
     return switch (text) {
-      case Embedded.TEXT -> EMBEDDED;
-      case Kernel.TEXT -> new Kernel();
+      case "embedded" -> EMBEDDED;
+      case "kernel" -> new Kernel();
       default -> toxiproxy(text);
     };
   }
@@ -118,6 +103,9 @@ public sealed interface LinkPlan {
   ///
   /// @throws InvalidInputException if `text` is none of these
   static LinkPlan toxiproxy(String text) {
-    return Contained.of(text).orElseGet(() -> Server.of(text));
+    String[] parts = text.split(":", 2);
+    return parts[0].equals("container")
+        ? new Contained(parts.length == 2 ? parts[1] : ToxiproxyContainer.IMAGE)
+        : Server.of(text);
   }
 }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// @param labrysResults the version of the format
 /// @param fingerprint the [Fingerprint] of the judged files
 /// @param stamp the [FileStamp] of the judged files
-/// @param longestOutageNanos omitted if availability was not measured
 public record ResultsFile(
     int labrysResults,
     String name,
@@ -26,12 +25,12 @@ public record ResultsFile(
     List<Check> checks,
     long operations,
     long durationNanos,
-    List<Latency> latencies,
+    List<Latencies.FunctionStats> latencies,
     List<Fault> faults,
     long longestStallNanos,
     List<String> remarks,
     String replay,
-    @Nullable Long longestOutageNanos) {
+    long longestOutageNanos) {
   /// The fields needed to list a run.
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Header(String verdict, String fingerprint, String stamp) {}
@@ -49,29 +48,6 @@ public record ResultsFile(
               : null;
       return new Check(
           finding.checker(), finding.status(), finding.nanos(), finding.reason(), culprit);
-    }
-  }
-
-  /// The outcomes and latency percentiles of one kind of operation.
-  public record Latency(
-      String function,
-      long ok,
-      long failed,
-      long unknown,
-      long p50Nanos,
-      long p90Nanos,
-      long p99Nanos,
-      long maxNanos) {
-    private static Latency of(Latencies.FunctionStats stats) {
-      return new Latency(
-          stats.function(),
-          stats.ok(),
-          stats.failed(),
-          stats.unknown(),
-          stats.p50Nanos(),
-          stats.p90Nanos(),
-          stats.p99Nanos(),
-          stats.maxNanos());
     }
   }
 
@@ -100,13 +76,11 @@ public record ResultsFile(
         report.findings().stream().map(Check::of).toList(),
         report.history().size(),
         report.run().durationNanos(),
-        report.latencies().functions().stream().map(Latency::of).toList(),
+        report.latencies().functions(),
         report.faults().stream().map(Fault::of).toList(),
         report.stalls().longestNanos(),
         report.setup().remarks(),
         report.run().replay(),
-        report.availability() instanceof RunReport.Availability.Measured measured
-            ? measured.longestOutage().map(RunReport.Interval::nanos).orElse(0L)
-            : null);
+        report.availability().longestOutage().map(RunReport.Interval::nanos).orElse(0L));
   }
 }

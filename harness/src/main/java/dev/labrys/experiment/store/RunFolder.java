@@ -1,5 +1,6 @@
 package dev.labrys.experiment.store;
 
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.history.io.HistoryReader;
@@ -18,6 +19,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The folder of a run, which contains everything needed to judge, report and replay it.
 public record RunFolder(Path path) {
@@ -119,6 +121,17 @@ public record RunFolder(Path path) {
   /// The logs and data of the nodes.
   public Path nodes() {
     return path.resolve("nodes");
+  }
+
+  /// Deletes the data directories and disk images of all nodes, but keeps their logs.
+  public void deleteNodeData() throws IOException {
+    if (Files.isDirectory(nodes())) {
+      try (Stream<Path> all = Files.list(nodes())) {
+        for (Path data : all.filter(each -> !each.toString().endsWith(".log")).toList()) {
+          FileTrees.delete(data);
+        }
+      }
+    }
   }
 
   /// The stacks of the runner's threads, if the run missed its deadline.

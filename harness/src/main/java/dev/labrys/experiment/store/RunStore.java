@@ -20,15 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /// The runs stored in a directory.
-public final class RunStore {
+///
+/// @param parent the folder that contains the runs
+public record RunStore(Path parent) {
   private static final String RUNNING = "running";
-
-  private final Path parent;
-
-  /// @param parent the folder that contains the runs
-  public RunStore(Path parent) {
-    this.parent = parent;
-  }
 
   /// A summary of a run, read without judging it.
   ///
@@ -74,52 +69,40 @@ public final class RunStore {
   private static Summary summary(RunFolder folder) throws IOException {
     boolean isWritten = Files.exists(folder.experiment());
     FileTime began = Files.getLastModifiedTime(isWritten ? folder.experiment() : folder.path());
-    String system = "";
-    String workload = "";
-    String deployment = "";
-    String faults = "";
-    String seed = "";
     boolean isInProgress = RunnerMarker.isInProgress(folder);
-    String verdict = isInProgress ? RUNNING : "unfinished";
+    long bytes = bytes(folder.path());
     try {
       Experiment experiment = folder.readExperiment();
-      system = experiment.cluster().system();
-      workload = experiment.load().workload();
-      faults = experiment.nemesis().faults().selection();
-      seed = Long.toString(experiment.seed());
-      deployment = experiment.cluster().deployment().toString();
-      if (!isInProgress && Files.exists(folder.results())) {
-        verdict = verdict(folder, JsonFiles.read(folder.results(), ResultsFile.Header.class));
-      }
+      return new Summary(
+          folder,
+          isInProgress ? RUNNING : verdict(folder),
+          experiment.cluster().system(),
+          experiment.load().workload(),
+          experiment.cluster().deployment().toString(),
+          experiment.nemesis().faults().selection(),
+          Long.toString(experiment.seed()),
+          began.toInstant(),
+          bytes);
     } catch (IOException e) {
-      verdict = isInProgress ? RUNNING : "damaged";
+      String verdict = isInProgress ? RUNNING : "damaged";
+      return new Summary(folder, verdict, "", "", "", "", "", began.toInstant(), bytes);
     }
-    return new Summary(
-        folder,
-        verdict,
-        system,
-        workload,
-        deployment,
-        faults,
-        seed,
-        began.toInstant(),
-        bytes(folder.path()));
   }
 
-  private static String verdict(RunFolder folder, ResultsFile.Header results) throws IOException {
-    boolean isCurrent =
-        Files.isRegularFile(folder.history())
-            && (isUnchanged(folder, results)
-                || results.fingerprint().equals(Fingerprint.of(folder)));
-    return isCurrent ? results.verdict() : "outdated";
-  }
-
-  /// Returns whether the stamp shows that the judged files are unchanged, which avoids reading a
-  /// large history.
-  private static boolean isUnchanged(RunFolder folder, ResultsFile.Header results)
-      throws IOException {
+  private static String verdict(RunFolder folder) throws IOException {
+    if (!Files.exists(folder.results())) {
+      return "unfinished";
+    }
+    ResultsFile.Header results = JsonFiles.read(folder.results(), ResultsFile.Header.class);
+    if (!Files.isRegularFile(folder.history())) {
+      return "outdated";
+    }
+    // An unchanged stamp avoids reading a large history.
     String stamp = FileStamp.of(folder);
-    return !stamp.equals(FileStamp.NONE) && results.stamp().equals(stamp);
+    boolean isUnchanged = !stamp.equals(FileStamp.NONE) && results.stamp().equals(stamp);
+    return isUnchanged || results.fingerprint().equals(Fingerprint.of(folder))
+        ? results.verdict()
+        : "outdated";
   }
 
   private static long bytes(Path folder) throws IOException {

@@ -2,22 +2,20 @@ package dev.labrys.experiment.store;
 
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.experiment.spec.JsonFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 
-/// A marker file that identifies the process performing a run. Closing it deletes the file.
-public final class RunnerMarker implements AutoCloseable {
-  private final Path file;
+/// A marker file that identifies the process performing a run.
+public final class RunnerMarker {
 
-  private RunnerMarker(Path file) {
-    this.file = file;
-  }
+  private RunnerMarker() {}
 
-  public static RunnerMarker create(RunFolder folder) throws IOException {
+  /// Creates the file, and returns the action that deletes it.
+  public static Closeable create(RunFolder folder) throws IOException {
     JsonFiles.write(folder.mark(), ProcessIdentity.self());
-    return new RunnerMarker(folder.mark());
+    return () -> Files.deleteIfExists(folder.mark());
   }
 
   /// Returns whether the run appears to be in progress.
@@ -41,10 +39,5 @@ public final class RunnerMarker implements AutoCloseable {
         && Files.getLastModifiedTime(folder.history())
             .toInstant()
             .isAfter(Instant.now().minusSeconds(60));
-  }
-
-  @Override
-  public void close() throws IOException {
-    Files.deleteIfExists(file);
   }
 }

@@ -270,10 +270,7 @@ public final class Stories {
   /// Adds the cycle in which the cluster is stuck, and how each node got into its state.
   private void addStall(Map<Integer, String> errors) {
     long end = violation.timeNanos();
-    long bound =
-        report.availability() instanceof RunReport.Availability.Measured measured
-            ? measured.boundNanos()
-            : end;
+    long bound = report.availability().boundNanos();
     long from = Math.max(0, end - bound * 2 / 3);
     addEnd();
     execution

@@ -204,7 +204,7 @@ final class LivenessTest {
   void tooFewSnapshotsAreUndecided() {
     Scene scene = new Scene(3, BARE, NO_VOTES, 1);
     Requirement requirement =
-        Requirement.of(new TreeSet<>(scene.cluster.nodes()), 0, 800 * Scene.MILLI, 10);
+        new Requirement(new TreeSet<>(scene.cluster.nodes()), 0, 800 * Scene.MILLI, 10);
 
     List<ClusterSnapshot> few = List.of(scene.snapshot());
 

@@ -47,9 +47,7 @@ final class StallWatchTest {
   void aStallMakesTheHostDishonest() {
     HostReport report = report(new HostStall(5_000 * MILLI, 1_400 * MILLI, StallCause.STOLEN));
 
-    assertThat(report.isStallFree(0, 4_000 * MILLI, 100 * MILLI)).isTrue();
-    assertThat(report.isStallFree(6_000 * MILLI, 7_000 * MILLI, 100 * MILLI)).isFalse();
-    assertThat(report.isStallFree(6_000 * MILLI, 7_000 * MILLI, 2_000 * MILLI)).isTrue();
+    assertThat(report.verdict(2_000 * MILLI)).startsWith("the host did not stall significantly");
     assertThat(report.verdict(100 * MILLI))
         .isEqualTo(
             "the host stalled for 1400 ms, from 5.000 s to 6.400 s"

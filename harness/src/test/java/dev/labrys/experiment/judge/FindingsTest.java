@@ -110,7 +110,7 @@ final class FindingsTest {
     assertThat(findings.all()).extracting(RunReport.Finding::status).containsOnly(Status.VALID);
     assertThat(findings.availability())
         .isInstanceOfSatisfying(
-            RunReport.Availability.Measured.class,
+            RunReport.Availability.class,
             measured -> {
               assertThat(measured.outages())
                   .containsExactly(new RunReport.Interval(5_000_000_000L, 6_010_000_000L));
@@ -132,8 +132,7 @@ final class FindingsTest {
                     Samples.simulated("register", "partition", 1), history, RunEvents.of(history))
                 .availability())
         .isInstanceOfSatisfying(
-            RunReport.Availability.Measured.class,
-            measured -> assertThat(measured.recoveries()).isEmpty());
+            RunReport.Availability.class, measured -> assertThat(measured.recoveries()).isEmpty());
   }
 
   @Test
