@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /// Translates the actions of the `bank` model. The key of an action lists all accounts.
 final class BankCalls {
@@ -17,10 +16,10 @@ final class BankCalls {
 
   private BankCalls() {}
 
-  static TranslatedStep of(Action action) {
+  static StoreCall of(Action action) {
     return switch (action.function()) {
       case "transfer" ->
-          new TranslatedStep(
+          new StoreCall(
               new Command.Transfer(
                   account(field(action, "from")),
                   account(field(action, "to")),
@@ -28,7 +27,7 @@ final class BankCalls {
               Translator::toValue);
       // Not part of the model; sets the initial balances.
       case "deposit" ->
-          new TranslatedStep(
+          new StoreCall(
               new Command.Add(
                   account(field(action, "to")), integer(action, field(action, "amount"))),
               Translator::toValue);
@@ -59,8 +58,8 @@ final class BankCalls {
   }
 
   private static List<Value> accounts(Action action) {
-    if (action.key() instanceof Value.Sequence accounts) {
-      return IntStream.range(0, accounts.size()).mapToObj(accounts::item).toList();
+    if (action.key() instanceof Value.Sequence(List<Value> accounts)) {
+      return accounts;
     }
     throw new IllegalArgumentException(
         "the key of a bank operation must list all accounts, got " + action.key());
@@ -70,13 +69,13 @@ final class BankCalls {
     return Translator.name(MODEL, account);
   }
 
-  private static TranslatedStep balances(List<Value> accounts) {
+  private static StoreCall balances(List<Value> accounts) {
     Query.All totals =
         new Query.All(
             accounts.stream()
                 .<Query>map(account -> new Query.ReadCounter(account(account)))
                 .toList());
-    return new TranslatedStep(totals, answer -> byAccount(accounts, answer));
+    return new StoreCall(totals, answer -> byAccount(accounts, answer));
   }
 
   private static Optional<Value> byAccount(List<Value> accounts, StepResult answer) {

@@ -4,34 +4,148 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.raft.store.Command;
+import dev.labrys.raft.store.Query;
 import dev.labrys.raft.store.Step;
 import dev.labrys.raft.store.StepResult;
+import java.util.Optional;
 import java.util.function.Function;
 
-/// An operation on the store, in both its store and its history representation.
+/// The store command or query for an action, and the conversion of its response.
 ///
-/// @param function the function name as recorded in the history
-/// @param step the command or query to execute
-/// @param outcome converts the store's response to an outcome
-public record StoreCall(
-    String function, Value key, Value input, Step step, Function<StepResult, Outcome> outcome) {
+/// @param decoder converts the response to a value of the model; empty if the operation failed
+public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder) {
 
   /// Returns the call for `action`. Objects of different models are separate, even with equal keys.
   ///
   /// @throws UnsupportedOperationException if the store does not support the action
   /// @throws IllegalArgumentException if the arguments don't fit the model
   public static StoreCall of(Action action) {
-    TranslatedStep translated = TranslatedStep.of(action);
-    return new StoreCall(
-        action.function(),
-        action.key(),
-        action.input(),
-        translated.step(),
-        answer -> translated.outcome(answer));
+    Translator translator = new Translator(action);
+    return switch (action.model()) {
+      case "register", "cas-register", "kv", "kv-string" -> register(action, translator);
+      case "counter", "unique-id" -> counter(action, translator);
+      case "append", "kv-append", "log" -> list(action, translator);
+      case "queue", "unordered-queue", "stack" -> queue(action, translator);
+      case "set" -> set(action, translator);
+      case "mutex", "reentrant-mutex", "fenced-mutex" -> lock(action, translator);
+      case "multi-register" -> transaction(action, Transaction.Kind.REGISTERS);
+      case "list-append" -> transaction(action, Transaction.Kind.LISTS);
+      case "bank" -> BankCalls.of(action);
+      default ->
+          throw new UnsupportedOperationException(
+              "the store does not support the model " + action.model());
+    };
   }
 
   /// Converts the store's response to a client reply.
   public Reply reply(StepResult answer) {
-    return outcome.apply(answer) instanceof Outcome.Ok ok ? Reply.of(ok) : Reply.failed("in-vain");
+    return decoder
+        .apply(answer)
+        .map(value -> Reply.of(Outcome.ok(value)))
+        .orElse(Reply.failed("in-vain"));
+  }
+
+  private static StoreCall simple(Step step) {
+    return new StoreCall(step, Translator::toValue);
+  }
+
+  private static StoreCall register(Action action, Translator translator) {
+    String name = translator.name();
+    return switch (action.function()) {
+      case "read" -> simple(new Query.Get(name));
+      case "get" ->
+          action.model().equals("kv-string")
+              ? new StoreCall(new Query.Get(name), StoreCall::textOrEmpty)
+              : simple(new Query.Get(name));
+      case "write", "put" -> simple(new Command.Put(name, translator.datum()));
+      case "append" -> simple(new Command.Append(name, translator.text()));
+      case "delete" -> simple(new Command.Delete(name));
+      case "cas" ->
+          simple(new Command.CompareAndSet(name, translator.datum(0), translator.datum(1)));
+      default -> throw translator.unknown();
+    };
+  }
+
+  /// Maps a missing `kv-string` key to the empty string.
+  private static Optional<Value> textOrEmpty(StepResult answer) {
+    return Translator.toValue(answer).map(value -> value.isNil() ? Value.of("") : value);
+  }
+
+  private static StoreCall counter(Action action, Translator translator) {
+    String name = translator.name();
+    return switch (action.function()) {
+      case "generate", "increment" -> simple(new Command.Add(name, 1));
+      case "add" -> simple(new Command.Add(name, translator.integer()));
+      case "read" -> simple(new Query.ReadCounter(name));
+      default -> throw translator.unknown();
+    };
+  }
+
+  private static StoreCall list(Action action, Translator translator) {
+    String name = translator.name();
+    return switch (action.function()) {
+      case "append" -> simple(new Command.AppendItem(name, translator.datum()));
+      case "read" ->
+          action.model().equals("log")
+              ? simple(new Query.ItemAt(name, translator.integer()))
+              : simple(new Query.ReadList(name));
+      default -> throw translator.unknown();
+    };
+  }
+
+  private static StoreCall queue(Action action, Translator translator) {
+    String name = translator.name();
+    return switch (action.function()) {
+      case "enqueue", "push" -> simple(new Command.Enqueue(name, translator.datum()));
+      case "dequeue" -> simple(new Command.Dequeue(name, Command.End.OLDEST));
+      case "pop" -> simple(new Command.Dequeue(name, Command.End.NEWEST));
+      default -> throw translator.unknown();
+    };
+  }
+
+  private static StoreCall set(Action action, Translator translator) {
+    String name = translator.name();
+    return switch (action.function()) {
+      case "add" -> simple(new Command.Insert(name, translator.datum()));
+      case "remove" -> simple(new Command.Remove(name, translator.datum()));
+      case "contains" -> simple(new Query.Contains(name, translator.datum()));
+      case "read" -> simple(new Query.Elements(name));
+      default -> throw translator.unknown();
+    };
+  }
+
+  /// A mutex has no owners: any client may release it.
+  private static StoreCall lock(Action action, Translator translator) {
+    String name = translator.name();
+    boolean isOwned = !action.model().equals("mutex");
+    String owner = isOwned ? translator.text().text() : "";
+    Command.Reentrancy reentrancy =
+        action.model().equals("reentrant-mutex")
+            ? Command.Reentrancy.REENTRANT
+            : Command.Reentrancy.NON_REENTRANT;
+    return switch (action.function()) {
+      case "acquire" ->
+          new StoreCall(
+              new Command.Acquire(name, owner, reentrancy),
+              isOwned
+                  ? StoreCall::ifSuccessful
+                  : answer -> Translator.toValue(answer).map(token -> Value.of(!token.isNil())));
+      case "release" ->
+          new StoreCall(
+              new Command.Release(name, owner),
+              isOwned ? StoreCall::ifSuccessful : Translator::toValue);
+      default -> throw translator.unknown();
+    };
+  }
+
+  private static Optional<Value> ifSuccessful(StepResult answer) {
+    return Translator.toValue(answer)
+        .filter(value -> !value.isNil() && !value.equals(Value.of(false)));
+  }
+
+  private static StoreCall transaction(Action action, Transaction.Kind kind) {
+    Transaction transaction = Transaction.of(action, kind);
+    return new StoreCall(transaction.step(), transaction::read);
   }
 }

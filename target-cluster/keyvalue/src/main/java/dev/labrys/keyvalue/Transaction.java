@@ -19,17 +19,11 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
 
   /// The kind of objects that a transaction accesses.
   enum Kind {
-    REGISTERS("w"),
-    LISTS("append");
-
-    private final String write;
-
-    Kind(String write) {
-      this.write = write;
-    }
+    REGISTERS,
+    LISTS;
 
     Value write() {
-      return Value.keyword(write);
+      return Value.keyword(this == REGISTERS ? "w" : "append");
     }
   }
 
@@ -39,9 +33,9 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
     }
     List<Value.Sequence> operations = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
-    if (action.input() instanceof Value.Sequence input) {
-      for (int i = 0; i < input.size(); i++) {
-        if (input.item(i) instanceof Value.Sequence operation && operation.size() == 3) {
+    if (action.input() instanceof Value.Sequence(List<Value> input)) {
+      for (Value item : input) {
+        if (item instanceof Value.Sequence operation && operation.size() == 3) {
           operations.add(operation);
           steps.add(step(action.model(), operation, kind));
         }
@@ -76,12 +70,8 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
   /// Returns the step for the whole transaction. A read-only transaction is a query, which need not
   /// go through the log.
   Step step() {
-    List<Query> queries = new ArrayList<>();
-    for (Step step : steps) {
-      if (step instanceof Query query) {
-        queries.add(query);
-      }
-    }
+    List<Query> queries =
+        steps.stream().filter(Query.class::isInstance).map(Query.class::cast).toList();
     return queries.size() == steps.size() ? new Query.All(queries) : new Command.All(steps);
   }
 
