@@ -5,19 +5,20 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Timeline;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Polls a cluster until a condition holds.
 ///
 /// It relies on the status that nodes report, so it misses changes that are reverted between polls.
 ///
 /// All methods run on the timeline's thread.
-final class ConditionWatcher {
+final class ConditionWatcher implements PlanEnvironment.Watch {
 
   /// The shortest polling interval in nanoseconds.
   private static final long INTERVAL = 10_000_000;
@@ -26,6 +27,8 @@ final class ConditionWatcher {
   private static final long REAL_INTERVAL = 50_000_000;
 
   private long interval = INTERVAL;
+  private @Nullable Observation baseline;
+  private final Condition condition;
   private final Cluster cluster;
   private final List<NodeId> nodes;
   private final Timeline timeline;
@@ -35,11 +38,13 @@ final class ConditionWatcher {
   /// @param operations supplies the number of completed client operations
   /// @param isOver returns whether to stop polling
   ConditionWatcher(
+      Condition condition,
       Cluster cluster,
       List<NodeId> nodes,
       Timeline timeline,
       LongSupplier operations,
       BooleanSupplier isOver) {
+    this.condition = condition;
     this.cluster = cluster;
     this.nodes = List.copyOf(nodes);
     this.timeline = timeline;
@@ -47,47 +52,31 @@ final class ConditionWatcher {
     this.isOver = isOver;
   }
 
-  /// Returns a watch for `condition`.
-  PlanEnvironment.Watch watch(Condition condition) {
-    return new PollingWatch(condition);
+  @Override
+  public void await(long deadlineNanos, Consumer<Boolean> onDone) {
+    long completed = operations.getAsLong();
+    poll(now -> {
+      if (baseline == null) {
+        baseline = now.withOperations(completed);
+      }
+      evaluate(now, deadlineNanos, onDone);
+    });
   }
 
-  private final class PollingWatch implements PlanEnvironment.Watch {
-    private final Condition condition;
-    private Observation baseline = Observation.NONE;
-    private boolean hasBaseline;
-
-    PollingWatch(Condition condition) {
-      this.condition = condition;
+  private void evaluate(Observation now, long deadlineNanos, Consumer<Boolean> onDone) {
+    if (isOver.getAsBoolean()) {
+      return;
     }
-
-    @Override
-    public void await(long deadlineNanos, Consumer<Boolean> onDone) {
-      long completed = operations.getAsLong();
-      poll(now -> {
-        if (!hasBaseline) {
-          hasBaseline = true;
-          baseline = now.withOperations(completed);
-        }
-        evaluate(now, deadlineNanos, onDone);
-      });
-    }
-
-    private void evaluate(Observation now, long deadlineNanos, Consumer<Boolean> onDone) {
-      if (isOver.getAsBoolean()) {
-        return;
-      }
-      long time = timeline.nowNanos();
-      if (condition.holds(baseline, now)) {
-        baseline = now;
-        onDone.accept(true);
-      } else if (time >= deadlineNanos) {
-        onDone.accept(false);
-      } else {
-        timeline.at(
-            Math.min(deadlineNanos, time + interval),
-            () -> poll(later -> evaluate(later, deadlineNanos, onDone)));
-      }
+    long time = timeline.nowNanos();
+    if (condition.holds(Objects.requireNonNull(baseline), now)) {
+      baseline = now;
+      onDone.accept(true);
+    } else if (time >= deadlineNanos) {
+      onDone.accept(false);
+    } else {
+      timeline.at(
+          Math.min(deadlineNanos, time + interval),
+          () -> poll(later -> evaluate(later, deadlineNanos, onDone)));
     }
   }
 
@@ -108,8 +97,7 @@ final class ConditionWatcher {
   private Observation observe() {
     TreeMap<NodeId, NodeStatus> statuses = new TreeMap<>();
     for (NodeId node : nodes) {
-      Optional<NodeStatus> status = cluster.status(node);
-      status.ifPresent(reported -> statuses.put(node, reported));
+      cluster.status(node).ifPresent(reported -> statuses.put(node, reported));
     }
     return Observation.of(statuses, operations.getAsLong());
   }

@@ -1,5 +1,6 @@
 package dev.labrys.nemesis;
 
+import static dev.labrys.cluster.NodeConditions.DEFAULT;
 import static dev.labrys.nemesis.FaultOption.oneOf;
 import static dev.labrys.nemesis.FaultOption.percentage;
 import static dev.labrys.nemesis.FaultOption.probability;
@@ -97,8 +98,7 @@ public enum FaultKind {
   CRASH(
       "Crashes the target once, right after a kind of message or write, and restarts it at once",
       fault -> fault.crashTrigger().needs(),
-      (fault, state) ->
-          state.setConditions(fault.nodes(), NodeConditions.DEFAULT.with(fault.crashTrigger())),
+      conditions(fault -> DEFAULT.with(fault.crashTrigger())),
       target("leader", "one", "all"),
       oneOf("after", CrashTrigger.After.values()),
       oneOf("how", CrashTrigger.Loss.values()),
@@ -116,44 +116,32 @@ public enum FaultKind {
   STALL_TIMERS(
       "Prevents the target's timers from firing while it keeps processing messages",
       Capability.STALL_TIMERS,
-      (fault, state) ->
-          state.setConditions(fault.nodes(), NodeConditions.DEFAULT.with(Timers.STALLED)),
+      conditions(fault -> DEFAULT.with(Timers.STALLED)),
       target("leader", "one")),
   TIMER_DRIFT(
       "Speeds up or slows down the target's monotonic clock, and therefore its timers",
       Capability.DRIFT_TIMERS,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(),
-              NodeConditions.DEFAULT.with(Timers.drifting(fault.millionths("rate")))),
+      conditions(fault -> DEFAULT.with(Timers.drifting(fault.millionths("rate")))),
       target("leader", "one", "minority", "majority"),
       // The maximum drift that leases tolerate.
       percentage("rate", Timers::drifting, "-5%", "5%")),
   CLOCK_JUMP(
       "Moves the target's wall clock",
       Capability.SHIFT_CLOCK,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(), NodeConditions.DEFAULT.with(WallClock.ahead(fault.nanos("offset")))),
+      conditions(fault -> DEFAULT.with(WallClock.ahead(fault.nanos("offset")))),
       target("one", "leader", "minority"),
       time("offset", WallClock::ahead, "-1m", "-500ms", "500ms", "1m")),
   CLOCK_DRIFT(
       "Makes the target's wall clock run faster or slower",
       Capability.SHIFT_CLOCK,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(),
-              NodeConditions.DEFAULT.with(WallClock.drifting(fault.millionths("rate")))),
+      conditions(fault -> DEFAULT.with(WallClock.drifting(fault.millionths("rate")))),
       target("one", "leader", "minority"),
       percentage("rate", WallClock::drifting, "-20%", "20%")),
   CLOCK_STROBE(
       "Moves the target's wall clock back and forth",
       Capability.SHIFT_CLOCK,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(),
-              NodeConditions.DEFAULT.with(
-                  WallClock.strobing(fault.nanos("offset"), fault.nanos("period")))),
+      conditions(
+          fault -> DEFAULT.with(WallClock.strobing(fault.nanos("offset"), fault.nanos("period")))),
       target("one", "leader", "minority"),
       time("offset", WallClock::ahead, "5s"),
       time("period", period -> WallClock.strobing(1, period), "1s")),
@@ -169,34 +157,25 @@ public enum FaultKind {
   DISK_SLOW(
       "Delays each of the target's disk syncs",
       Capability.DELAY_SYNCS,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(), NodeConditions.DEFAULT.withSyncDelay(fault.nanos("delay"))),
+      conditions(fault -> DEFAULT.withSyncDelay(fault.nanos("delay"))),
       target("leader", "one", "minority"),
       time("delay", FaultKind::requirePositive, "200ms")),
   CPU_LIMIT(
       "Limits the target to a share of one processor",
       Capability.LIMIT_CPU,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(),
-              NodeConditions.DEFAULT.with(NodeLimits.cpu(fault.millionths("share")))),
+      conditions(fault -> DEFAULT.with(NodeLimits.cpu(fault.millionths("share")))),
       target("leader", "one", "minority"),
       percentage("share", NodeLimits::cpu, "5%", "20%")),
   MEMORY_LIMIT(
       "Limits the target's memory to its current usage plus room; the kernel kills it above that",
       Capability.LIMIT_MEMORY,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(), NodeConditions.DEFAULT.with(NodeLimits.memory(fault.bytes("room")))),
+      conditions(fault -> DEFAULT.with(NodeLimits.memory(fault.bytes("room")))),
       target("leader", "one", "minority"),
       size("room", NodeLimits::memory, "0B", "16MiB")),
   NO_DESCRIPTORS(
       "Prevents the target from opening more files and sockets",
       Capability.LIMIT_DESCRIPTORS,
-      (fault, state) ->
-          state.setConditions(
-              fault.nodes(), NodeConditions.DEFAULT.with(NodeLimits.noDescriptors())),
+      conditions(fault -> DEFAULT.with(NodeLimits.noDescriptors())),
       target("leader", "one", "minority")),
   DAMAGE(
       "Kills the target and corrupts one of its files with a bit flip, truncation or a torn write",
@@ -280,8 +259,13 @@ public enum FaultKind {
     this(
         description,
         need,
-        (fault, state) -> state.setConditions(fault.nodes(), NodeConditions.DEFAULT.with(disk)),
+        conditions(fault -> DEFAULT.with(disk)),
         target("leader", "one", "minority"));
+  }
+
+  private static BiConsumer<Fault, DesiredState.Builder> conditions(
+      Function<Fault, NodeConditions> conditions) {
+    return (fault, state) -> state.setConditions(fault.nodes(), conditions.apply(fault));
   }
 
   private static Set<Capability> cuts(boolean isMutual) {

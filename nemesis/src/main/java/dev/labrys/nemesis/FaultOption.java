@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /// An option of a kind of fault, such as `delay=200ms`.
@@ -113,22 +115,18 @@ record FaultOption(String name, UnaryOperator<String> reader, List<String> defau
     return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private interface Parser {
-    long parse(String text);
-  }
-
-  private interface Printer {
-    String print(long value);
-  }
-
   private static FaultOption checked(
-      String name, LongConsumer check, Parser parser, Printer printer, String... defaults) {
+      String name,
+      LongConsumer check,
+      ToLongFunction<String> parser,
+      LongFunction<String> printer,
+      String... defaults) {
     return new FaultOption(
         name,
         text -> {
-          long value = parser.parse(text);
+          long value = parser.applyAsLong(text);
           check.accept(value);
-          return printer.print(value);
+          return printer.apply(value);
         },
         List.of(defaults));
   }

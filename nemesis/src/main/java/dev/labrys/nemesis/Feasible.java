@@ -7,7 +7,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// A selection of faults, split into those that a deployment supports on this machine and those
@@ -33,44 +34,38 @@ public record Feasible(List<RandomFaults> faults, List<Unsupported> unsupported)
 
   /// Splits `faults` by whether `capabilities` support them.
   public static Feasible of(List<RandomFaults> faults, Capabilities capabilities) {
-    List<RandomFaults> possible = new ArrayList<>();
-    List<Unsupported> unsupported = new ArrayList<>();
-    for (RandomFaults selection : faults) {
-      Optional<RandomFaults> subset = selection.possible(capabilities);
-      subset.ifPresent(possible::add);
-      String reason =
-          unsupported(selection.faults(), capabilities).stream()
-              .map(Unsupported::reason)
-              .distinct()
-              .collect(Collectors.joining("; "));
-      if (!reason.isEmpty()) {
-        unsupported.add(
-            new Unsupported(
-                subset.isEmpty() ? selection.name() : selection.name() + " in part", reason));
-      }
-    }
-    return new Feasible(possible, unsupported);
+    return new Feasible(faults, List.of())
+        .filter(
+            fault -> fault.needs().stream().allMatch(capabilities::has),
+            all ->
+                unsupported(all, capabilities).stream()
+                    .map(Unsupported::reason)
+                    .distinct()
+                    .collect(Collectors.joining("; ")));
   }
 
   /// Returns these faults without those that `system` does not tolerate.
   public Feasible toleratedBy(SystemUnderTest system) {
-    List<RandomFaults> tolerated = new ArrayList<>();
+    return filter(
+        fault -> fault.isToleratedBy(system), _ -> system.name() + " does not tolerate it");
+  }
+
+  /// @param reason explains why a selection is not kept in full, given all its faults
+  private Feasible filter(Predicate<Fault> isKept, Function<List<Fault>, String> reason) {
+    List<RandomFaults> kept = new ArrayList<>();
     List<Unsupported> excluded = new ArrayList<>(unsupported);
     for (RandomFaults selection : faults) {
-      List<Fault> subset =
-          selection.faults().stream().filter(fault -> fault.isToleratedBy(system)).toList();
+      List<Fault> subset = selection.faults().stream().filter(isKept).toList();
       if (!subset.isEmpty()) {
-        tolerated.add(
+        kept.add(
             new RandomFaults(selection.name(), subset, selection.interval(), selection.duration()));
       }
       if (subset.size() < selection.faults().size()) {
-        excluded.add(
-            new Unsupported(
-                subset.isEmpty() ? selection.name() : selection.name() + " in part",
-                system.name() + " does not tolerate it"));
+        String name = subset.isEmpty() ? selection.name() : selection.name() + " in part";
+        excluded.add(new Unsupported(name, reason.apply(selection.faults())));
       }
     }
-    return new Feasible(tolerated, excluded);
+    return new Feasible(kept, excluded);
   }
 
   /// Returns the faults of a plan or schedule that `capabilities` do not support.

@@ -105,19 +105,18 @@ public final class Nemesis {
   public void play(Plan plan, Seed seed, LongSupplier operations, Runnable onDone) {
     plan.ending().requireMajority(nodes.size());
     startPlaying();
-    ConditionWatcher watcher =
-        new ConditionWatcher(cluster, nodes, timeline, operations, () -> isOver);
-    new PlanRun(plan, seed, new ClusterEnvironment(watcher, onDone)).begin();
+
+    new PlanRun(plan, seed, new ClusterEnvironment(operations, onDone)).begin();
   }
 
   /// Plays a plan on the cluster.
   private final class ClusterEnvironment implements PlanEnvironment {
-    private final ConditionWatcher watcher;
+    private final LongSupplier operations;
     private final Runnable onDone;
     private int entries;
 
-    ClusterEnvironment(ConditionWatcher watcher, Runnable onDone) {
-      this.watcher = watcher;
+    ClusterEnvironment(LongSupplier operations, Runnable onDone) {
+      this.operations = operations;
       this.onDone = onDone;
     }
 
@@ -156,7 +155,8 @@ public final class Nemesis {
 
     @Override
     public Watch watch(Condition condition) {
-      Watch watch = watcher.watch(condition);
+      Watch watch =
+          new ConditionWatcher(condition, cluster, nodes, timeline, operations, () -> isOver);
       return (deadlineNanos, onResult) ->
           watch.await(
               deadlineNanos,

@@ -16,9 +16,6 @@ import java.util.TreeMap;
 record Observation(
     long leaderTerm, long uncommitted, SortedMap<NodeId, Long> snapshots, long operations) {
 
-  /// The state before the first observation.
-  static final Observation NONE = new Observation(-1, -1, Collections.emptySortedMap(), 0);
-
   Observation {
     snapshots = Collections.unmodifiableSortedMap(new TreeMap<>(snapshots));
   }

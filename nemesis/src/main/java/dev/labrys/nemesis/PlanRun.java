@@ -3,6 +3,7 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.history.Seed;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -59,7 +60,6 @@ final class PlanRun {
     sequence(
         number("", plan.steps()),
         0,
-        0,
         time -> {
           if (end == Schedule.NEVER) {
             environment.at(time, this::end);
@@ -78,22 +78,17 @@ final class PlanRun {
     }
   }
 
-  private void sequence(List<Node> sequence, int next, long time, LongConsumer onDone) {
-    if (next == sequence.size()) {
+  private void sequence(List<Node> nodes, long time, LongConsumer onDone) {
+    if (nodes.isEmpty()) {
       onDone.accept(time);
     } else {
-      Node node = sequence.get(next);
-      step(node, time, end -> sequence(sequence, next + 1, end, onDone));
+      step(nodes.getFirst(), time, end -> sequence(nodes.subList(1, nodes.size()), end, onDone));
     }
   }
 
   private void step(Node node, long time, LongConsumer onDone) {
-    repeat(
-        node,
-        environment.watch(node.step().condition()),
-        0,
-        Math.max(time, node.step().atNanos()),
-        onDone);
+    PlanEnvironment.Watch watch = environment.watch(node.step().condition());
+    repeat(node, watch, 0, Math.max(time, node.step().atNanos()), onDone);
   }
 
   private void repeat(
@@ -171,7 +166,7 @@ final class PlanRun {
   private void perform(Node node, long time, LongConsumer onDone) {
     switch (node.step().task()) {
       case Plan.Task.Wait(TimeRange length) -> onDone.accept(time + draw(node, length));
-      case Plan.Task.Sequence _ -> sequence(node.children(), 0, time, onDone);
+      case Plan.Task.Sequence _ -> sequence(node.children(), time, onDone);
       case Plan.Task.Batch(List<Plan.Step> parts) -> {
         LongConsumer joined = new Join(parts.size(), onDone)::arrive;
         node.children().forEach(part -> step(part, time, joined));
@@ -185,7 +180,7 @@ final class PlanRun {
                 .map(kind -> kind.withPossibleDefaults(environment.capabilities()))
                 .toList();
         Schedule schedule = RandomFaults.draw(possible, stepSeed, end - time);
-        playSchedule(node, schedule.steps(), 0, time, new HashMap<>());
+        playSchedule(node, schedule.steps().iterator(), time, new HashMap<>());
         onDone.accept(end);
       }
       case Plan.Task.Inject inject -> inject(node, inject, time, onDone);
@@ -199,19 +194,18 @@ final class PlanRun {
         long end = time + draw(node, length);
         environment.at(end, () -> end(number));
         LongConsumer joined = new Join(2, onDone)::arrive;
-        sequence(node.children(), 0, time, joined);
+        sequence(node.children(), time, joined);
         joined.accept(end);
       }
       case Plan.Length.Until.DONE ->
           sequence(
               node.children(),
-              0,
               time,
               end -> {
                 environment.at(end, () -> end(number));
                 onDone.accept(end);
               });
-      case Plan.Length.Until.THE_END -> sequence(node.children(), 0, time, onDone);
+      case Plan.Length.Until.THE_END -> sequence(node.children(), time, onDone);
     }
   }
 
@@ -237,15 +231,11 @@ final class PlanRun {
 
   /// @param numbers the IDs of the injected faults, by schedule entry
   private void playSchedule(
-      Node node,
-      List<Schedule.Step> schedule,
-      int next,
-      long start,
-      Map<Integer, Integer> numbers) {
-    if (next == schedule.size()) {
+      Node node, Iterator<Schedule.Step> schedule, long start, Map<Integer, Integer> numbers) {
+    if (!schedule.hasNext()) {
       return;
     }
-    Schedule.Step scheduled = schedule.get(next);
+    Schedule.Step scheduled = schedule.next();
     environment.at(
         start + scheduled.timeNanos(),
         () -> {
@@ -254,7 +244,7 @@ final class PlanRun {
               case START -> numbers.put(scheduled.entry(), begin(node, scheduled.fault()));
               case HEAL -> end(numbers.getOrDefault(scheduled.entry(), -1));
             }
-            playSchedule(node, schedule, next + 1, start, numbers);
+            playSchedule(node, schedule, start, numbers);
           }
         });
   }

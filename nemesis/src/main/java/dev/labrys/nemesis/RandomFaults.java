@@ -1,7 +1,6 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Seed;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,28 +87,13 @@ public record RandomFaults(
     return Collections.unmodifiableMap(GROUPS);
   }
 
-  /// Returns the capabilities that these faults need.
-  public Set<Capability> needs() {
-    Set<Capability> needs = new LinkedHashSet<>();
-    faults.forEach(fault -> needs.addAll(fault.needs()));
-    return needs;
-  }
-
-  /// Returns the subset of these faults that `capabilities` support, or empty if there is none.
-  public Optional<RandomFaults> possible(Capabilities capabilities) {
+  /// Removes the default option values that `capabilities` do not support, such as one-way cuts. A
+  /// kind with no supported variant is kept, so that it is rejected later.
+  public RandomFaults withPossibleDefaults(Capabilities capabilities) {
     List<Fault> possible =
         faults.stream()
             .filter(fault -> fault.needs().stream().allMatch(capabilities::has))
             .toList();
-    return possible.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new RandomFaults(name, possible, interval, duration));
-  }
-
-  /// Removes the default option values that `capabilities` do not support, such as one-way cuts. A
-  /// kind with no supported variant is kept, so that it is rejected later.
-  public RandomFaults withPossibleDefaults(Capabilities capabilities) {
-    List<Fault> possible = possible(capabilities).map(RandomFaults::faults).orElse(List.of());
     Set<FaultKind> kinds = possible.stream().map(Fault::kind).collect(Collectors.toSet());
     List<Fault> kept =
         faults.stream()

@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /// Drives a cluster to its desired state, and tracks the parts that failed to get there.
 ///
@@ -94,7 +93,7 @@ final class Reconciler {
             healAll(attempts - 1, List.copyOf(dirtyNodes), onDone);
           }
         });
-    setNetwork(tally::expect);
+    setNetwork(tally.expect(NETWORK));
     if (isMembershipDirty) {
       setMembers(tally.expect(MEMBERS));
     }
@@ -111,9 +110,9 @@ final class Reconciler {
     desired = DesiredState.of(nodes, inForce);
     Tally tally = new Tally(onDone);
     if (!desired.links().equals(before.links())) {
-      setNetwork(tally::expect);
+      setNetwork(tally.expect(NETWORK));
     } else if (isNetworkDirty) {
-      setNetwork(_ -> _ -> {});
+      setNetwork(_ -> {});
     }
     if (!desired.members().equals(before.members())) {
       setMembers(tally.expect(MEMBERS));
@@ -161,9 +160,9 @@ final class Reconciler {
     return desired.nodes().getOrDefault(node, DesiredState.Node.DEFAULT);
   }
 
-  private void setNetwork(Function<String, Consumer<Optional<Exception>>> result) {
+  private void setNetwork(Consumer<Optional<Exception>> result) {
     Map<DirectedLink, LinkState> links = desired.links();
-    Consumer<Optional<Exception>> callback = result.apply(NETWORK);
+
     timeline.perform(
         NETWORK,
         TIMEOUT,
@@ -173,7 +172,7 @@ final class Reconciler {
         },
         failure -> {
           isNetworkDirty = failure.isPresent();
-          callback.accept(failure);
+          result.accept(failure);
         });
   }
 

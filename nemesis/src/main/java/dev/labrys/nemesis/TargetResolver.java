@@ -3,6 +3,7 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,12 +155,7 @@ final class TargetResolver {
 
   private List<NodeId> shuffled() {
     List<NodeId> shuffled = new ArrayList<>(nodes);
-    for (int i = shuffled.size() - 1; i > 0; i--) {
-      int other = random.nextInt(i + 1);
-      NodeId swapped = shuffled.get(i);
-      shuffled.set(i, shuffled.get(other));
-      shuffled.set(other, swapped);
-    }
+    Collections.shuffle(shuffled, random);
     return shuffled;
   }
 

@@ -143,10 +143,12 @@ final class RandomFaultsTest {
     RandomFaults kill = one("kill");
     RandomFaults pause = one("pause");
 
-    assertThat(kill.possible(Capabilities.none().with(Capability.KILL))).contains(kill);
-    assertThat(pause.needs()).isEqualTo(Set.of(Capability.PAUSE));
-    assertThat(pause.possible(Capabilities.none())).isEmpty();
-    assertThat(pause.possible(Capabilities.none().with(Capability.PAUSE))).contains(pause);
+    assertThat(Feasible.of(List.of(kill), Capabilities.none().with(Capability.KILL)).faults())
+        .containsExactly(kill);
+    assertThat(pause.faults()).allMatch(fault -> fault.needs().equals(Set.of(Capability.PAUSE)));
+    assertThat(Feasible.of(List.of(pause), Capabilities.none()).faults()).isEmpty();
+    assertThat(Feasible.of(List.of(pause), Capabilities.none().with(Capability.PAUSE)).faults())
+        .containsExactly(pause);
   }
 
   @Test

@@ -17,7 +17,6 @@ import dev.labrys.toxiproxy.Toxiproxy.Response;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// Toxics on the Labrys Toxiproxy, added and removed as needed: one for each impaired direction.
@@ -60,7 +59,7 @@ final class DynamicToxics implements Toxics {
       clear(stream);
       before = Optional.empty();
     }
-    if (!Objects.equals(before, desired)) {
+    if (!before.equals(desired)) {
       // Add before removing, so that no data passes unimpaired in between.
       if (desired.isPresent()) {
         add(stream, desired.get());
@@ -82,9 +81,7 @@ final class DynamicToxics implements Toxics {
   static void requireFraming(ProxyServer server, Config probe, String framing) throws IOException {
     Response response =
         probe(server, probe, MESSAGES, JSON.createObjectNode().put("framing", framing));
-    if (response.status() != HTTP_OK) {
-      throw new RejectedException(response);
-    }
+    ProxyServer.expect(HTTP_OK, response);
   }
 
   /// Adds a toxic to a temporary proxy, and returns the response.
@@ -114,47 +111,35 @@ final class DynamicToxics implements Toxics {
     exists(server.request("DELETE", path() + "/" + toxic, ""));
   }
 
-  private void add(Stream stream, LinkState linkState) throws IOException {
-    switch (linkState) {
-      case LinkState.Blocked.HELD -> add(stream, linkState, HOLD, JSON.createObjectNode());
-      case LinkState.Blocked.RESET -> {}
-      case LinkState.Delayed(long delay, long jitter) ->
-          add(
-              stream,
-              linkState,
-              "latency",
-              JSON.createObjectNode()
-                  .put("latency", Toxics.millis(delay))
-                  .put("jitter", Toxics.millis(jitter)));
-      case LinkState.Unreliable unreliable ->
-          add(stream, linkState, MESSAGES, unreliable(unreliable));
-      case LinkState.Lossy _ -> throw new UnsupportedOperationException(Links.NO_PACKETS);
-    }
-  }
-
-  private ObjectNode unreliable(LinkState.Unreliable unreliable) {
-    LinkState.Chances chances = unreliable.chances();
-    return JSON.createObjectNode()
-        .put("framing", framing)
-        .put("drop", chances.drop())
-        .put("duplicate", chances.duplicate())
-        .put("reorder", chances.reorder())
-        .put("delay", unreliable.minNanos() / NANOS_PER_MILLI)
-        .put("delay_max", Toxics.millis(unreliable.maxNanos()));
-  }
-
-  private void add(Stream stream, LinkState linkState, String type, ObjectNode attributes)
-      throws IOException {
-    String toxic = toxic(linkState, stream);
+  private void add(Stream stream, LinkState state) throws IOException {
+    ObjectNode attributes = JSON.createObjectNode();
+    String type =
+        switch (state) {
+          case LinkState.Blocked _ -> HOLD;
+          case LinkState.Delayed(long delay, long jitter) -> {
+            attributes.put("latency", Toxics.millis(delay)).put("jitter", Toxics.millis(jitter));
+            yield "latency";
+          }
+          case LinkState.Unreliable(LinkState.Chances chances, long min, long max) -> {
+            attributes
+                .put("framing", framing)
+                .put("drop", chances.drop())
+                .put("duplicate", chances.duplicate())
+                .put("reorder", chances.reorder())
+                .put("delay", min / NANOS_PER_MILLI)
+                .put("delay_max", Toxics.millis(max));
+            yield MESSAGES;
+          }
+          case LinkState.Lossy _ -> throw new UnsupportedOperationException(Links.NO_PACKETS);
+        };
+    String toxic = toxic(state, stream);
     Response response = post(toxic, type, stream, attributes);
     if (!exists(response)) {
       // Another client deleted the proxy, but nodes still connect to its address.
       server.create(config);
       response = post(toxic, type, stream, attributes);
     }
-    if (response.status() != HTTP_OK) {
-      throw new RejectedException(response);
-    }
+    ProxyServer.expect(HTTP_OK, response);
   }
 
   private Response post(String toxic, String type, Stream stream, ObjectNode attributes)
@@ -189,8 +174,7 @@ final class DynamicToxics implements Toxics {
   private static String toxic(LinkState linkState, Stream stream) {
     String prefix =
         switch (linkState) {
-          case LinkState.Blocked.HELD -> "held";
-          case LinkState.Blocked.RESET -> "reset";
+          case LinkState.Blocked _ -> "held";
           case LinkState.Delayed(long delay, long jitter) -> "late-%d-%d".formatted(delay, jitter);
           case LinkState.Unreliable(LinkState.Chances chances, long min, long max) ->
               "unreliable-%d-%d-%d-%d-%d"

@@ -23,20 +23,20 @@ record EmbeddedServer(Toxiproxy toxiproxy) implements ProxyServer {
             .put("name", proxy.name())
             .put("listen", proxy.listen())
             .put("upstream", proxy.upstream());
-    expect(HTTP_CREATED, request("POST", "/proxies", json.toString()));
+    ProxyServer.expect(HTTP_CREATED, request("POST", "/proxies", json.toString()));
   }
 
   @Override
   public void setEnabled(String proxy, boolean isEnabled) throws IOException {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("enabled", isEnabled);
-    expect(HTTP_OK, request("POST", "/proxies/" + proxy, json.toString()));
+    ProxyServer.expect(HTTP_OK, request("POST", "/proxies/" + proxy, json.toString()));
   }
 
   @Override
   public void delete(String proxy) throws IOException {
     Response response = request("DELETE", "/proxies/" + proxy, "");
     if (response.status() != HTTP_NOT_FOUND) {
-      expect(HTTP_NO_CONTENT, response);
+      ProxyServer.expect(HTTP_NO_CONTENT, response);
     }
   }
 
@@ -48,11 +48,5 @@ record EmbeddedServer(Toxiproxy toxiproxy) implements ProxyServer {
   @Override
   public Response request(String method, String path, String json) {
     return toxiproxy.request(method, path, json);
-  }
-
-  private static void expect(int status, Response response) throws RejectedException {
-    if (response.status() != status) {
-      throw new RejectedException(response);
-    }
   }
 }

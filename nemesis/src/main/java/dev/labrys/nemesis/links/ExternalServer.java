@@ -1,6 +1,7 @@
 package dev.labrys.nemesis.links;
 
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.host.HttpProbe;
 import dev.labrys.toxiproxy.Toxiproxy.Response;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -39,11 +40,7 @@ final class ExternalServer implements ProxyServer {
   private final Address api;
   private final Duration timeout;
   private final ToxiproxyClient client;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .build();
+  private final HttpClient http = HttpProbe.client(DEFAULT_TIMEOUT, Optional.empty());
 
   /// The proxies created through this object, by name.
   private final Map<String, Proxy> created = new ConcurrentHashMap<>();

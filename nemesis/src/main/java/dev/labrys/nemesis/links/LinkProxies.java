@@ -11,6 +11,7 @@ import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.toxiproxy.Toxiproxy;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,10 @@ public final class LinkProxies implements Links {
   private final ProxyServer server;
   private final String run;
   private final Map<Link, LinkProxy> proxies = new LinkedHashMap<>();
-  private final MessageFormat messageFormat;
+
+  /// The framing of peer messages; empty if it is unknown.
+  private final Optional<String> framing;
+
   private final Implementation implementation;
   private volatile Consumer<DirectedLink> interceptor = _ -> {};
 
@@ -50,19 +54,19 @@ public final class LinkProxies implements Links {
     ORIGINAL
   }
 
-  /// The framing of peer messages, or the reason why message faults are unsupported.
-  private record MessageFormat(String framing, Optional<String> unsupportedReason) {
-    static final MessageFormat UNKNOWN =
-        new MessageFormat("", Optional.of("the framing of peer messages is unknown"));
+  /// Identifies a proxy: `from` connects to a port of `to`.
+  private record Link(Party from, Party to, Address port) {
+    DirectedLink direction(LinkProxy.Stream stream) {
+      return stream == LinkProxy.Stream.UPSTREAM
+          ? new DirectedLink(from, to)
+          : new DirectedLink(to, from);
+    }
   }
 
-  /// Identifies a proxy: `from` connects to a port of `to`.
-  private record Link(Party from, Party to, Address port) {}
-
   private LinkProxies(
-      ProxyServer server, String run, MessageFormat messageFormat, Implementation implementation) {
+      ProxyServer server, String run, Optional<String> framing, Implementation implementation) {
     this.implementation = implementation;
-    this.messageFormat = messageFormat;
+    this.framing = framing;
     this.server = server;
     this.run = run;
   }
@@ -72,7 +76,7 @@ public final class LinkProxies implements Links {
   /// @param run an alphanumeric run ID, unique within that Toxiproxy
   public static LinkProxies in(Toxiproxy embedded, String run) {
     return new LinkProxies(
-        new EmbeddedServer(embedded), run, MessageFormat.UNKNOWN, Implementation.LABRYS);
+        new EmbeddedServer(embedded), run, Optional.empty(), Implementation.LABRYS);
   }
 
   /// Creates links on the server whose API listens at `api`.
@@ -85,12 +89,12 @@ public final class LinkProxies implements Links {
         DynamicToxics.isSupported(server, probe(run))
             ? Implementation.LABRYS
             : Implementation.ORIGINAL;
-    return new LinkProxies(server, run, MessageFormat.UNKNOWN, implementation);
+    return new LinkProxies(server, run, Optional.empty(), implementation);
   }
 
   /// Returns new links that treat the server as `newImplementation`.
   LinkProxies withImplementation(Implementation newImplementation) {
-    return new LinkProxies(server, run, messageFormat, newImplementation);
+    return new LinkProxies(server, run, framing, newImplementation);
   }
 
   /// Returns a temporary proxy for testing what the server supports.
@@ -105,14 +109,11 @@ public final class LinkProxies implements Links {
     if (!proxies.isEmpty()) {
       throw new IllegalStateException("the framing must be set before proxies are created");
     }
-    Optional<String> unsupportedReason = Optional.empty();
+
     if (implementation == Implementation.LABRYS) {
       DynamicToxics.requireFraming(server, probe(run), framing);
-    } else {
-      unsupportedReason = Optional.of("message faults require the Toxiproxy built into Labrys");
     }
-    return new LinkProxies(
-        server, run, new MessageFormat(framing, unsupportedReason), implementation);
+    return new LinkProxies(server, run, Optional.of(framing), implementation);
   }
 
   /// Creates links on an external server that other runs may share. [ProxyLeftovers] finds the
@@ -139,7 +140,12 @@ public final class LinkProxies implements Links {
 
   @Override
   public Optional<String> messagesUnsupportedReason() {
-    return messageFormat.unsupportedReason();
+    if (framing.isEmpty()) {
+      return Optional.of("the framing of peer messages is unknown");
+    }
+    return implementation == Implementation.LABRYS
+        ? Optional.empty()
+        : Optional.of("message faults require the Toxiproxy built into Labrys");
   }
 
   @Override
@@ -207,7 +213,7 @@ public final class LinkProxies implements Links {
         throw e;
       }
     }
-    return new DynamicToxics(server, config, messageFormat.framing());
+    return new DynamicToxics(server, config, framing.orElse(""));
   }
 
   /// Applies the states to all links, continuing after failures.
@@ -216,20 +222,14 @@ public final class LinkProxies implements Links {
     BestEffort.forEach(
         proxies.entrySet(),
         entry -> {
-          DirectedLink direction = new DirectedLink(entry.getKey().from(), entry.getKey().to());
-          entry
-              .getValue()
-              .set(
-                  Map.of(
-                      LinkProxy.Stream.UPSTREAM, desired(linkStates, direction),
-                      LinkProxy.Stream.DOWNSTREAM,
-                          desired(linkStates, new DirectedLink(direction.to(), direction.from()))));
+          Map<LinkProxy.Stream, Optional<LinkState>> desired =
+              new EnumMap<>(LinkProxy.Stream.class);
+          for (LinkProxy.Stream stream : LinkProxy.Stream.values()) {
+            desired.put(
+                stream, Optional.ofNullable(linkStates.get(entry.getKey().direction(stream))));
+          }
+          entry.getValue().set(desired);
         });
-  }
-
-  private static Optional<LinkState> desired(
-      Map<DirectedLink, LinkState> linkStates, DirectedLink direction) {
-    return Optional.ofNullable(linkStates.get(direction));
   }
 
   @Override
@@ -240,12 +240,10 @@ public final class LinkProxies implements Links {
       if (streams.isEmpty()) {
         return Optional.empty();
       }
-      Link link = entry.getKey();
-      if (streams.get().contains(LinkProxy.Stream.UPSTREAM.apiName())) {
-        used.add(new DirectedLink(link.from(), link.to()));
-      }
-      if (streams.get().contains(LinkProxy.Stream.DOWNSTREAM.apiName())) {
-        used.add(new DirectedLink(link.to(), link.from()));
+      for (LinkProxy.Stream stream : LinkProxy.Stream.values()) {
+        if (streams.get().contains(stream.apiName())) {
+          used.add(entry.getKey().direction(stream));
+        }
       }
     }
     return Optional.of(used);

@@ -3,6 +3,7 @@ package dev.labrys.nemesis.links;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.LinkState;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,17 +17,11 @@ final class LinkProxy {
 
   /// A direction of a proxy, as named by the server.
   enum Stream {
-    UPSTREAM("upstream"),
-    DOWNSTREAM("downstream");
-
-    private final String apiName;
-
-    Stream(String apiName) {
-      this.apiName = apiName;
-    }
+    UPSTREAM,
+    DOWNSTREAM;
 
     String apiName() {
-      return apiName;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 

@@ -25,6 +25,13 @@ sealed interface ProxyServer permits EmbeddedServer, ExternalServer {
   /// Sends a raw API request, for the toxics that only the Labrys server has.
   Response request(String method, String path, String json) throws IOException;
 
+  /// Checks the status of a response.
+  static void expect(int status, Response response) throws RejectedException {
+    if (response.status() != status) {
+      throw new RejectedException(response);
+    }
+  }
+
   /// Thrown when the server responds with an error.
   final class RejectedException extends IOException {
     private static final long serialVersionUID = 1;
