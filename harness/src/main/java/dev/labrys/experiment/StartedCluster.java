@@ -12,10 +12,11 @@ import dev.labrys.cluster.NodeLog;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.container.ContainerCluster;
-import dev.labrys.cluster.container.ContainerOptions;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
+import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.process.ProcessCluster;
 import dev.labrys.cluster.process.ProcessOptions;
@@ -29,6 +30,7 @@ import dev.labrys.history.Seed;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -43,6 +45,8 @@ import java.util.stream.Stream;
 /// A real cluster that is ready for clients. If the run started it, this also owns its links.
 public final class StartedCluster implements AutoCloseable {
   static final String KEY_PREFIX = "labrys/";
+
+  private static final Duration CONTAINER_START_TIMEOUT = Duration.ofSeconds(60);
 
   /// The links of the cluster or, for an existing cluster, the lock on it.
   private final Closeable resources;
@@ -95,11 +99,11 @@ public final class StartedCluster implements AutoCloseable {
       try {
         return start(plan, processes.withLinks(runLinks.links()), program, runLinks);
       } catch (IOException | RuntimeException e) {
-        close(closer(program), e);
+        BestEffort.closeAfter(e, closer(program));
         throw e;
       }
     } catch (IOException | RuntimeException e) {
-      close(runLinks, e);
+      BestEffort.closeAfter(e, runLinks);
       throw e;
     }
   }
@@ -133,8 +137,8 @@ public final class StartedCluster implements AutoCloseable {
           };
       return new StartedCluster(resources, program, cluster);
     } catch (IOException | RuntimeException e) {
-      close(cluster::close, e);
-      close(closer(lockProgram), e);
+      BestEffort.closeAfter(e, cluster::close);
+      BestEffort.closeAfter(e, closer(lockProgram));
       throw e;
     }
   }
@@ -195,14 +199,6 @@ public final class StartedCluster implements AutoCloseable {
     return program instanceof Closeable closeable ? closeable : () -> {};
   }
 
-  private static void close(Closeable opened, Exception failure) {
-    try {
-      opened.close();
-    } catch (IOException e) {
-      failure.addSuppressed(e);
-    }
-  }
-
   private static StartedCluster start(
       Experiment.ClusterPlan plan, ProcessOptions processes, Program program, RunLinks links)
       throws IOException {
@@ -215,12 +211,10 @@ public final class StartedCluster implements AutoCloseable {
         ImageRecipe recipe = plan.tested().image(plan.systemSettings());
         Image image = images.ensure(recipe);
         Optional<String> identity = images.identify(recipe, image);
-        ContainerOptions options =
-            ContainerOptions.of(processes.folder(), processes.nodes().size(), image)
-                .withLinks(processes.links())
-                .providing(processes.provisions());
+        ClusterOptions options = processes.cluster().withStartTimeout(CONTAINER_START_TIMEOUT);
         StartedCluster started =
-            new StartedCluster(links, program, ContainerCluster.start(engine, options, program));
+            new StartedCluster(
+                links, program, ContainerCluster.start(engine, image, options, program));
         started.image = identity;
         yield started;
       }

@@ -3,10 +3,10 @@ package dev.labrys.cluster;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The capabilities that a deployment has on this machine, and the reasons why others are missing.
 ///
@@ -54,46 +54,42 @@ public record Capabilities(Set<Capability> found, Map<Capability, String> denied
 
   /// Returns a copy with `capability` added.
   public Capabilities with(Capability capability) {
-    EnumSet<Capability> extended = EnumSet.of(capability);
-    extended.addAll(found);
-    EnumMap<Capability, String> remaining = copy(denied);
-    remaining.remove(capability);
-    return new Capabilities(extended, remaining);
+    return with(Set.of(capability));
   }
 
   /// Returns a copy with `others` added.
   public Capabilities with(Set<Capability> others) {
-    Capabilities extended = this;
-    for (Capability capability : others) {
-      extended = extended.with(capability);
-    }
-    return extended;
+    return probed(others, Optional.empty());
   }
 
   /// Merges these capabilities with `others`, which take precedence.
   public Capabilities with(Capabilities others) {
-    Capabilities extended = with(others.found);
-    for (Map.Entry<Capability, String> entry : others.denied.entrySet()) {
-      extended = extended.without(entry.getKey(), entry.getValue());
-    }
-    return extended;
+    Set<Capability> available = new HashSet<>(found);
+    available.addAll(others.found);
+    available.removeAll(others.denied.keySet());
+    Map<Capability, String> reasons = copy(denied);
+    reasons.putAll(others.denied);
+    reasons.keySet().removeAll(others.found);
+    return new Capabilities(available, reasons);
   }
 
   /// Returns a copy in which `capability` is denied for the given reason.
   public Capabilities without(Capability capability, String reason) {
-    EnumSet<Capability> remaining = EnumSet.noneOf(Capability.class);
-    remaining.addAll(found);
-    remaining.remove(capability);
-    EnumMap<Capability, String> extended = copy(denied);
-    extended.put(capability, reason);
-    return new Capabilities(remaining, extended);
+    return probed(capability, Optional.of(reason));
   }
 
   /// Returns a copy that includes the result of probing `capability`.
   ///
   /// @param problem why the probe failed; empty if it succeeded
   public Capabilities probed(Capability capability, Optional<String> problem) {
-    return problem.map(reason -> without(capability, reason)).orElseGet(() -> with(capability));
+    return probed(Set.of(capability), problem);
+  }
+
+  /// Returns a copy that includes the result of one probe for all capabilities in `group`.
+  public Capabilities probed(Set<Capability> group, Optional<String> problem) {
+    Map<Capability, String> reasons = new EnumMap<>(Capability.class);
+    problem.ifPresent(reason -> group.forEach(capability -> reasons.put(capability, reason)));
+    return with(new Capabilities(problem.isEmpty() ? group : Set.of(), reasons));
   }
 
   public boolean has(Capability capability) {
@@ -116,12 +112,5 @@ public record Capabilities(Set<Capability> found, Map<Capability, String> denied
       throw new UnsupportedOperationException(
           "can't %s: %s".formatted(capability.meaning(), reason.get()));
     }
-  }
-
-  /// Returns a line for each capability that is missing on this machine, with the reason.
-  public String explain() {
-    return denied.entrySet().stream()
-        .map(entry -> "can't %s: %s".formatted(entry.getKey().meaning(), entry.getValue()))
-        .collect(Collectors.joining("\n"));
   }
 }

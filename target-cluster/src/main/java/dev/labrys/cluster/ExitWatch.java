@@ -42,14 +42,11 @@ public final class ExitWatch {
   }
 
   private void poll() {
-    if (!isExitHandled) {
-      exit.get()
-          .ifPresent(found -> {
-            unexpected.add(
-                new UnexpectedExit(
-                    found.code(), found.isMemoryKill(), found.output(), incarnation));
-            isExitHandled = true;
-          });
+    UnexpectedExit found = isExitHandled ? null : exit.get().orElse(null);
+    if (found != null) {
+      unexpected.add(
+          new UnexpectedExit(found.code(), found.isMemoryKill(), found.output(), incarnation));
+      isExitHandled = true;
     }
   }
 }

@@ -1,10 +1,8 @@
 package dev.labrys.cluster;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Reads the tail of a log file.
@@ -37,14 +35,10 @@ public final class LogTail {
   }
 
   private static String read(Path log, long offset, int limit) {
-    try (SeekableByteChannel file = Files.newByteChannel(log)) {
-      long from = Math.max(offset, file.size() - limit);
-      ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(file.size() - from, 0, limit));
-      file.position(from);
-      while (bytes.hasRemaining() && file.read(bytes) >= 0) {
-        // Continue reading.
-      }
-      return new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8).strip();
+    try (FileChannel file = FileChannel.open(log)) {
+      long size = file.size();
+      long from = Math.min(size, Math.max(offset, size - limit));
+      return new String(NodeLog.read(file, from, size), StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
       return "(%s can't be read: %s)".formatted(log, e.getMessage());
     }

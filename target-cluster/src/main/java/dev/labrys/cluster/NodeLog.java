@@ -143,7 +143,7 @@ public final class NodeLog {
     }
   }
 
-  private static byte[] read(FileChannel log, long from, long end) throws IOException {
+  static byte[] read(FileChannel log, long from, long end) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(end - from));
     while (bytes.hasRemaining() && log.read(bytes, from + bytes.position()) >= 0) {
       // Continue reading.

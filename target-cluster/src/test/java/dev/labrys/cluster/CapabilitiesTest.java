@@ -23,12 +23,9 @@ final class CapabilitiesTest {
     assertThat(SOME.unsupportedReason(Capability.CUT_LINKS)).isEmpty();
     assertThat(SOME.unsupportedReason(Capability.SHIFT_CLOCK))
         .contains("libfaketime is not installed");
-    assertThat(SOME.explain())
-        .isEqualTo(
-            """
-            can't pause and resume a node: not permitted to signal the process
-            can't shift the wall clock of a node: libfaketime is not installed\
-            """);
+    assertThatThrownBy(() -> SOME.require(Capability.PAUSE))
+        .hasMessage("can't pause and resume a node: not permitted to signal the process");
+    assertThat(SOME.denied()).containsOnlyKeys(Capability.PAUSE, Capability.SHIFT_CLOCK);
   }
 
   @Test
@@ -36,7 +33,7 @@ final class CapabilitiesTest {
     assertThat(Capability.values()).noneMatch(Capabilities.none()::has);
     assertThat(Capability.values())
         .allMatch(each -> Capabilities.none().unsupportedReason(each).isPresent());
-    assertThat(Capabilities.none().explain()).isEmpty();
+    assertThat(Capabilities.none().denied()).isEmpty();
   }
 
   @Test

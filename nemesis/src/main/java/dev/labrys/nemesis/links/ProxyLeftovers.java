@@ -1,13 +1,12 @@
 package dev.labrys.nemesis.links;
 
 import dev.labrys.cluster.Address;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
 
 /// Proxies that terminated runs left on a shared Toxiproxy server, identified by the run tag in
 /// their names.
@@ -27,25 +26,12 @@ public final class ProxyLeftovers implements Leftovers {
   }
 
   @Override
-  public List<String> find(CleanupScope scope) throws IOException {
-    return proxies(scope).stream().map(this::name).toList();
-  }
-
-  @Override
-  public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
-    BestEffort.forEach(
-        proxies(scope),
-        proxy -> {
-          api.delete(proxy);
-          removed.accept(name(proxy));
-        });
-  }
-
-  private List<String> proxies(CleanupScope scope) throws IOException {
+  public List<Leftover> list(CleanupScope scope) throws IOException {
     return api.proxies().stream()
         .filter(name ->
             LinkProxies.run(name).flatMap(RunTag::parse).filter(tag -> tag.isIn(scope)).isPresent())
         .sorted()
+        .map(proxy -> new Leftover(name(proxy), Optional.empty(), () -> api.delete(proxy)))
         .toList();
   }
 

@@ -94,15 +94,7 @@ public final class YamlReader {
       case Scalar -> readScalar(start);
       case SequenceStart -> readSequence(line, depth);
       case MappingStart -> readMapping(line, depth);
-      case Alias,
-          Comment,
-          DocumentEnd,
-          DocumentStart,
-          MappingEnd,
-          SequenceEnd,
-          StreamEnd,
-          StreamStart ->
-          throw new IllegalStateException(start.toString());
+      default -> throw new IllegalStateException(start.toString());
     };
   }
 

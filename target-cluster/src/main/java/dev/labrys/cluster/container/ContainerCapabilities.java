@@ -62,9 +62,7 @@ public final class ContainerCapabilities {
     Path volumes = Path.of(String.valueOf(info.getDockerRootDir()), "volumes");
     if (!engine.isLocal() || !Files.isWritable(volumes)) {
       String reason = "this user has no write access to %s".formatted(volumes);
-      for (Capability capability : FILE_CAPABILITIES) {
-        all = all.without(capability, reason);
-      }
+      all = all.probed(FILE_CAPABILITIES, Optional.of(reason));
     }
     return all;
   }

@@ -2,92 +2,63 @@ package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Cluster;
-import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Launch;
-import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
-import dev.labrys.cluster.NodeAction;
-import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeLog;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
-import dev.labrys.cluster.Routes;
-import dev.labrys.cluster.UnexpectedExit;
-import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
-import dev.labrys.cluster.host.HttpProbe;
+import dev.labrys.cluster.machine.ClusterOptions;
+import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.machine.MachineConditions;
-import dev.labrys.cluster.machine.Suspension;
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A cluster of containers in a private network.
 ///
 /// A node keeps its IP address, its published ports and its data across all faults. All Docker
 /// resources are labeled with the run and this process, so that [ContainerLeftovers] can find them
 /// if the JVM is killed.
-public final class ContainerCluster implements Cluster {
-  /// The first port of a node; the others follow in the order of [Program#ports].
-  private static final int FIRST_PORT = 7001;
+public final class ContainerCluster extends MachineCluster<NodeContainer> {
+
+  /// The maximum number of nodes in the cluster's network.
+  private static final int MAX_NODES = 200;
 
   private static final Set<String> PEER_PORTS = Set.of(Program.PEER_PORT, Program.SECOND_PEER_PORT);
-  private static final String LOOPBACK = "127.0.0.1";
-  private static final long POLL_MILLIS = 10;
-  private static final HttpProbe HTTP = new HttpProbe(Duration.ofSeconds(1));
 
   private final Engine engine;
-  private final ContainerOptions options;
-  private final Program program;
+  private final Image image;
   private final Run run = Run.begin();
-  private final SortedMap<NodeId, NodeContainer> containers = new TreeMap<>();
   private final Capabilities capabilities;
-  private final MachineConditions machine;
-  private final Removal removal;
-  private @Nullable Routes routes;
+  private final Closeable removal;
   private boolean isNetworkLocal;
 
   /// The ports of each node, if the program needs common addresses.
   private final Map<NodeId, List<Integer>> uniquePorts = new TreeMap<>();
 
-  private ContainerCluster(Engine engine, ContainerOptions options, Program program)
+  private ContainerCluster(Engine engine, Image image, ClusterOptions options, Program program)
       throws IOException {
+    super(engine.isLocal() ? options : options.providing(Set.of()), program);
     this.engine = engine;
-    this.options = options;
-    this.program = program;
-    this.machine =
-        new MachineConditions(
-            program,
-            new ContainerNodes(this),
-            options.folder(),
-            engine.isLocal() ? options.provisions() : Set.of());
+    this.image = image;
     this.capabilities =
         options.links().add(ContainerCapabilities.of(engine, machine::capabilities));
-    this.removal = new Removal(new EngineResources(engine), run.id());
+    this.removal = new EngineResources(engine).removeOnClose(run.id());
   }
 
   /// Starts the nodes and waits until they are ready. If one fails, everything is removed.
@@ -95,30 +66,29 @@ public final class ContainerCluster implements Cluster {
   /// @throws ContainersUnavailable if the image is missing and cannot be pulled
   /// @throws IOException if a node does not become ready in time; the message includes its last
   ///   output
-  public static ContainerCluster start(Engine engine, ContainerOptions options, Program program)
-      throws IOException {
-    new ImageBuild(engine).ensure(new ImageRecipe.Existing(options.image().name()));
-    ContainerCluster cluster = new ContainerCluster(engine, options, program);
+  public static ContainerCluster start(
+      Engine engine, Image image, ClusterOptions options, Program program) throws IOException {
+    if (options.allNodes().size() > MAX_NODES) {
+      throw new IllegalArgumentException(
+          "a cluster of containers has at most %d nodes".formatted(MAX_NODES));
+    }
+    new ImageBuild(engine).ensure(new ImageRecipe.Existing(image.name()));
+    ContainerCluster cluster = new ContainerCluster(engine, image, options, program);
     try {
       cluster.allocate();
-      ParallelStart.run(options.nodes(), cluster::start);
+      ParallelStart.run(options.nodes(), cluster::startNode);
       return cluster;
     } catch (IOException | RuntimeException e) {
-      try {
-        cluster.close();
-      } catch (IOException suppressed) {
-        e.addSuppressed(suppressed);
-      }
+      BestEffort.closeAfter(e, cluster::close);
       throw e;
     }
   }
 
   private void allocate() throws IOException {
-    List<NodeId> allNodes = new ArrayList<>(options.nodes());
-    allNodes.addAll(options.spares());
+    List<NodeId> allNodes = options.allNodes();
     Files.createDirectories(options.folder());
-    ImageDefaults defaults = ImageDefaults.of(engine, options.image());
-    PrivateNetwork network = PrivateNetwork.create(engine, run);
+    ImageDefaults defaults = ImageDefaults.of(engine, image);
+    PrivateNetwork network = PrivateNetwork.create(engine, run, "");
     isNetworkLocal = network.isLocal();
     if (isNetworkLocal) {
       options.links().onBridge(Optional.empty());
@@ -128,28 +98,36 @@ public final class ContainerCluster implements Cluster {
         uniquePorts.put(node, FreePorts.take(program.ports().size()));
       }
     }
-    List<String> published =
-        program.ports().stream().filter(port -> !PEER_PORTS.contains(port)).toList();
-    Iterator<Integer> freePorts = FreePorts.take(allNodes.size() * published.size()).iterator();
     for (NodeId node : allNodes) {
-      Map<Integer, Integer> ports = new TreeMap<>();
-      published.forEach(port -> ports.put(containerPort(node, port), freePorts.next()));
-      Optional<Path> disk = machine.data(node);
-      String volume =
-          disk.isPresent() ? disk.get().toString() : NodeSlot.createVolume(engine, run, node);
-      NodeSlot slot =
-          new NodeSlot(
-              node,
-              network.name(),
-              network.address(containers.size()),
-              volume,
-              mounts(node),
-              program.needsCommonAddresses() ? connectByName(node, allNodes, network) : Map.of(),
-              ports);
-      containers.put(
-          node, new NodeContainer(run, engine, options, slot, defaults, program.crashTexts()));
+      allocate(node, network, defaults);
     }
-    routes = Routes.build(options.links(), allNodes, this::directAddress, network.host(), LOOPBACK);
+    connect(network.host());
+  }
+
+  private void allocate(NodeId node, PrivateNetwork network, ImageDefaults defaults)
+      throws IOException {
+    String address = network.address(options.allNodes().indexOf(node));
+    Map<String, Address> listening = new LinkedHashMap<>();
+    Map<String, Address> published = new LinkedHashMap<>();
+    Map<Integer, Integer> hostPorts = new TreeMap<>();
+    for (String port : program.ports()) {
+      listening.put(port, new Address(address, containerPort(node, port)));
+      if (!PEER_PORTS.contains(port)) {
+        int hostPort = FreePorts.take(1).getFirst();
+        published.put(port, new Address(engine.clientHost(), hostPort));
+        hostPorts.put(containerPort(node, port), hostPort);
+      }
+    }
+    Optional<Path> disk = machine.data(node);
+    String volume =
+        disk.isPresent() ? disk.get().toString() : NodeSlot.createVolume(engine, run, node);
+    Map<NodeId, String> hosts =
+        usesHostNames() ? connectByName(node, options.allNodes(), network) : Map.of();
+    NodeSlot slot =
+        new NodeSlot(
+            run, node, image, network.name(), address, volume, mounts(node), hosts, hostPorts);
+    NodeLog log = new NodeLog(options.folder().resolve(node + ".log"), program.crashTexts());
+    add(node, new NodeContainer(engine, slot, defaults, log), listening, published);
   }
 
   /// Returns the host path for each path in the container of `node`.
@@ -160,7 +138,7 @@ public final class ContainerCluster implements Cluster {
           "the engine at %s is on another machine and can't mount %s: use paths in the image"
               .formatted(engine, paths));
     }
-    if (options.image().equals(HostImage.IMAGE)) {
+    if (image.equals(HostImage.IMAGE)) {
       paths.addAll(HostImage.paths());
     }
     Map<Path, Path> mounts = new TreeMap<>();
@@ -206,12 +184,9 @@ public final class ContainerCluster implements Cluster {
         if (!node.equals(viewer) && PEER_PORTS.contains(port)) {
           Address target =
               new Address(network.address(nodes.indexOf(node)), containerPort(node, port));
-          hosts.put(
-              node,
-              options
-                  .links()
-                  .between(new Party.Member(viewer), node, target, gateway, target.port())
-                  .host());
+          Party from = new Party.Member(viewer);
+          Address proxy = options.links().between(from, node, target, gateway, target.port());
+          hosts.put(node, proxy.host());
         }
       }
     }
@@ -220,56 +195,28 @@ public final class ContainerCluster implements Cluster {
 
   private int containerPort(NodeId node, String port) {
     int index = program.ports().indexOf(port);
-    if (index < 0) {
-      throw new IllegalArgumentException(
-          "%s has no port %s; its ports are %s".formatted(program.name(), port, program.ports()));
-    }
+
     List<Integer> ports = uniquePorts.get(node);
     return ports == null ? FIRST_PORT + index : ports.get(index);
   }
 
-  private void start(NodeId node) throws IOException {
-    Launch launch =
-        machine.prepare(
-            node,
-            program.launch(new ContainerSetup(this, options, node)),
-            NewContainer::containerPath);
-    NodeContainer container = container(node);
-    long deadline = System.nanoTime() + options.startTimeout().toNanos();
-    ContainerOutput output = container.start(launch);
-    while (!isReady(node, output, launch.ready())) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw new InterruptedIOException("interrupted while %s was starting".formatted(node));
-      }
-      boolean timedOut = System.nanoTime() > deadline;
-      if (timedOut || output.awaitEnd(POLL_MILLIS)) {
-        throw new IOException(
-            "%s %s. Its last output:%n%s"
-                .formatted(
-                    node,
-                    timedOut
-                        ? "did not start within "
-                            + Durations.format(options.startTimeout().toNanos())
-                        : container.describeExit() + " during startup",
-                    output.outputTail()));
-      }
-    }
-  }
-
-  private boolean isReady(NodeId node, ContainerOutput output, Readiness ready) {
-    return switch (ready) {
-      case Readiness.Line _ -> output.awaitReadyLine(POLL_MILLIS);
-      case Readiness.Http(String port, String path) ->
-          HTTP.succeeds(directAddress(node, port), path);
-      // The engine accepts connections to a published port before the node does.
-      case Readiness.Port(String port) ->
-          (isNetworkLocal ? internalAddress(node, port) : directAddress(node, port)).isOpen();
-    };
+  @Override
+  protected Readiness launch(NodeId node) throws IOException {
+    Launch launch = prepare(node, NewContainer::containerPath);
+    node(node).start(launch);
+    return launch.ready();
   }
 
   @Override
-  public List<NodeId> nodes() {
-    return List.copyOf(containers.keySet());
+  protected boolean usesHostNames() {
+    return program.needsCommonAddresses();
+  }
+
+  /// Avoids the published port if possible, where the engine accepts connections before the node
+  /// does.
+  @Override
+  protected boolean isListening(NodeId node, String port) {
+    return (isNetworkLocal ? listenAddress(node, port) : directAddress(node, port)).isOpen();
   }
 
   @Override
@@ -278,175 +225,8 @@ public final class ContainerCluster implements Cluster {
   }
 
   @Override
-  public NodeState state(NodeId node) {
-    try {
-      return container(node).state();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  @Override
-  public List<UnexpectedExit> takeUnexpectedExits(NodeId node) {
-    return container(node).takeUnexpectedExits();
-  }
-
-  @Override
-  public void act(NodeAction action, NodeId node) throws IOException {
-    NodeContainer container = container(node);
-    switch (action) {
-      case START -> {
-        if (container.state() == NodeState.STOPPED) {
-          machine.start(node, new NodeStarter(node));
-        }
-      }
-      case STOP -> {
-        machine.release(node);
-        container.stop();
-      }
-      case KILL -> {
-        machine.release(node);
-        container.kill();
-      }
-      case CUT_POWER -> {
-        capabilities.require(Capability.LOSE_UNSYNCED_WRITES);
-        try {
-          container.processes().forEach(Suspension::suspend);
-          machine.cutPower(node);
-        } finally {
-          container.kill();
-        }
-        machine.losePower(node);
-      }
-      case PAUSE -> {
-        capabilities.require(Capability.PAUSE);
-        machine.release(node);
-        container.pause();
-      }
-      case RESUME -> {
-        container.resume();
-        machine.applyPending(node);
-      }
-    }
-  }
-
-  @Override
-  public void network(Map<DirectedLink, LinkState> states) throws IOException {
-    options.links().set(states);
-  }
-
-  @Override
-  public Optional<Set<DirectedLink>> usedLinks() throws IOException {
-    return options.links().used();
-  }
-
-  @Override
-  public void setConditions(NodeId node, NodeConditions conditions) throws IOException {
-    conditions.require(capabilities);
-    machine.set(node, conditions);
-  }
-
-  @Override
-  public List<String> takeRemarks() {
-    return machine.takeRemarks();
-  }
-
-  @Override
-  public void transfer(NodeId node) throws IOException {
-    capabilities.require(Capability.TRANSFER_LEADERSHIP);
-    program.transfer(nodes(), this::directAddress, node);
-  }
-
-  @Override
-  public void takeSnapshot(NodeId node) {
-    capabilities.require(Capability.TAKE_SNAPSHOTS);
-    program.takeSnapshot(node, port -> directAddress(node, port));
-  }
-
-  @Override
-  public boolean members(SortedSet<NodeId> members) throws IOException {
-    capabilities.require(Capability.CHANGE_MEMBERS);
-    return program.members(nodes(), this::directAddress, members);
-  }
-
-  @Override
-  public Optional<NodeStatus> status(NodeId node) {
-    return program.status(node, port -> directAddress(node, port));
-  }
-
-  @Override
-  public OptionalLong clockMillis(NodeId node) {
-    return program.clockMillis(port -> directAddress(node, port));
-  }
-
-  @Override
-  public Address address(NodeId node, Party viewer) {
-    container(node);
-    return Objects.requireNonNull(routes).find(viewer, node);
-  }
-
-  @Override
   public Stream<ProcessHandle> processes() {
-    return containers.values().stream().flatMap(NodeContainer::visibleProcesses);
-  }
-
-  /// Returns the address at which this process reaches a port of `node`. The peer port is not
-  /// published, so its address is valid only inside the network.
-  public Address directAddress(NodeId node, String port) {
-    return Optional.ofNullable(container(node).slot().published().get(containerPort(node, port)))
-        .map(number -> new Address(engine.clientHost(), number))
-        .orElseGet(() -> internalAddress(node, port));
-  }
-
-  /// Returns the peer address of `node` as `viewer` sees it.
-  Address peer(NodeId node, NodeId viewer) {
-    if (program.needsCommonAddresses()) {
-      return new Address(node.name(), containerPort(node, Program.PEER_PORT));
-    }
-    return node.equals(viewer)
-        ? internalAddress(node, Program.PEER_PORT)
-        : address(node, new Party.Member(viewer));
-  }
-
-  /// Returns the address of a port of `node` within the network.
-  Address internalAddress(NodeId node, String port) {
-    return new Address(container(node).slot().address(), containerPort(node, port));
-  }
-
-  @Override
-  public Optional<Path> log(NodeId node) {
-    return liveLog(node).map(NodeLog::file);
-  }
-
-  @Override
-  public Optional<NodeLog> liveLog(NodeId node) {
-    return Optional.of(container(node).log());
-  }
-
-  /// Returns the folder of the volume of `node`, if it is on this machine and readable by this
-  /// user.
-  @Override
-  public Optional<Path> data(NodeId node) {
-    String volume = container(node).slot().volume();
-    if (volume.startsWith("/")) {
-      return Optional.of(Path.of(volume));
-    }
-    try {
-      String folder =
-          Engine.call(
-              "inspect the volume of " + node,
-              () -> engine.client().inspectVolumeCmd(volume).exec().getMountpoint());
-      return Optional.of(Path.of(folder)).filter(Files::isDirectory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  NodeContainer container(NodeId node) {
-    return Optional.ofNullable(containers.get(node))
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "unknown node %s; expected one of %s".formatted(node, containers.keySet())));
+    return nodes().stream().map(this::node).flatMap(NodeContainer::visibleProcesses);
   }
 
   /// Returns the run ID, which is the value of the label `dev.labrys.run` on all Docker resources.
@@ -457,31 +237,12 @@ public final class ContainerCluster implements Cluster {
   /// Removes containers, network and volumes. Logs remain.
   @Override
   public void close() throws IOException {
-    for (NodeId node : containers.keySet()) {
+    for (NodeId node : nodes()) {
       machine.release(node);
     }
     try (Links _ = options.links();
         MachineConditions _ = machine) {
       removal.close();
-    }
-  }
-
-  /// Starts and kills one node.
-  private final class NodeStarter implements MachineConditions.Starter {
-    private final NodeId node;
-
-    NodeStarter(NodeId node) {
-      this.node = node;
-    }
-
-    @Override
-    public void start() throws IOException {
-      ContainerCluster.this.start(node);
-    }
-
-    @Override
-    public void kill() throws IOException {
-      container(node).kill();
     }
   }
 }

@@ -3,13 +3,14 @@ package dev.labrys.cluster.container;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
+import dev.labrys.cluster.host.ProcessIdentity;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /// Containers, networks and volumes whose runner was killed before it could remove them, found by
 /// their labels.
@@ -24,22 +25,20 @@ public final class ContainerLeftovers implements Leftovers {
   }
 
   @Override
-  public Set<ProcessHandle> runners() throws IOException {
-    return resources.listAll().stream()
-        .flatMap(resource -> Runner.of(resource.labels()).stream())
-        .flatMap(runner -> runner.process().find().stream())
-        .collect(Collectors.toSet());
-  }
-
-  @Override
-  public List<String> find(CleanupScope scope) throws IOException {
+  public List<Leftover> list(CleanupScope scope) throws IOException {
     NavigableSet<String> runs = runs(scope);
-    return resources.listAll().stream()
-        .filter(resource -> runs.contains(run(resource)))
-        .map(EngineResources.Resource::name)
-        .toList();
+    List<Leftover> found = new ArrayList<>();
+    for (EngineResources.Resource resource : resources.listAll()) {
+      if (runs.contains(run(resource))) {
+        Optional<ProcessHandle> runner =
+            Run.runner(resource.labels()).flatMap(ProcessIdentity::find);
+        found.add(new Leftover(resource.name(), runner, resource::remove));
+      }
+    }
+    return found;
   }
 
+  /// Removes whole runs, because their resources depend on each other.
   @Override
   public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
     BestEffort.forEach(runs(scope), run -> resources.remove(run, removed));
@@ -48,15 +47,8 @@ public final class ContainerLeftovers implements Leftovers {
   private NavigableSet<String> runs(CleanupScope scope) throws IOException {
     NavigableSet<String> runs = new TreeSet<>();
     for (EngineResources.Resource resource : resources.listAll()) {
-      boolean isInScope =
-          switch (scope) {
-            case ORPHANS ->
-                Runner.of(resource.labels())
-                    .filter(runner -> runner.process().isGone())
-                    .isPresent();
-            case ALL -> true;
-          };
-      if (isInScope) {
+      if (scope == CleanupScope.ALL
+          || Run.runner(resource.labels()).filter(ProcessIdentity::isGone).isPresent()) {
         runs.add(run(resource));
       }
     }

@@ -100,12 +100,7 @@ public final class Engine {
   }
 
   static boolean hasImage(DockerClient client, String name) {
-    try {
-      client.inspectImageCmd(name).exec();
-      return true;
-    } catch (NotFoundException e) {
-      return false;
-    }
+    return unlessMissing(() -> client.inspectImageCmd(name).exec()).isPresent();
   }
 
   /// Sends a request to the engine.
@@ -117,6 +112,19 @@ public final class Engine {
     } catch (RuntimeException e) {
       // docker-java has no common exception type for API and connection errors.
       throw new IOException("can't %s: %s".formatted(task, explain(e)), e);
+    }
+  }
+
+  /// Sends a request for one resource, and returns empty if it does not exist.
+  static <T> Optional<T> lookUp(String task, Supplier<T> request) throws IOException {
+    return call(task, () -> unlessMissing(request));
+  }
+
+  private static <T> Optional<T> unlessMissing(Supplier<T> request) {
+    try {
+      return Optional.of(request.get());
+    } catch (NotFoundException e) {
+      return Optional.empty();
     }
   }
 

@@ -2,9 +2,17 @@ package dev.labrys.cluster.container;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectVolumeResponse;
+import com.github.dockerjava.api.command.RemoveContainerCmd;
+import com.github.dockerjava.api.command.RemoveNetworkCmd;
+import com.github.dockerjava.api.command.RemoveVolumeCmd;
+import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.Network;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.ShutdownCleanup;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,15 +24,13 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /// Finds and removes the containers, networks and volumes that runs have created, using their
 /// labels.
 final class EngineResources {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
   private final DockerClient client;
 
@@ -43,11 +49,22 @@ final class EngineResources {
   ///
   /// @param id the ID of the resource in the engine
   /// @param removal removes the resource
-  record Resource(Kind kind, String id, Map<String, String> labels, Runnable removal) {
+  record Resource(Kind kind, String id, Map<String, String> labels, SyncDockerCmd<?> removal) {
 
     /// Returns a name for messages, such as `container labrys-…-n1`.
     String name() {
       return kind.name().toLowerCase(Locale.ROOT) + " " + id;
+    }
+
+    /// Tries once to remove the resource.
+    void remove() throws IOException {
+      try {
+        removal.exec();
+      } catch (NotFoundException e) {
+        // It is already gone.
+      } catch (RuntimeException e) {
+        throw new IOException("can't remove %s: %s".formatted(name(), Engine.explain(e)), e);
+      }
     }
   }
 
@@ -56,33 +73,22 @@ final class EngineResources {
     return withLabel(Run.LABEL);
   }
 
-  /// Returns the resources of one run.
-  ///
-  /// @param run the ID of the run
-  List<Resource> of(String run) throws IOException {
-    return withLabel(Run.LABEL + "=" + run);
+  private List<Resource> withLabel(String label) throws IOException {
+    return Engine.call("list Docker resources", () -> list(label));
   }
 
-  private List<Resource> withLabel(String label) throws IOException {
-    return Engine.call(
-        "list Docker resources",
-        () -> {
-          List<Resource> all = new ArrayList<>();
-          containers(label).forEach(container -> all.add(resource(container)));
-          client
-              .listNetworksCmd()
-              .withFilter("label", List.of(label))
-              .exec()
-              .forEach(network ->
-                  all.add(
-                      new Resource(
-                          Kind.NETWORK,
-                          network.getName(),
-                          network.getLabels(),
-                          () -> client.removeNetworkCmd(network.getId()).exec())));
-          volumes(label).forEach(volume -> all.add(resource(volume)));
-          return all;
-        });
+  private List<Resource> list(String label) {
+    List<Resource> all = new ArrayList<>();
+    containers(label).forEach(container -> all.add(resource(container)));
+    for (Network network : client.listNetworksCmd().withFilter("label", List.of(label)).exec()) {
+      RemoveNetworkCmd removal = client.removeNetworkCmd(network.getId());
+      all.add(new Resource(Kind.NETWORK, network.getName(), network.getLabels(), removal));
+    }
+    for (InspectVolumeResponse volume : volumes(label)) {
+      RemoveVolumeCmd removal = client.removeVolumeCmd(volume.getName());
+      all.add(new Resource(Kind.VOLUME, volume.getName(), volume.getLabels(), removal));
+    }
+    return all;
   }
 
   private List<Container> containers(String label) {
@@ -91,21 +97,11 @@ final class EngineResources {
 
   private Resource resource(Container container) {
     // A container that is being removed has no name.
-    String name =
-        Optional.ofNullable(container.getNames())
-            .filter(names -> names.length > 0)
-            .map(names -> names[0].substring(1))
-            .orElse(container.getId());
-    return new Resource(
-        Kind.CONTAINER,
-        name,
-        container.getLabels(),
-        () ->
-            client
-                .removeContainerCmd(container.getId())
-                .withForce(true)
-                .withRemoveVolumes(true)
-                .exec());
+    String[] names = container.getNames();
+    String name = names == null || names.length == 0 ? container.getId() : names[0].substring(1);
+    RemoveContainerCmd removal =
+        client.removeContainerCmd(container.getId()).withForce(true).withRemoveVolumes(true);
+    return new Resource(Kind.CONTAINER, name, container.getLabels(), removal);
   }
 
   private List<InspectVolumeResponse> volumes(String label) {
@@ -114,17 +110,27 @@ final class EngineResources {
         .orElse(List.of());
   }
 
-  private Resource resource(InspectVolumeResponse volume) {
-    return new Resource(
-        Kind.VOLUME,
-        volume.getName(),
-        volume.getLabels(),
-        () -> client.removeVolumeCmd(volume.getName()).exec());
+  /// Removes all resources of a run when the result is closed, or else in a shutdown hook.
+  Closeable removeOnClose(String run) {
+    ShutdownCleanup hook =
+        new ShutdownCleanup("containers are left behind", () -> removeOnShutdown(run));
+    hook.register();
+    return () -> {
+      remove(run);
+      hook.close();
+    };
+  }
+
+  private void removeOnShutdown(String run) throws IOException {
+    if (Boolean.parseBoolean(System.getenv(ImplicitDownloads.RYUK_DISABLED))) {
+      // Without Ryuk, Testcontainers removes containers in its own shutdown hook, which fails if
+      // they are removed concurrently.
+      Await.untilUninterruptibly(GRACE_PERIOD, () -> containers(Run.LABEL + "=" + run).isEmpty());
+    }
+    remove(run);
   }
 
   /// Removes all resources of a run and waits until they are gone.
-  ///
-  /// @param run the ID of the run
   void remove(String run) throws IOException {
     remove(run, _ -> {});
   }
@@ -142,12 +148,16 @@ final class EngineResources {
     Deque<IOException> failures = new ArrayDeque<>();
     Await.Condition<IOException> allRemoved =
         () -> {
-          List<Resource> remaining = of(run);
+          List<Resource> remaining = withLabel(Run.LABEL + "=" + run);
           List<String> names = remaining.stream().map(Resource::name).toList();
           seenNames.stream().filter(name -> !names.contains(name)).forEach(removed);
           seenNames.clear();
           seenNames.addAll(names);
-          removeAll(remaining).ifPresent(failures::add);
+          try {
+            BestEffort.forEach(List.of(Kind.values()), kind -> removeAll(remaining, kind));
+          } catch (IOException e) {
+            failures.add(e);
+          }
           return remaining.isEmpty();
         };
     if (!Await.untilUninterruptibly(TIMEOUT, allRemoved)) {
@@ -157,35 +167,8 @@ final class EngineResources {
     }
   }
 
-  /// Tries to remove each resource once. Resources of the same kind are removed in parallel.
-  private static Optional<IOException> removeAll(List<Resource> resources) {
-    ConcurrentLinkedQueue<IOException> failures = new ConcurrentLinkedQueue<>();
-    for (Kind kind : Kind.values()) {
-      try (ExecutorService threads =
-          Executors.newThreadPerTaskExecutor(
-              Thread.ofPlatform().daemon().name("removal-", 1).factory())) {
-        resources.stream()
-            .filter(resource -> resource.kind() == kind)
-            .forEach(resource -> threads.execute(() -> remove(resource).ifPresent(failures::add)));
-      }
-    }
-    return Optional.ofNullable(failures.peek());
-  }
-
-  private static Optional<IOException> remove(Resource resource) {
-    try {
-      resource.removal().run();
-      return Optional.empty();
-    } catch (NotFoundException e) {
-      return Optional.empty();
-    } catch (RuntimeException e) {
-      return Optional.of(
-          new IOException("can't remove %s: %s".formatted(resource.name(), Engine.explain(e)), e));
-    }
-  }
-
-  /// Waits up to `timeout` until the run has no containers.
-  void awaitNoContainers(String run, Duration timeout) {
-    Await.untilUninterruptibly(timeout, () -> containers(Run.LABEL + "=" + run).isEmpty());
+  private static void removeAll(List<Resource> resources, Kind kind) throws IOException {
+    List<Resource> ofKind = resources.stream().filter(each -> each.kind() == kind).toList();
+    BestEffort.forEachInParallel(ofKind, Resource::remove);
   }
 }

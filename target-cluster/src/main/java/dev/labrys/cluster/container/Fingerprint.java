@@ -1,5 +1,6 @@
 package dev.labrys.cluster.container;
 
+import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -10,8 +11,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// A digest of the contents of an image. Images with the same fingerprint are interchangeable.
 final class Fingerprint {
@@ -39,18 +38,13 @@ final class Fingerprint {
   /// Adds a file, or everything in a folder.
   Fingerprint add(Path path) throws IOException {
     if (Files.isDirectory(path)) {
-      for (Path file : files(path)) {
+      for (Path file :
+          FileTrees.tree(path).stream().filter(Files::isRegularFile).sorted().toList()) {
         add(path.relativize(file).toString()).addContent(file);
       }
       return this;
     }
     return add(path.getFileName().toString()).addContent(path);
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(Files::isRegularFile).sorted().toList();
-    }
   }
 
   private Fingerprint addContent(Path file) throws IOException {

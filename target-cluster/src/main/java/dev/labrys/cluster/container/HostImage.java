@@ -30,7 +30,7 @@ final class HostImage {
           "containers can run the programs of this machine only with a local engine on Linux:"
               + " specify an image with --image");
     }
-    new ScratchImage(images, IMAGE.name(), "host.Dockerfile").ensure(new Fingerprint(), _ -> {});
+    ScratchImage.ensure(images, IMAGE.name(), "host.Dockerfile", new Fingerprint(), _ -> {});
     return IMAGE;
   }
 

@@ -1,6 +1,5 @@
 package dev.labrys.cluster.container;
 
-import java.io.IOException;
 import java.nio.file.Path;
 
 /// A container image.
@@ -32,22 +31,6 @@ public record Image(String name, Path data) {
 
   /// Returns whether the image is local only and never pulled.
   boolean isLocal() {
-    return isLocal(name);
-  }
-
-  /// Checks that the image is available.
-  ///
-  /// @throws ContainersUnavailable if it is missing and cannot be pulled
-  void requireAt(Engine engine) throws IOException {
-    if (isLocal() && !engine.hasImage(name)) {
-      throw new ContainersUnavailable(
-          ("the engine at %s has no image %s, and localhost/ images are never pulled:"
-                  + " build it first")
-              .formatted(engine, name));
-    }
-  }
-
-  static boolean isLocal(String name) {
     return name.startsWith(LOCAL);
   }
 }

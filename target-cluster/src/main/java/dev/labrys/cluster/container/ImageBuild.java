@@ -3,14 +3,12 @@ package dev.labrys.cluster.container;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.exception.DockerException;
-import com.github.dockerjava.api.exception.NotFoundException;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +54,7 @@ public final class ImageBuild {
   /// @throws ContainersUnavailable if it is missing and can be neither built nor pulled
   public Image ensure(ImageRecipe recipe) throws IOException {
     return switch (recipe) {
-      case ImageRecipe.Existing(String name) -> ensureExisting(name);
+      case ImageRecipe.Existing(String name) -> ensureExisting(name, "build it first");
       case ImageRecipe.Dockerfile(Path file) -> ensureBuilt(file);
       case ImageRecipe.Host _ -> HostImage.ensure(engine, this);
       case ImageRecipe.Executable(String name, Path program) -> ensure(name, program);
@@ -159,27 +157,34 @@ public final class ImageBuild {
   /// @throws ContainersUnavailable if the image cannot be built on this machine
   Image ensure(String name, Path program) throws IOException {
     requireLocal(name);
-    new ScratchImage(this, name, "program.Dockerfile")
-        .ensure(
-            new Fingerprint().add(program),
-            root -> ScratchImage.copy(program, root.resolve("bin").resolve(program.getFileName())));
+    ScratchImage.ensure(
+        this,
+        name,
+        "program.Dockerfile",
+        new Fingerprint().add(program),
+        root -> ScratchImage.copy(program, root.resolve("bin").resolve(program.getFileName())));
     return Image.of(name);
   }
 
   /// Returns an existing image, pulling it if necessary.
   ///
   /// @throws ContainersUnavailable if it is a missing `localhost/` image
-  private Image ensureExisting(String name) throws IOException {
+  private Image ensureExisting(String name, String advice) throws IOException {
     Image image = Image.of(name);
-    image.requireAt(engine);
     if (!engine.hasImage(name)) {
-      download(name);
+      if (image.isLocal()) {
+        throw new ContainersUnavailable(
+            "the engine at %s has no image %s, and localhost/ images are never pulled: %s"
+                .formatted(engine, name, advice));
+      }
+      Engine.call(
+          "download " + name, () -> new RemoteDockerImage(DockerImageName.parse(name)).get());
     }
     return image;
   }
 
   private static void requireLocal(String name) {
-    if (!Image.isLocal(name)) {
+    if (!Image.of(name).isLocal()) {
       throw new IllegalArgumentException("image name must start with localhost/: " + name);
     }
   }
@@ -189,44 +194,18 @@ public final class ImageBuild {
   /// @return the ID of the base
   private String ensureBase(String base) throws IOException {
     if (base.equals(LOCAL_BASE)) {
-      new JavaBase(this).ensure();
-    } else if (!engine.hasImage(base)) {
-      if (Image.isLocal(base)) {
-        throw new ContainersUnavailable(
-            ("the engine at %s has no image %s, and localhost/ images are never pulled:"
-                    + " build it first, or use %s")
-                .formatted(engine, base, LOCAL_BASE));
-      }
-      download(base);
+      JavaBase.ensure(this);
+    } else {
+      ensureExisting(base, "build it first, or use " + LOCAL_BASE);
     }
-    return inspect(base)
-        .map(InspectImageResponse::getId)
+    return id(base)
         .orElseThrow(
             () -> new IOException("the image %s was removed concurrently".formatted(base)));
   }
 
-  private static void download(String image) throws IOException {
-    Engine.call(
-        "download " + image,
-        () -> {
-          try {
-            return new RemoteDockerImage(DockerImageName.parse(image)).get();
-          } catch (Exception e) {
-            throw new IllegalStateException(e);
-          }
-        });
-  }
-
   private Optional<InspectImageResponse> inspect(String name) throws IOException {
-    return Engine.call(
-        "inspect the image " + name,
-        () -> {
-          try {
-            return Optional.of(engine.client().inspectImageCmd(name).exec());
-          } catch (NotFoundException e) {
-            return Optional.empty();
-          }
-        });
+    return Engine.lookUp(
+        "inspect the image " + name, () -> engine.client().inspectImageCmd(name).exec());
   }
 
   /// Returns whether the image exists and has this fingerprint.
@@ -251,7 +230,7 @@ public final class ImageBuild {
       Map<String, Path> files,
       Map<String, String> arguments)
       throws IOException {
-    Optional<InspectImageResponse> previousImage = inspect(name);
+    Optional<String> previousId = id(name);
     Path folder = new TemporaryFolders().create("context");
     try {
       Path context = folder.resolve("context.tar");
@@ -271,11 +250,13 @@ public final class ImageBuild {
     } finally {
       FileTrees.delete(folder);
     }
-    String currentId = inspect(name).map(InspectImageResponse::getId).orElse("");
-    previousImage
-        .map(InspectImageResponse::getId)
-        .filter(id -> !id.equals(currentId))
-        .ifPresent(this::remove);
+    if (!previousId.equals(id(name))) {
+      previousId.ifPresent(this::remove);
+    }
+  }
+
+  private Optional<String> id(String name) throws IOException {
+    return inspect(name).map(InspectImageResponse::getId);
   }
 
   private static String await(BuildImageCmd build, String name) {
@@ -295,14 +276,12 @@ public final class ImageBuild {
     }
   }
 
-  static String resource(String name) {
+  static String resource(String name) throws IOException {
     try (InputStream in = ImageBuild.class.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException("the resource %s is missing".formatted(name));
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

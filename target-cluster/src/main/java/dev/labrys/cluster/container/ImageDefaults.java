@@ -1,5 +1,6 @@
 package dev.labrys.cluster.container;
 
+import com.github.dockerjava.api.command.InspectImageCmd;
 import com.github.dockerjava.api.model.ContainerConfig;
 import java.io.IOException;
 import java.util.List;
@@ -16,13 +17,11 @@ record ImageDefaults(List<String> entrypoint, boolean hasUser) {
   }
 
   static ImageDefaults of(Engine engine, Image image) throws IOException {
+    InspectImageCmd inspect = engine.client().inspectImageCmd(image.name());
     ContainerConfig config =
-        Engine.call(
-            "inspect the image " + image.name(),
-            () ->
-                Objects.requireNonNullElseGet(
-                    engine.client().inspectImageCmd(image.name()).exec().getConfig(),
-                    ContainerConfig::new));
+        Objects.requireNonNullElseGet(
+            Engine.call("inspect the image " + image.name(), inspect::exec).getConfig(),
+            ContainerConfig::new);
     String[] none = {};
     List<String> entrypoint = List.of(Objects.requireNonNullElse(config.getEntrypoint(), none));
     return new ImageDefaults(

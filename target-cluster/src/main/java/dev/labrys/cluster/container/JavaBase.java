@@ -17,20 +17,14 @@ final class JavaBase {
       "java.base,java.logging,java.management,java.net.http,jdk.httpserver,jdk.jcmd,jdk.jfr,"
           + "jdk.management,jdk.net,jdk.unsupported";
 
-  private final ScratchImage image;
+  private JavaBase() {}
 
-  JavaBase(ImageBuild images) {
-    image = new ScratchImage(images, ImageBuild.LOCAL_BASE, "base.Dockerfile");
-  }
-
-  /// Builds the image if it is missing, or was built from another JDK.
-  void ensure() throws IOException {
+  /// Builds the image if it is missing, or was built from another JDK. Synchronized because `jlink`
+  /// fails if it is run twice at the same time in a JVM.
+  static synchronized void ensure(ImageBuild images) throws IOException {
     Fingerprint java =
         new Fingerprint().add(MODULES).add(Path.of(System.getProperty("java.home"), "release"));
-    // `jlink` fails if it is run twice at the same time in a JVM.
-    synchronized (JavaBase.class) {
-      image.ensure(java, JavaBase::populate);
-    }
+    ScratchImage.ensure(images, ImageBuild.LOCAL_BASE, "base.Dockerfile", java, JavaBase::populate);
   }
 
   private static void populate(Path root) throws IOException {

@@ -11,7 +11,6 @@ import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import dev.labrys.cluster.Launch;
-import dev.labrys.cluster.NodeLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,44 +34,40 @@ final class NewContainer extends GenericContainer<NewContainer> {
 
   private static final Path MOUNT_ROOT = Path.of("/labrys");
 
-  private final Run run;
   private final Engine engine;
   private final NodeSlot slot;
-  private final Launch launch;
   private final Consumer<String> onCreated;
 
   /// @param onCreated receives the ID of the container before it is started
-  NewContainer(
-      Run run,
-      Engine engine,
-      ContainerOptions options,
-      NodeSlot slot,
-      Launch launch,
-      Consumer<String> onCreated) {
-    super(DockerImageName.parse(options.image().name()));
-    this.run = run;
+  NewContainer(Engine engine, NodeSlot slot, Launch launch, Consumer<String> onCreated) {
+    super(DockerImageName.parse(slot.image().name()));
+
     this.engine = engine;
     this.slot = slot;
-    this.launch = launch;
+
     this.onCreated = onCreated;
-    if (options.image().isLocal()) {
-      withImagePullPolicy(name -> false);
-    }
-    waitingFor(new NoWait());
-    withStartupCheckStrategy(new NoStartupCheck());
-    withCreateContainerCmdModifier(command -> configure(command, options));
+    startWithoutChecks(this, slot.image());
+    withCreateContainerCmdModifier(command -> configure(command, launch));
   }
 
-  private void configure(CreateContainerCmd command, ContainerOptions options) {
-    Map<String, String> environment =
-        new TreeMap<>(isHost(options) ? HostImage.environment() : Map.of());
+  /// Keeps Testcontainers from waiting for a container, and from pulling a local image.
+  static void startWithoutChecks(GenericContainer<?> container, Image image) {
+    if (image.isLocal()) {
+      container.withImagePullPolicy(name -> false);
+    }
+    container.waitingFor(new NoWait());
+    container.withStartupCheckStrategy(new NoStartupCheck());
+  }
+
+  private void configure(CreateContainerCmd command, Launch launch) {
+    Map<String, String> environment = new TreeMap<>(isHost() ? HostImage.environment() : Map.of());
     environment.putAll(launch.environment());
     command
-        .withName(run.name(slot.node().name()))
+        .withName(slot.run().name(slot.node().name()))
         .withHostName(slot.node().name())
         .withAliases(slot.node().name())
         .withIpv4Address(slot.address())
-        .withLabels(run.labels(slot.node().name()))
+        .withLabels(slot.run().labels(slot.node().name()))
         .withEntrypoint(launch.command())
         .withCmd(List.of())
         .withEnv(
@@ -80,10 +75,10 @@ final class NewContainer extends GenericContainer<NewContainer> {
                 .map(variable -> variable.getKey() + "=" + variable.getValue())
                 .toList())
         .withExposedPorts(slot.published().keySet().stream().map(ExposedPort::tcp).toList())
-        .withHostConfig(host(options));
+        .withHostConfig(host());
   }
 
-  private HostConfig host(ContainerOptions options) {
+  private HostConfig host() {
     HostConfig host =
         HostConfig.newHostConfig()
             .withNetworkMode(slot.network())
@@ -94,36 +89,26 @@ final class NewContainer extends GenericContainer<NewContainer> {
                             Ports.Binding.bindIpAndPort(engine.publishOn(), port.getValue()),
                             ExposedPort.tcp(port.getKey())))
                     .toList())
-            .withBinds(binds(options))
+            .withBinds(binds())
             .withExtraHosts(
                 slot.hosts().entrySet().stream()
                     .map(name -> name.getKey() + ":" + name.getValue())
                     .toArray(String[]::new))
             .withLogConfig(SHORT_LOG);
-    if (isHost(options)) {
+    if (isHost()) {
       // As process 1, a program that does not handle SIGTERM would ignore it.
       host.withInit(true);
     }
-    return limited(host, options.limits());
+    return host;
   }
 
-  private static boolean isHost(ContainerOptions options) {
-    return options.image().equals(HostImage.IMAGE);
+  private boolean isHost() {
+    return slot.image().equals(HostImage.IMAGE);
   }
 
-  /// Adds limits, if there are any: an engine without control groups rejects even no-op limits.
-  static HostConfig limited(HostConfig host, Limits limits) {
-    return limits.equals(Limits.none())
-        ? host
-        : host.withCpuPeriod(Limits.PERIOD_MICROS)
-            .withCpuQuota(limits.cpuQuota(NodeLimits.UNLIMITED))
-            .withMemory(limits.memory(NodeLimits.UNLIMITED))
-            .withMemorySwap(limits.memoryWithSwap(NodeLimits.UNLIMITED));
-  }
-
-  private List<Bind> binds(ContainerOptions options) {
+  private List<Bind> binds() {
     List<Bind> binds = new ArrayList<>();
-    binds.add(new Bind(slot.volume(), new Volume(options.image().data().toString())));
+    binds.add(new Bind(slot.volume(), new Volume(slot.image().data().toString())));
     slot.mounts()
         .forEach((target, source) ->
             binds.add(new Bind(source.toString(), new Volume(target.toString()), AccessMode.ro)));
@@ -141,7 +126,7 @@ final class NewContainer extends GenericContainer<NewContainer> {
   }
 
   /// A wait strategy that returns immediately.
-  static final class NoWait extends AbstractWaitStrategy {
+  private static final class NoWait extends AbstractWaitStrategy {
     @Override
     protected void waitUntilReady() {
       // Readiness is checked by the cluster.
@@ -150,7 +135,7 @@ final class NewContainer extends GenericContainer<NewContainer> {
 
   /// Treats every start as successful. The library's own check is limited to one per second for all
   /// containers together.
-  static final class NoStartupCheck extends StartupCheckStrategy {
+  private static final class NoStartupCheck extends StartupCheckStrategy {
     @Override
     public boolean waitUntilStartupSuccessful(DockerClient client, String containerId) {
       return true;

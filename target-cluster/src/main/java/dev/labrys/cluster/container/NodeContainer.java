@@ -5,7 +5,6 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import com.github.dockerjava.api.command.UpdateContainerCmd;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.exception.ConflictException;
-import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.MemoryStatsConfig;
 import com.github.dockerjava.api.model.StatsConfig;
@@ -14,6 +13,9 @@ import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeLog;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.UnexpectedExit;
+import dev.labrys.cluster.machine.Limiter;
+import dev.labrys.cluster.machine.MachineNode;
+import dev.labrys.cluster.machine.Suspension;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,20 +29,24 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /// A node in a container, which is created when the node is first started.
-final class NodeContainer {
+final class NodeContainer implements MachineNode, Limiter {
   private static final int STOP_SECONDS = 10;
   private static final int TIMEOUT_SECONDS = 30;
   private static final long LOG_TIMEOUT_MILLIS = 5_000;
 
-  private final Run run;
+  /// More memory than any machine has. Docker cannot remove a memory limit, or a swap limit on
+  /// cgroups v1.
+  private static final long NO_MEMORY_LIMIT = 1L << 50;
+
   private final Engine engine;
-  private final ContainerOptions options;
+
   private final NodeSlot slot;
   private final NodeLog log;
   private final ImageDefaults defaults;
@@ -51,30 +57,43 @@ final class NodeContainer {
   /// The time of the last start, as reported by the engine.
   private Optional<String> startTime = Optional.empty();
 
-  NodeContainer(
-      Run run,
-      Engine engine,
-      ContainerOptions options,
-      NodeSlot slot,
-      ImageDefaults defaults,
-      List<String> crashTexts) {
-    this.defaults = defaults;
-    this.run = run;
+  NodeContainer(Engine engine, NodeSlot slot, ImageDefaults defaults, NodeLog log) {
     this.engine = engine;
-    this.options = options;
     this.slot = slot;
-    this.log = new NodeLog(options.folder().resolve(slot.node().name() + ".log"), crashTexts);
+    this.defaults = defaults;
+    this.log = log;
   }
 
-  NodeSlot slot() {
-    return slot;
-  }
-
-  NodeLog log() {
+  @Override
+  public NodeLog log() {
     return log;
   }
 
-  NodeState state() throws IOException {
+  @Override
+  public Path data() {
+    return slot.image().data();
+  }
+
+  /// Returns the folder of the volume, if it is on this machine and readable by this user.
+  @Override
+  public Optional<Path> localData() throws IOException {
+    if (slot.volume().startsWith("/")) {
+      return Optional.of(Path.of(slot.volume()));
+    }
+    String folder =
+        call(
+            "inspect the volume of",
+            () -> client().inspectVolumeCmd(slot.volume()).exec().getMountpoint());
+    return Optional.of(Path.of(folder)).filter(Files::isDirectory);
+  }
+
+  @Override
+  public Path events() {
+    return Path.of("/dev/null");
+  }
+
+  @Override
+  public NodeState state() throws IOException {
     return inspect()
         .filter(NodeContainer::isRunning)
         .map(found -> Boolean.TRUE.equals(found.getPaused()) ? NodeState.PAUSED : NodeState.RUNNING)
@@ -86,48 +105,31 @@ final class NodeContainer {
     if (container == null) {
       return Optional.empty();
     }
-    return call(
-        "inspect",
-        () -> {
-          try {
-            return Optional.of(client().inspectContainerCmd(container).exec().getState());
-          } catch (NotFoundException e) {
-            return Optional.empty();
-          }
-        });
+    return Engine.lookUp(
+        "inspect " + slot.node(), () -> client().inspectContainerCmd(container).exec().getState());
   }
 
-  /// Limits CPU time, in millionths of one core.
-  void limitCpu(long millionths) throws IOException {
+  @Override
+  public void limitCpu(long millionths) throws IOException {
     update(command ->
-        command
-            .withCpuPeriod(Limits.PERIOD_MICROS)
-            .withCpuQuota(options.limits().cpuQuota(millionths)));
+        command.withCpuPeriod(PERIOD_MICROS).withCpuQuota(Limiter.quotaMicros(millionths)));
   }
 
-  /// Limits the memory to `bytes` and disables swap.
-  void limitMemory(long bytes) throws IOException {
-    update(command ->
-        command
-            .withMemory(options.limits().memory(bytes))
-            .withMemorySwap(options.limits().memoryWithSwap(bytes)));
+  @Override
+  public void limitMemory(long bytes) throws IOException {
+    long memory = Math.min(bytes, NO_MEMORY_LIMIT);
+    long withSwap = memory == NO_MEMORY_LIMIT ? 2 * memory : memory;
+    update(command -> command.withMemory(memory).withMemorySwap(withSwap));
   }
 
-  private void update(Consumer<UpdateContainerCmd> change) throws IOException {
-    String container = id;
-    if (container != null) {
-      call(
-          "limit",
-          () -> {
-            UpdateContainerCmd command = client().updateContainerCmd(container);
-            change.accept(command);
-            return command.exec();
-          });
+  private void update(UnaryOperator<UpdateContainerCmd> change) throws IOException {
+    if (id != null) {
+      call("limit", () -> change.apply(client().updateContainerCmd(requireId())).exec());
     }
   }
 
-  /// Returns the memory in use in bytes, excluding inactive page cache.
-  long memoryInUse() throws IOException {
+  @Override
+  public long memoryInUse() throws IOException {
     MemoryStatsConfig memory =
         call("read the memory usage of", () -> MemoryUsage.at(client(), requireId()));
     StatsConfig stats = Objects.requireNonNull(memory.getStats());
@@ -142,12 +144,13 @@ final class NodeContainer {
   }
 
   /// Returns 1 if the OOM killer has terminated the node since its last start, otherwise 0.
-  long memoryKills() throws IOException {
+  @Override
+  public long memoryKills() throws IOException {
     return inspect().filter(NodeContainer::isMemoryKill).isPresent() ? 1 : 0;
   }
 
-  /// Returns the running processes, if they run on this machine.
-  List<ProcessHandle> processes() throws IOException {
+  @Override
+  public List<ProcessHandle> processes() throws IOException {
     long pid = inspect().flatMap(found -> Optional.ofNullable(found.getPidLong())).orElse(0L);
     if (pid == 0 || !engine.isLocal()) {
       return List.of();
@@ -184,7 +187,7 @@ final class NodeContainer {
   }
 
   /// Starts the node without waiting until it is ready.
-  ContainerOutput start(Launch launch) throws IOException {
+  void start(Launch launch) throws IOException {
     awaitLog();
     exits.expectExit();
     ContainerOutput newOutput = new ContainerOutput(log, launch.ready());
@@ -197,17 +200,21 @@ final class NodeContainer {
     output = newOutput;
     startTime = inspect().map(ContainerState::getStartedAt);
     exits.markStarted();
-    return newOutput;
   }
 
-  List<UnexpectedExit> takeUnexpectedExits() {
+  @Override
+  public boolean awaitExit(long millis) {
+    return output == null || output.awaitEnd(millis);
+  }
+
+  @Override
+  public List<UnexpectedExit> takeUnexpectedExits() {
     return exits.take();
   }
 
   /// Returns the exit of the node, if any. An external restart also counts as an exit.
   private Optional<UnexpectedExit> exit() {
-    ContainerOutput current = output;
-    if (current == null || !current.awaitEnd(0)) {
+    if (output == null || !output.awaitEnd(0)) {
       return Optional.empty();
     }
     try {
@@ -221,7 +228,7 @@ final class NodeContainer {
               .mapToInt(Math::toIntExact)
               .findFirst();
       boolean isMemoryKill = !isRunning && found.filter(NodeContainer::isMemoryKill).isPresent();
-      return Optional.of(new UnexpectedExit(code, isMemoryKill, current.output()));
+      return Optional.of(new UnexpectedExit(code, isMemoryKill, log.tailWithStackTraces()));
     } catch (IOException e) {
       // Retried on the next call.
       return Optional.empty();
@@ -239,8 +246,7 @@ final class NodeContainer {
   private String create(Launch launch, ContainerOutput listener) throws IOException {
     Launch resolved =
         new Launch(defaults.resolve(launch.command()), launch.environment(), launch.ready());
-    NewContainer container =
-        new NewContainer(run, engine, options, slot, resolved, id -> prepare(id, listener));
+    NewContainer container = new NewContainer(engine, slot, resolved, id -> prepare(id, listener));
     return call(
         "start",
         () -> {
@@ -269,7 +275,7 @@ final class NodeContainer {
   /// Makes the data folder, which belongs to root, writable for the image's user. Extracting an
   /// archive does this without any program in the image.
   private void shareData(String container) {
-    TarArchiveEntry folder = new TarArchiveEntry(options.image().data() + "/");
+    TarArchiveEntry folder = new TarArchiveEntry(data() + "/");
     folder.setMode(TarArchiveEntry.DEFAULT_DIR_MODE | 0777);
     ByteArrayOutputStream archive = new ByteArrayOutputStream();
     try (TarArchiveOutputStream out = new TarArchiveOutputStream(archive)) {
@@ -303,8 +309,8 @@ final class NodeContainer {
     }
   }
 
-  /// Describes how the node exited.
-  String describeExit() throws IOException {
+  @Override
+  public String describeExit() throws IOException {
     Optional<ContainerState> found = inspect();
     if (found.isEmpty()) {
       return "was not started";
@@ -318,31 +324,31 @@ final class NodeContainer {
         : "exited with code " + state.getExitCodeLong();
   }
 
-  /// Stops the node gracefully, and kills it after a timeout.
-  void stop() throws IOException {
+  @Override
+  public void stop() throws IOException {
     resume();
     terminate(
         "stop", container -> client().stopContainerCmd(container).withTimeout(STOP_SECONDS).exec());
   }
 
-  /// Kills the node.
-  void kill() throws IOException {
+  @Override
+  public void kill() throws IOException {
     terminate("kill", container -> client().killContainerCmd(container).exec());
   }
 
-  private void terminate(String verb, ContainerRequest request) throws IOException {
-    String container = id;
-    if (container == null || state() == NodeState.STOPPED) {
+  private void terminate(String verb, Consumer<String> request) throws IOException {
+    if (state() == NodeState.STOPPED) {
       awaitLog();
       exits.expectExit();
       return;
     }
     exits.expectExit();
+    String container = requireId();
     call(
         verb,
         () -> {
           try {
-            request.send(container);
+            request.accept(container);
           } catch (ConflictException | NotModifiedException e) {
             // It exited on its own in the meantime.
           }
@@ -354,29 +360,29 @@ final class NodeContainer {
     awaitLog();
   }
 
-  /// A Docker API call on a container.
-  private interface ContainerRequest {
-    void send(String container);
-  }
-
   /// Waits until the remaining output has arrived.
   private void awaitLog() throws IOException {
-    if (output != null && !output.awaitEnd(LOG_TIMEOUT_MILLIS)) {
+    if (!awaitExit(LOG_TIMEOUT_MILLIS)) {
       throw new IOException("%s has exited, but its output is incomplete".formatted(slot.node()));
     }
   }
 
-  void pause() throws IOException {
-    String container = id;
-    if (container != null && state() == NodeState.RUNNING) {
-      call("pause", () -> client().pauseContainerCmd(container).exec());
+  @Override
+  public void halt() throws IOException {
+    processes().forEach(Suspension::suspend);
+  }
+
+  @Override
+  public void pause() throws IOException {
+    if (state() == NodeState.RUNNING) {
+      call("pause", () -> client().pauseContainerCmd(requireId()).exec());
     }
   }
 
-  void resume() throws IOException {
-    String container = id;
-    if (container != null && state() == NodeState.PAUSED) {
-      call("resume", () -> client().unpauseContainerCmd(container).exec());
+  @Override
+  public void resume() throws IOException {
+    if (state() == NodeState.PAUSED) {
+      call("resume", () -> client().unpauseContainerCmd(requireId()).exec());
     }
   }
 

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 
 /// The resources of a node that outlive its container.
 ///
-/// @param node the node
 /// @param network the name of its network
 /// @param address its address in that network
 /// @param volume the name of its data volume, or a host folder
@@ -17,7 +16,9 @@ import java.util.TreeMap;
 /// @param hosts the IP address to which each other node's name resolves, if names are used
 /// @param published the host port for each published container port
 record NodeSlot(
+    Run run,
     NodeId node,
+    Image image,
     String network,
     String address,
     String volume,

@@ -1,6 +1,7 @@
 package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.host.BestEffort;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -12,24 +13,19 @@ import java.util.concurrent.Executors;
 
 /// Starts all nodes in parallel. Docker starts five containers almost as fast as one.
 final class ParallelStart {
-  /// Starts one node and waits until it is ready.
-  @FunctionalInterface
-  interface Starter {
-    void start(NodeId node) throws IOException;
-  }
 
   private ParallelStart() {}
 
   /// Waits until all nodes are ready. The first failure interrupts the other starts, which may be
   /// waiting for the failed node.
-  static void run(List<NodeId> nodes, Starter starter) throws IOException {
+  static void run(List<NodeId> nodes, BestEffort.Operation<NodeId> start) throws IOException {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("start-", 1).factory())) {
       CompletionService<NodeId> starts = new ExecutorCompletionService<>(threads);
       for (NodeId node : nodes) {
         starts.submit(() -> {
-          starter.start(node);
+          start.apply(node);
           return node;
         });
       }

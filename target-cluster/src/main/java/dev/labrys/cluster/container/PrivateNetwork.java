@@ -25,13 +25,8 @@ record PrivateNetwork(String name, Subnet subnet) {
   private static final int FIRST_NODE = 11;
 
   /// Creates a network with addresses that neither the engine nor this machine uses.
-  static PrivateNetwork create(Engine engine, Run run) throws IOException {
-    return create(engine, run, "");
-  }
-
-  /// Creates another network of a run.
   ///
-  /// @param suffix distinguishes it from the others; at most two characters
+  /// @param suffix distinguishes it from the other networks of the run; at most two characters
   static PrivateNetwork create(Engine engine, Run run, String suffix) throws IOException {
     List<Subnet> usedSubnets = new ArrayList<>(Subnet.ofThisMachine());
     usedSubnets.addAll(engineSubnets(engine));

@@ -1,5 +1,6 @@
 package dev.labrys.cluster.container;
 
+import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// An image that contains only local executables and their shared libraries, not even a shell.
 /// Building it downloads nothing.
@@ -28,32 +28,22 @@ final class ScratchImage {
   private static final Pattern MISSING = Pattern.compile("(\\S+) => not found");
   private static final String NSSWITCH_CONF = "hosts: files dns\n";
 
-  private final ImageBuild images;
-  private final String name;
-  private final String dockerfile;
-
-  /// Creates an image definition.
-  ///
-  /// @param dockerfile the name of a resource, which copies the folder `root`
-  ScratchImage(ImageBuild images, String name, String dockerfile) {
-    this.images = images;
-    this.name = name;
-    this.dockerfile = ImageBuild.resource(dockerfile);
-  }
-
-  /// Copies programs into the image.
-  interface Contents {
-    /// Copies the programs.
-    ///
-    /// @param root the root folder of the image
-    void copyTo(Path root) throws IOException;
-  }
+  private ScratchImage() {}
 
   /// Builds the image if it is missing or outdated.
   ///
+  /// @param resource the name of a Dockerfile resource, which copies the folder `root`
   /// @param programs the fingerprint of the programs
+  /// @param contents copies the programs to the root folder of the image
   /// @throws ContainersUnavailable if such images cannot be built here
-  void ensure(Fingerprint programs, Contents contents) throws IOException {
+  static void ensure(
+      ImageBuild images,
+      String name,
+      String resource,
+      Fingerprint programs,
+      BestEffort.Operation<Path> contents)
+      throws IOException {
+    String dockerfile = ImageBuild.resource(resource);
     String fingerprint = programs.add(dockerfile).add(NSSWITCH_CONF).text();
     if (images.isCurrent(name, fingerprint)) {
       return;
@@ -62,7 +52,7 @@ final class ScratchImage {
     try {
       Path root = folder.resolve("root");
       Files.createDirectories(root.resolve("etc"));
-      contents.copyTo(root);
+      contents.apply(root);
       for (Path library : libraries(name, root)) {
         copy(library, root.resolve(library.toString().substring(1)));
       }
@@ -86,10 +76,7 @@ final class ScratchImage {
   /// @param image the name of the image, for messages
   /// @throws ContainersUnavailable if a library is missing
   static NavigableSet<Path> libraries(String image, Path root) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(root)) {
-      files = all.filter(Files::isRegularFile).toList();
-    }
+    List<Path> files = FileTrees.tree(root).stream().filter(Files::isRegularFile).toList();
     List<String> command = new ArrayList<>(List.of("ldd"));
     files.stream()
         .filter(file -> file.toString().endsWith(".so") || Files.isExecutable(file))
@@ -97,13 +84,8 @@ final class ScratchImage {
     String lddOutput = output(image, command);
     requireAll(image, files, lddOutput);
     NavigableSet<Path> found = new TreeSet<>();
-    Matcher line = LIBRARY.matcher(lddOutput);
-    while (line.find()) {
-      Path library = Path.of(line.group(1));
-      if (!library.startsWith(root)) {
-        found.add(library);
-      }
-    }
+    LIBRARY.matcher(lddOutput).results().forEach(line -> found.add(Path.of(line.group(1))));
+    found.removeIf(library -> library.startsWith(root));
     List<Path> folders =
         found.stream()
             .filter(library -> library.getFileName().toString().startsWith("libc."))

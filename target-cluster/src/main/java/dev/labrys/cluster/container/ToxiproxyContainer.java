@@ -1,8 +1,9 @@
 package dev.labrys.cluster.container;
 
-import com.github.dockerjava.api.command.CreateContainerCmd;
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HttpProbe;
 import java.io.Closeable;
@@ -25,10 +26,10 @@ public final class ToxiproxyContainer implements Closeable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final HttpProbe HTTP = new HttpProbe(Duration.ofSeconds(1));
 
-  private final Removal removal;
+  private final Closeable removal;
   private final Address api;
 
-  private ToxiproxyContainer(Removal removal, Address api) {
+  private ToxiproxyContainer(Closeable removal, Address api) {
     this.removal = removal;
     this.api = api;
   }
@@ -45,10 +46,10 @@ public final class ToxiproxyContainer implements Closeable {
           "the engine at %s is on another machine: its Toxiproxy can't reach the nodes here"
               .formatted(engine));
     }
-    Image.of(image).requireAt(engine);
+    new ImageBuild(engine).ensure(new ImageRecipe.Existing(image));
     Run run = Run.begin();
     Address api = new Address(LOOPBACK, FreePorts.take(1).getFirst());
-    Removal removal = new Removal(new EngineResources(engine), run.id());
+    Closeable removal = new EngineResources(engine).removeOnClose(run.id());
     ToxiproxyContainer server = new ToxiproxyContainer(removal, api);
     try {
       GenericContainer<?> container = container(run, image, api);
@@ -61,30 +62,20 @@ public final class ToxiproxyContainer implements Closeable {
       server.awaitReady(container);
       return server;
     } catch (IOException | RuntimeException e) {
-      try {
-        removal.close();
-      } catch (IOException suppressed) {
-        e.addSuppressed(suppressed);
-      }
+      BestEffort.closeAfter(e, removal);
       throw e;
     }
   }
 
   private static GenericContainer<?> container(Run run, String image, Address api) {
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
-    if (Image.isLocal(image)) {
-      container.withImagePullPolicy(name -> false);
-    }
+    NewContainer.startWithoutChecks(container, Image.of(image));
     container.withNetworkMode("host");
     container.withCommand("--host=" + api.host(), "--port=" + api.port());
-    container.waitingFor(new NewContainer.NoWait());
-    container.withStartupCheckStrategy(new NewContainer.NoStartupCheck());
-    container.withCreateContainerCmdModifier(command -> configure(command, run));
-    return container;
-  }
 
-  private static void configure(CreateContainerCmd command, Run run) {
-    command.withName(run.name("toxiproxy")).withLabels(run.labels());
+    container.withCreateContainerCmdModifier(
+        command -> command.withName(run.name("toxiproxy")).withLabels(run.labels()));
+    return container;
   }
 
   private void awaitReady(GenericContainer<?> container) throws IOException {

@@ -1,5 +1,6 @@
 package dev.labrys.cluster.host;
 
+import dev.labrys.cluster.Timeline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -18,13 +19,6 @@ public final class Await {
   public interface Condition<X extends Exception> {
     /// Returns whether the condition is currently true.
     boolean isMet() throws X;
-  }
-
-  /// An operation that may fail transiently.
-  @FunctionalInterface
-  public interface Attempt {
-    /// Runs the operation once.
-    void run() throws IOException;
   }
 
   /// Polls a condition, at least once, until it is met or the timeout expires.
@@ -70,12 +64,12 @@ public final class Await {
   /// Retries a cleanup operation until it succeeds, even if the thread is interrupted.
   ///
   /// @throws IOException the last failure, if the timeout expired
-  public static void retry(Duration timeout, Attempt attempt) throws IOException {
+  public static void retry(Duration timeout, Timeline.Work attempt) throws IOException {
     Deque<IOException> failures = new ArrayDeque<>();
     Condition<RuntimeException> succeeds =
         () -> {
           try {
-            attempt.run();
+            attempt.perform();
             return true;
           } catch (IOException e) {
             failures.add(e);

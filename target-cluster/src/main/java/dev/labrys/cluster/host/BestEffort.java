@@ -1,6 +1,12 @@
 package dev.labrys.cluster.host;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /// Applies an operation to every element, continuing after failures.
 public final class BestEffort {
@@ -32,6 +38,41 @@ public final class BestEffort {
     }
     if (failure != null) {
       throw failure;
+    }
+  }
+
+  /// Like [#forEach], but applies `operation` to all elements in parallel.
+  public static <T> void forEachInParallel(Collection<? extends T> elements, Operation<T> operation)
+      throws IOException {
+    Queue<IOException> failures = new ConcurrentLinkedQueue<>();
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("parallel-", 1).factory())) {
+      for (T element : elements) {
+        threads.execute(() -> {
+          try {
+            operation.apply(element);
+          } catch (IOException e) {
+            failures.add(e);
+          } catch (RuntimeException | Error e) {
+            failures.add(new IOException(e.getMessage(), e));
+          }
+        });
+      }
+    }
+    forEach(
+        failures,
+        failure -> {
+          throw failure;
+        });
+  }
+
+  /// Closes a resource whose setup has failed, and adds any further exception to `failure`.
+  public static void closeAfter(Exception failure, Closeable resource) {
+    try {
+      resource.close();
+    } catch (IOException e) {
+      failure.addSuppressed(e);
     }
   }
 }

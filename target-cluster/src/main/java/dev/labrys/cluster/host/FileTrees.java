@@ -1,35 +1,41 @@
 package dev.labrys.cluster.host;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Optional;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// Copies and deletes directory trees. Symbolic links are never followed. Deletion refuses to enter
 /// mounted file systems, which may belong to the host.
 public final class FileTrees {
-  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
-  private static final int MOUNT_POINT = 4;
-  private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
 
   private FileTrees() {}
+
+  /// Returns the names of the entries of `folder`.
+  public static SortedSet<String> names(Path folder) throws IOException {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return new TreeSet<>(entries.map(entry -> entry.getFileName().toString()).toList());
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
 
   /// Replaces the contents of `to` with those of `from`.
   public static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to);
     empty(to);
     if (Files.isDirectory(from)) {
-      Files.walkFileTree(from, new Copying(from, to));
+      for (Path source : contents(from)) {
+        Path target = to.resolve(from.relativize(source).toString());
+        Files.copy(source, target, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+      }
     }
   }
 
@@ -39,7 +45,7 @@ public final class FileTrees {
   public static void empty(Path folder) throws IOException {
     Path realPath = folder.toRealPath();
     requireUnmounted(realPath, mountPoint -> !mountPoint.equals(realPath));
-    Files.walkFileTree(folder, new Deletion(folder));
+    deleteAll(contents(folder));
   }
 
   /// Deletes `folder` if it exists.
@@ -50,90 +56,39 @@ public final class FileTrees {
       if (!Files.isSymbolicLink(folder)) {
         requireUnmounted(folder.toRealPath(), _ -> true);
       }
-      Files.walkFileTree(folder, new Deletion(null));
+      deleteAll(tree(folder));
     }
   }
 
   private static void requireUnmounted(Path folder, Predicate<Path> filter) throws IOException {
-    if (!Files.exists(MOUNTS)) {
-      return;
-    }
-    String table = new String(Files.readAllBytes(MOUNTS), StandardCharsets.UTF_8);
-    Optional<Path> mounted =
-        table
-            .lines()
-            .map(line -> Path.of(unescape(line.split(" ", -1)[MOUNT_POINT])))
-            .filter(mountPoint -> mountPoint.startsWith(folder) && filter.test(mountPoint))
-            .findFirst();
-    if (mounted.isPresent()) {
-      throw new IOException(
-          mounted.get()
-              + " is mounted, and its files would be deleted: unmount it first; `labrys clean`"
-              + " unmounts the disks of nodes");
-    }
-  }
-
-  /// Decodes the octal escapes in a path from `mountinfo`.
-  private static String unescape(String escaped) {
-    return OCTAL
-        .matcher(escaped)
-        .replaceAll(
-            code -> Matcher.quoteReplacement("" + (char) Integer.parseInt(code.group(1), 8)));
-  }
-
-  private static final class Copying extends SimpleFileVisitor<Path> {
-    private final Path from;
-    private final Path to;
-
-    private Copying(Path from, Path to) {
-      this.from = from;
-      this.to = to;
-    }
-
-    @Override
-    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
-        throws IOException {
-      if (!folder.equals(from)) {
-        copyOne(folder);
+    for (Mount mount : Mount.all()) {
+      if (mount.point().startsWith(folder) && filter.test(mount.point())) {
+        throw new IOException(
+            mount.point()
+                + " is mounted, and its files would be deleted: unmount it first; `labrys clean`"
+                + " unmounts the disks of nodes");
       }
-      return FileVisitResult.CONTINUE;
-    }
-
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      copyOne(file);
-      return FileVisitResult.CONTINUE;
-    }
-
-    private void copyOne(Path source) throws IOException {
-      Files.copy(
-          source,
-          to.resolve(from.relativize(source).toString()),
-          StandardCopyOption.COPY_ATTRIBUTES,
-          LinkOption.NOFOLLOW_LINKS);
     }
   }
 
-  private static final class Deletion extends SimpleFileVisitor<Path> {
-    private final @Nullable Path kept;
-
-    private Deletion(@Nullable Path kept) {
-      this.kept = kept;
+  /// Returns `root` and everything below it, with each folder before its contents.
+  public static List<Path> tree(Path root) throws IOException {
+    try (Stream<Path> paths = Files.walk(root)) {
+      return paths.toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
+  }
 
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-      Files.delete(file);
-      return FileVisitResult.CONTINUE;
-    }
+  /// Like [#tree], but without `root` if it is a folder and not a link to one.
+  private static List<Path> contents(Path root) throws IOException {
+    List<Path> all = tree(root);
+    return Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS) ? all.subList(1, all.size()) : all;
+  }
 
-    @Override
-    public FileVisitResult postVisitDirectory(Path folder, @Nullable IOException failure)
-        throws IOException {
-      if (!folder.equals(kept)) {
-        Files.delete(folder);
-      }
-      return FileVisitResult.CONTINUE;
+  private static void deleteAll(List<Path> tree) throws IOException {
+    for (Path path : tree.reversed()) {
+      Files.delete(path);
     }
   }
 }

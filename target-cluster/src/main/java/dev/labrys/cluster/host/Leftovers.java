@@ -1,33 +1,54 @@
 package dev.labrys.cluster.host;
 
+import dev.labrys.cluster.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Finds and removes one kind of resource that killed runs leave behind outside their folders.
 ///
 /// Each resource is tagged with its run and runner. Untagged resources are never touched.
 public interface Leftovers {
 
-  /// Returns the display names of the resources that [#remove] would remove, such as `container
-  /// labrys-…-n1`.
-  List<String> find(CleanupScope scope) throws IOException;
+  /// A resource that a run has left behind.
+  ///
+  /// @param name the display name, such as `container labrys-…-n1`
+  /// @param runner the live runner that uses it, unless other resources identify that runner
+  /// @param removal removes it and waits until it is gone
+  record Leftover(String name, Optional<ProcessHandle> runner, Timeline.Work removal) {}
+
+  /// Returns the resources in `scope`.
+  List<Leftover> list(CleanupScope scope) throws IOException;
+
+  /// Returns the display names of the resources that [#remove] would remove.
+  default List<String> find(CleanupScope scope) throws IOException {
+    return list(scope).stream().map(Leftover::name).toList();
+  }
 
   /// Returns the live runners that use resources in [CleanupScope#ALL]. They must be terminated
   /// before the resources are removed.
-  ///
-  /// The default is empty, for resources whose runner is identified by other resources.
   default Set<ProcessHandle> runners() throws IOException {
-    return Set.of();
+    return list(CleanupScope.ALL).stream()
+        .flatMap(leftover -> leftover.runner().stream())
+        .collect(Collectors.toSet());
   }
 
   /// Removes the resources and waits until they are gone.
   ///
   /// @param removed receives each name as soon as that resource is removed
   /// @throws IOException if a resource could not be removed; all others are still removed
-  void remove(CleanupScope scope, Consumer<String> removed) throws IOException;
+  default void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
+    BestEffort.forEach(
+        list(scope),
+        leftover -> {
+          leftover.removal().perform();
+          removed.accept(leftover.name());
+        });
+  }
 
   /// Removes the resources and waits until they are gone.
   ///

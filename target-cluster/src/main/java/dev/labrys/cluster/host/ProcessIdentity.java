@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /// The identity of a process, unique across machines, containers and reboots.
@@ -18,15 +17,6 @@ import java.util.Optional;
 /// @param started the start time on the kernel's boot clock, which is immune to wall clock changes
 public record ProcessIdentity(String place, long pid, String started) {
   private static final Path PROC_DIR = Path.of("/proc");
-
-  /// Zero-based indexes into the fields of `/proc/<pid>/stat` that follow the command name. proc(5)
-  /// numbers the first of them 3.
-  private static final int STATE = 3 - 3;
-
-  private static final int START_TIME = 22 - 3;
-
-  /// The states of zombie and dead processes.
-  private static final List<String> DEAD_STATES = List.of("Z", "X", "x");
 
   /// Returns the identity of this JVM.
   public static ProcessIdentity self() {
@@ -56,19 +46,16 @@ public record ProcessIdentity(String place, long pid, String started) {
   private static String startTimeOf(ProcessHandle process) {
     String bootId = read(PROC_DIR.resolve("sys/kernel/random/boot_id")).orElse("");
     return stat(process)
-        .map(fields -> "%s/%s".formatted(bootId, fields.get(START_TIME)))
+        .map(stat -> bootId + "/" + stat.startTime())
         .orElseGet(() -> process.info().startInstant().orElse(Instant.EPOCH).toString());
   }
 
-  private static Optional<List<String>> stat(ProcessHandle process) {
-    return read(PROC_DIR.resolve(process.pid() + "/stat"))
-        .map(text -> text.substring(text.lastIndexOf(')') + 1).strip().split(" ", -1))
-        .map(List::of)
-        .filter(fields -> fields.size() > START_TIME);
+  private static Optional<ProcessStat> stat(ProcessHandle process) {
+    return ProcessStat.read(PROC_DIR.resolve(Long.toString(process.pid())));
   }
 
   /// Reads a file that may contain arbitrary bytes, such as a command name.
-  private static Optional<String> read(Path file) {
+  static Optional<String> read(Path file) {
     try {
       return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1).strip());
     } catch (IOException e) {
@@ -92,8 +79,7 @@ public record ProcessIdentity(String place, long pid, String started) {
   }
 
   private boolean isSameLiveProcess(ProcessHandle found) {
-    boolean isDead =
-        stat(found).filter(fields -> DEAD_STATES.contains(fields.get(STATE))).isPresent();
+    boolean isDead = stat(found).filter(ProcessStat::isDead).isPresent();
     return found.isAlive() && !isDead && startTimeOf(found).equals(started);
   }
 }

@@ -6,7 +6,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// A compact identifier of a resource's owner, for resources that have a name but no labels.
@@ -17,9 +16,11 @@ import java.util.regex.Pattern;
 /// @param text letters, digits and `_`; unique for each run
 public record RunTag(String text) {
   private static final int DIGEST_BYTES = 8;
+
+  /// The place, the PID, the start time and a counter.
   private static final Pattern FORMAT =
-      Pattern.compile(
-          "(?<place>[0-9a-f]{16})_(?<pid>\\d{1,18})_(?<started>[0-9a-f]{16})_\\d{1,18}");
+      Pattern.compile("[0-9a-f]{16}_\\d{1,18}_[0-9a-f]{16}_\\d{1,18}");
+
   private static final AtomicLong COUNT = new AtomicLong();
 
   public RunTag {
@@ -47,16 +48,16 @@ public record RunTag(String text) {
   /// Returns whether the owner is known to have exited. Always `false` for an owner on another
   /// machine or in another PID namespace.
   public boolean isGone() {
-    return isLocal(parts()) && runner().isEmpty();
+    return isLocal() && runner().isEmpty();
   }
 
   /// Returns the owner if it is alive and in this PID namespace.
   public Optional<ProcessHandle> runner() {
-    Matcher parts = parts();
-    return isLocal(parts)
-        ? ProcessHandle.of(Long.parseLong(parts.group("pid")))
+    String[] parts = text.split("_", -1);
+    return isLocal()
+        ? ProcessHandle.of(Long.parseLong(parts[1]))
             .map(ProcessIdentity::of)
-            .filter(found -> digest(found.started()).equals(parts.group("started")))
+            .filter(found -> digest(found.started()).equals(parts[2]))
             .flatMap(ProcessIdentity::find)
         : Optional.empty();
   }
@@ -65,20 +66,12 @@ public record RunTag(String text) {
   public boolean isIn(CleanupScope scope) {
     return switch (scope) {
       case ORPHANS -> isGone();
-      case ALL -> isLocal(parts());
+      case ALL -> isLocal();
     };
   }
 
-  private Matcher parts() {
-    Matcher parts = FORMAT.matcher(text);
-    if (!parts.matches()) {
-      throw new IllegalStateException("invalid run tag: " + text);
-    }
-    return parts;
-  }
-
-  private static boolean isLocal(Matcher parts) {
-    return digest(ProcessIdentity.self().place()).equals(parts.group("place"));
+  private boolean isLocal() {
+    return text.startsWith(digest(ProcessIdentity.self().place()));
   }
 
   private static String digest(String value) {

@@ -6,10 +6,10 @@ import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// A range of IPv4 addresses.
 ///
@@ -30,12 +30,10 @@ public record Subnet(int first, int prefix) {
   /// collisions between concurrent clusters unlikely.
   public static List<Subnet> candidates(int offset) {
     int count = 1 << (PREFIX - RANGE_BITS);
-    List<Subnet> all = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      int index = Math.floorMod(offset + i, count);
-      all.add(new Subnet(RANGE + (index << (Integer.SIZE - PREFIX)), PREFIX));
-    }
-    return all;
+    return IntStream.range(0, count)
+        .map(i -> Math.floorMod(offset + i, count))
+        .mapToObj(index -> new Subnet(RANGE + (index << (Integer.SIZE - PREFIX)), PREFIX))
+        .toList();
   }
 
   /// Parses a subnet such as `10.0.0.0/8`. Returns a singleton list, or an empty list for any other

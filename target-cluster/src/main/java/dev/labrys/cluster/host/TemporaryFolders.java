@@ -6,10 +6,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Temporary folders whose names contain a [RunTag], so that those of killed runs can be found.
 public final class TemporaryFolders implements Leftovers {
@@ -33,27 +31,13 @@ public final class TemporaryFolders implements Leftovers {
   }
 
   @Override
-  public List<String> find(CleanupScope scope) throws IOException {
-    return folders(scope).stream().map(TemporaryFolders::name).toList();
-  }
-
-  @Override
-  public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
-    BestEffort.forEach(
-        folders(scope),
-        folder -> {
-          FileTrees.delete(folder);
-          removed.accept(name(folder));
-        });
-  }
-
-  private List<Path> folders(CleanupScope scope) throws IOException {
-    try (Stream<Path> files = Files.list(parent)) {
-      return files
-          .filter(file -> tag(file).filter(tag -> tag.isIn(scope)).isPresent())
-          .filter(TemporaryFolders::isOwnedByUser)
-          .toList();
-    }
+  public List<Leftover> list(CleanupScope scope) throws IOException {
+    return FileTrees.names(parent).stream()
+        .map(parent::resolve)
+        .filter(file -> tag(file).filter(tag -> tag.isIn(scope)).isPresent())
+        .filter(TemporaryFolders::isOwnedByUser)
+        .map(file -> new Leftover("folder " + file, Optional.empty(), () -> FileTrees.delete(file)))
+        .toList();
   }
 
   private static Optional<RunTag> tag(Path file) {
@@ -71,9 +55,5 @@ public final class TemporaryFolders implements Leftovers {
     } catch (IOException | UnsupportedOperationException e) {
       return false;
     }
-  }
-
-  private static String name(Path folder) {
-    return "folder " + folder;
   }
 }

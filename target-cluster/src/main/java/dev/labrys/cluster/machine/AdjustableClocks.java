@@ -3,10 +3,11 @@ package dev.labrys.cluster.machine;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -14,8 +15,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -41,19 +42,15 @@ final class AdjustableClocks implements Closeable {
   /// Nodes whose time has not been checked since the last change.
   private final Set<NodeId> unverified = ConcurrentHashMap.newKeySet();
 
-  private final ScheduledThreadPoolExecutor ticker;
-  private final ScheduledFuture<?> ticks;
+  private final ScheduledExecutorService ticker =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("adjustable-clocks").factory());
   private volatile String failure = "";
 
   /// @param folder the run folder, which holds the clock files until [#close]
-  /// @throws UnsupportedOperationException if libfaketime is unavailable
   AdjustableClocks(Path folder) {
     this.folder = folder;
-    this.ticker =
-        new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().daemon().name("adjustable-clocks").factory());
-    this.ticks =
-        ticker.scheduleAtFixedRate(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    var _ = ticker.scheduleAtFixedRate(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private void tick() {
@@ -93,8 +90,7 @@ final class AdjustableClocks implements Closeable {
 
   /// Sets the offset and drift of a node's clock. [#check] verifies that it took effect.
   void set(NodeId node, WallClock desired) throws IOException {
-    AdjustableClock clock = clockFor(node);
-    clock.set(desired);
+    clockFor(node).set(desired);
     unverified.add(node);
   }
 
@@ -149,17 +145,8 @@ final class AdjustableClocks implements Closeable {
   /// Stops all clocks and removes their files.
   @Override
   public void close() throws IOException {
-    ticks.cancel(false);
     ticker.shutdown();
-    try {
-      ticker.awaitTermination(1, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    for (AdjustableClock clock : clocks.values()) {
-      Files.deleteIfExists(clock.folder().resolve(Faketime.CLOCK + ".new"));
-      Files.deleteIfExists(clock.folder().resolve(Faketime.CLOCK));
-      Files.deleteIfExists(clock.folder());
-    }
+    Await.untilUninterruptibly(Duration.ofSeconds(1), ticker::isTerminated);
+    BestEffort.forEach(clocks.values(), clock -> FileTrees.delete(clock.folder()));
   }
 }

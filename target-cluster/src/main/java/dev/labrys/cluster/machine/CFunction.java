@@ -16,20 +16,12 @@ import java.util.List;
 /// A C library function that returns a negative number on failure.
 ///
 /// Used for system calls that the JDK does not expose.
-final class CFunction {
+record CFunction(String name, MethodHandle handle) {
   private static final StructLayout STATE = Linker.Option.captureStateLayout();
   private static final VarHandle ERRNO =
       STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
   private static final MethodType CALL_TYPE =
       MethodType.methodType(long.class, MemorySegment.class, Object[].class);
-
-  private final String name;
-  private final MethodHandle handle;
-
-  private CFunction(String name, MethodHandle handle) {
-    this.name = name;
-    this.handle = handle;
-  }
 
   /// Returns the function called `name`.
   ///

@@ -3,6 +3,7 @@ package dev.labrys.cluster.machine;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeLimits;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,17 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The cgroup of one node, which measures and limits the resources of its processes.
 ///
 /// It is created directly below the root of each hierarchy, where cleanup finds it by name.
 ///
 /// @param name the name, which contains the run tag
-record ControlGroup(Controller cpu, Controller memory, String name) {
+record ControlGroup(Controller cpu, Controller memory, String name) implements Limiter {
   private static final String PREFIX = "labrys_";
   private static final String PROCS_FILE = "cgroup.procs";
-  private static final long PERIOD_MICROS = 100_000;
   private static final long MILLION = 1_000_000;
   private static final String NO_LIMIT = "-1";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -61,14 +60,9 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
   static Set<String> names() throws IOException {
     Set<String> names = new LinkedHashSet<>();
     for (Controller controller : Controller.all()) {
-      try (Stream<Path> folders = Files.list(controller.root())) {
-        folders
-            .map(folder -> folder.getFileName().toString())
-            .filter(name -> tag(name).isPresent())
-            .sorted()
-            .forEach(names::add);
-      }
+      names.addAll(FileTrees.names(controller.root()));
     }
+    names.removeIf(name -> tag(name).isEmpty());
     return names;
   }
 
@@ -78,18 +72,7 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
       ControlGroup probe = of(RunTag.next(), new NodeId("trial"));
       try {
         probe.create();
-        // This process exits on its own if the JVM is killed.
-        Process member =
-            new ProcessBuilder(probe.wrap(List.of("/bin/sh", "-c", "read nothing"))).start();
-        try {
-          probe.awaitMember(member);
-          probe.limitCpu(MILLION);
-          probe.limitMemory(probe.memoryInUse() + (64L << 20));
-          probe.limitMemory(NodeLimits.UNLIMITED);
-          probe.memoryKills();
-        } finally {
-          member.destroyForcibly().onExit().join();
-        }
+        ExternalCommand.withIdleProcess(probe::wrap, probe::verify);
       } finally {
         probe.remove();
       }
@@ -99,20 +82,19 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
     }
   }
 
-  private void awaitMember(Process member) throws IOException {
-    if (!Await.untilUninterruptibly(
-            TIMEOUT, () -> !member.isAlive() || members().contains(member.toHandle()))
-        || !member.isAlive()) {
+  private void verify(ProcessHandle member) throws IOException {
+    if (!members().contains(member)) {
       throw new IOException("failed to add a process to cgroup " + name);
     }
+    limitCpu(MILLION);
+    limitMemory(memoryInUse() + (64L << 20));
+    limitMemory(NodeLimits.UNLIMITED);
+    memoryKills();
   }
 
   /// Returns the folders of the group, one for each hierarchy.
   private Set<Path> folders() {
-    Set<Path> folders = new LinkedHashSet<>();
-    folders.add(cpu.root().resolve(name));
-    folders.add(memory.root().resolve(name));
-    return folders;
+    return new LinkedHashSet<>(List.of(cpu.root().resolve(name), memory.root().resolve(name)));
   }
 
   void create() throws IOException {
@@ -144,11 +126,10 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
     return members;
   }
 
-  /// Limits CPU time, in millionths of one core.
-  void limitCpu(long millionths) throws IOException {
+  @Override
+  public void limitCpu(long millionths) throws IOException {
     boolean isUnlimited = millionths == NodeLimits.UNLIMITED;
-    String quota =
-        Long.toString(isUnlimited ? -1 : Math.max(1, millionths * PERIOD_MICROS / MILLION));
+    String quota = Long.toString(Limiter.quotaMicros(millionths));
     switch (cpu.version()) {
       case V1 -> {
         write(cpu, "cpu.cfs_period_us", Long.toString(PERIOD_MICROS));
@@ -158,8 +139,8 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
     }
   }
 
-  /// Returns the memory in use in bytes, excluding inactive page cache.
-  long memoryInUse() throws IOException {
+  @Override
+  public long memoryInUse() throws IOException {
     return switch (memory.version()) {
       case V1 ->
           Long.parseLong(read(memory, "memory.usage_in_bytes"))
@@ -170,9 +151,8 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
     };
   }
 
-  /// Limits the memory to `bytes` and disables swap, which would slow the node down instead of
-  /// getting it killed.
-  void limitMemory(long bytes) throws IOException {
+  @Override
+  public void limitMemory(long bytes) throws IOException {
     boolean isUnlimited = bytes == NodeLimits.UNLIMITED;
     switch (memory.version()) {
       case V1 -> {
@@ -189,8 +169,8 @@ record ControlGroup(Controller cpu, Controller memory, String name) {
     }
   }
 
-  /// Returns how many processes of the group the OOM killer has terminated.
-  long memoryKills() throws IOException {
+  @Override
+  public long memoryKills() throws IOException {
     return switch (memory.version()) {
       case V1 -> count(memory, "memory.oom_control", "oom_kill");
       case V2 -> count(memory, "memory.events", "oom_kill");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// A Linux cgroup controller, which measures and limits one resource.
@@ -19,13 +20,11 @@ record Controller(Kind kind, Version version, Path root) {
 
   /// The limited resource.
   enum Kind {
-    CPU("cpu"),
-    MEMORY("memory");
+    CPU,
+    MEMORY;
 
-    private final String kernelName;
-
-    Kind(String kernelName) {
-      this.kernelName = kernelName;
+    private String kernelName() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -51,7 +50,7 @@ record Controller(Kind kind, Version version, Path root) {
       }
       Path root = Path.of(fields.get(1));
       List<String> options = Arrays.asList(fields.get(3).split(",", -1));
-      if (fields.get(2).equals("cgroup") && options.contains(kind.kernelName)) {
+      if (fields.get(2).equals("cgroup") && options.contains(kind.kernelName())) {
         return new Controller(kind, Version.V1, root);
       }
       if (fields.get(2).equals("cgroup2") && has(root.resolve("cgroup.controllers"), kind)) {
@@ -66,13 +65,13 @@ record Controller(Kind kind, Version version, Path root) {
         disabled
             .map(found ->
                 "the %s controller is not enabled: as root, write +%s to %s"
-                    .formatted(kind.kernelName, kind.kernelName, found.root.resolve(ENABLED)))
-            .orElse("the %s cgroup controller is not mounted".formatted(kind.kernelName)));
+                    .formatted(kind.kernelName(), kind.kernelName(), found.root.resolve(ENABLED)))
+            .orElse("the %s cgroup controller is not mounted".formatted(kind.kernelName())));
   }
 
   private static boolean has(Path file, Kind kind) throws IOException {
     return Files.exists(file)
-        && Arrays.asList(Files.readString(file).strip().split(" ", -1)).contains(kind.kernelName);
+        && Arrays.asList(Files.readString(file).strip().split(" ", -1)).contains(kind.kernelName());
   }
 
   /// Returns all controllers of this machine.

@@ -1,18 +1,14 @@
 package dev.labrys.cluster.machine;
 
+import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Changes the file descriptor limit (`RLIMIT_NOFILE`) of other local processes.
 ///
@@ -27,24 +23,20 @@ final class DescriptorLimit {
   /// Returns why the limit cannot be changed; empty if a probe succeeded.
   static Optional<String> unavailableReason() {
     try {
-      // This process exits on its own if the JVM is killed.
-      Process probe = new ProcessBuilder("/bin/sh", "-c", "echo ready; read nothing").start();
-      try {
-        // Wait until it has loaded its libraries.
-        probe.inputReader().readLine();
-        String original = of(probe.toHandle());
-        exhaust(probe.toHandle());
-        set(probe.toHandle(), original);
-        if (!of(probe.toHandle()).equals(original)) {
-          throw new IOException("failed to restore the descriptor limit of a process");
-        }
-        return Optional.empty();
-      } finally {
-        probe.destroyForcibly().onExit().join();
-      }
+      ExternalCommand.withIdleProcess(command -> command, DescriptorLimit::verify);
+      return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
           "descriptor limits require Linux and prlimit (util-linux): " + e.getMessage());
+    }
+  }
+
+  private static void verify(ProcessHandle process) throws IOException {
+    String original = of(process);
+    exhaust(process);
+    set(process, original);
+    if (!of(process).equals(original)) {
+      throw new IOException("failed to restore the descriptor limit of a process");
     }
   }
 
@@ -65,23 +57,14 @@ final class DescriptorLimit {
     if (!process.isAlive()) {
       throw new IOException("process %d has exited".formatted(process.pid()));
     }
-    ExternalCommand.run(
-        List.of("prlimit", "--pid", "" + process.pid(), "--nofile=%s:".formatted(limit)), "");
+    ExternalCommand.run("prlimit", "--pid", "" + process.pid(), "--nofile=%s:".formatted(limit));
   }
 
   /// Prevents a process from opening more files than it has open.
   static void exhaust(ProcessHandle process) throws IOException {
-    Set<Integer> openDescriptors;
-    try (Stream<Path> files = Files.list(PROC_DIR.resolve(process.pid() + "/fd"))) {
-      openDescriptors =
-          files
-              .map(file -> Integer.parseInt(file.getFileName().toString()))
-              .collect(Collectors.toCollection(TreeSet::new));
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    Set<String> openDescriptors = FileTrees.names(PROC_DIR.resolve(process.pid() + "/fd"));
     int lowestFree = 0;
-    while (openDescriptors.contains(lowestFree)) {
+    while (openDescriptors.contains(Integer.toString(lowestFree))) {
       lowestFree++;
     }
     set(process, Integer.toString(lowestFree));

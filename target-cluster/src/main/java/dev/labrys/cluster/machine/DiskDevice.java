@@ -1,13 +1,13 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.host.Mount;
 import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -23,9 +23,6 @@ import java.util.regex.Pattern;
 /// @param run the run to which the disk belongs
 record DiskDevice(String number, Path image, RunTag run) {
   private static final Path DEVICES = Path.of("/sys/dev/block");
-  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
-  private static final Pattern MOUNT = Pattern.compile("\\S+ \\S+ (\\S+) \\S+ (\\S+) .*");
-  private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
   private static final Pattern IMAGE =
       Pattern.compile("(?<path>/.*\\.(?<run>\\w+)\\.labrys-disk)(?: \\(deleted\\))?");
 
@@ -38,13 +35,9 @@ record DiskDevice(String number, Path image, RunTag run) {
 
   /// Returns all loop devices that hold node disks.
   static List<DiskDevice> all() throws IOException {
-    List<DiskDevice> found = new ArrayList<>();
-    if (Files.isDirectory(DEVICES)) {
-      try (DirectoryStream<Path> devices = Files.newDirectoryStream(DEVICES)) {
-        devices.forEach(entry -> readDevice(entry.getFileName().toString()).ifPresent(found::add));
-      }
-    }
-    return found;
+    return Files.isDirectory(DEVICES)
+        ? FileTrees.names(DEVICES).stream().flatMap(number -> readDevice(number).stream()).toList()
+        : List.of();
   }
 
   private static Optional<DiskDevice> readDevice(String number) {
@@ -81,19 +74,10 @@ record DiskDevice(String number, Path image, RunTag run) {
 
   /// Returns the mount points of the device that are visible to this process.
   List<Path> folders() throws IOException {
-    return Files.readAllLines(MOUNTS, StandardCharsets.UTF_8).stream()
-        .map(MOUNT::matcher)
-        .filter(mount -> mount.matches() && mount.group(1).equals(number))
-        .map(mount -> Path.of(unescape(mount.group(2))))
+    return Mount.all().stream()
+        .filter(mount -> mount.device().equals(number))
+        .map(Mount::point)
         .toList();
-  }
-
-  /// Decodes the octal escapes in a path from `mountinfo`.
-  private static String unescape(String escaped) {
-    return OCTAL
-        .matcher(escaped)
-        .replaceAll(
-            code -> Matcher.quoteReplacement("" + (char) Integer.parseInt(code.group(1), 8)));
   }
 
   /// Returns the device file, for mounting.

@@ -10,9 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /// Mounted disks of nodes whose runner has exited. The image files belong to the run and are kept;
 /// disks whose image was deleted are found as well.
@@ -32,16 +29,10 @@ public final class DiskLeftovers implements Leftovers {
   }
 
   @Override
-  public Set<ProcessHandle> runners() throws IOException {
-    return disks(CleanupScope.ALL).stream()
-        .map(DiskDevice::run)
-        .flatMap(run -> run.runner().stream())
-        .collect(Collectors.toSet());
-  }
-
-  @Override
-  public List<String> find(CleanupScope scope) throws IOException {
-    return disks(scope).stream().map(DiskLeftovers::name).toList();
+  public List<Leftover> list(CleanupScope scope) throws IOException {
+    return disks(scope).stream()
+        .map(disk -> new Leftover(name(disk), disk.run().runner(), () -> unmount(disk)))
+        .toList();
   }
 
   /// Thaws frozen disks, because processes that are blocked on one cannot be killed.
@@ -49,18 +40,12 @@ public final class DiskLeftovers implements Leftovers {
     BestEffort.forEach(disks(scope), DiskLeftovers::thaw);
   }
 
-  @Override
-  public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
-    BestEffort.forEach(
-        disks(scope),
-        device -> {
-          thaw(device);
-          for (Path mounted : device.folders()) {
-            ExternalCommand.run(List.of("umount", "--lazy", mounted.toString()), "");
-          }
-          awaitUnused(device);
-          removed.accept(name(device));
-        });
+  private static void unmount(DiskDevice disk) throws IOException {
+    thaw(disk);
+    for (Path mounted : disk.folders()) {
+      ExternalCommand.run("umount", "--lazy", mounted.toString());
+    }
+    awaitUnused(disk);
   }
 
   private static void thaw(DiskDevice disk) throws IOException {
@@ -90,11 +75,11 @@ public final class DiskLeftovers implements Leftovers {
   private static void thawUnmounted(DiskDevice disk) throws IOException {
     Path mounted = new TemporaryFolders().create("thaw");
     try {
-      ExternalCommand.run(List.of("mount", disk.file().toString(), mounted.toString()), "");
+      ExternalCommand.run("mount", disk.file().toString(), mounted.toString());
       try {
         thaw(disk, mounted);
       } finally {
-        ExternalCommand.run(List.of("umount", mounted.toString()), "");
+        ExternalCommand.run("umount", mounted.toString());
       }
     } finally {
       Files.delete(mounted);

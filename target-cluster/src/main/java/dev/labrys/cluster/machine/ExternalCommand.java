@@ -1,14 +1,21 @@
 package dev.labrys.cluster.machine;
 
+import dev.labrys.cluster.host.BestEffort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Runs short-lived local programs.
 public final class ExternalCommand {
 
   private ExternalCommand() {}
+
+  /// Runs a program without input. See [#run(List, String)].
+  public static String run(String... command) throws IOException {
+    return run(List.of(command), "");
+  }
 
   /// Runs a program and waits until it exits.
   ///
@@ -27,17 +34,27 @@ public final class ExternalCommand {
         new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     int exitCode = process.onExit().join().exitValue();
     if (exitCode != 0) {
+      String detail = output.isEmpty() ? "" : ": " + output.replaceAll("\\s*\\R\\s*", "; ");
       throw new IOException(
-          "%s exited with code %d%s"
-              .formatted(
-                  String.join(" ", command),
-                  exitCode,
-                  output.isEmpty() ? "" : ": " + oneLine(output)));
+          "%s exited with code %d%s".formatted(String.join(" ", command), exitCode, detail));
     }
     return output;
   }
 
-  private static String oneLine(String text) {
-    return String.join("; ", text.lines().map(String::strip).toList());
+  /// Runs `probe` on an idle process that has loaded its libraries, and then kills it.
+  ///
+  /// @param wrap wraps the command that starts the process
+  public static void withIdleProcess(
+      UnaryOperator<List<String>> wrap, BestEffort.Operation<ProcessHandle> probe)
+      throws IOException {
+    // This process exits on its own if the JVM is killed.
+    List<String> command = wrap.apply(List.of("/bin/sh", "-c", "echo ready; read nothing"));
+    Process idle = new ProcessBuilder(command).start();
+    try {
+      idle.inputReader().readLine();
+      probe.apply(idle.toHandle());
+    } finally {
+      idle.destroyForcibly().onExit().join();
+    }
   }
 }

@@ -1,15 +1,15 @@
 package dev.labrys.cluster.machine;
 
+import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// The libfaketime library, which makes a process read its wall clock offset from a file.
 ///
@@ -26,71 +26,50 @@ record Faketime(Path library) {
 
   private static final long PROBE_SECONDS = 1_000_000;
 
-  /// Finds the installed library and verifies that it works.
-  ///
-  /// @throws UnsupportedOperationException if it is missing or has no effect
+  /// Returns the installed library, which must be [available][#unavailableReason].
   static Faketime find() {
-    Optional<Path> library = search();
-    if (library.isEmpty()) {
-      throw new UnsupportedOperationException(
-          "%s is not installed: install the package faketime (Debian) or libfaketime"
-              .formatted(FILE));
-    }
-    Faketime found = new Faketime(library.get());
-    found.verify();
-    return found;
+    return new Faketime(search().orElseThrow());
   }
 
-  /// Returns why the library is unavailable; empty if a probe succeeded.
+  /// Returns why the library is unavailable; empty if a test on `date` succeeded.
   static Optional<String> unavailableReason() {
+    Path library = search().orElse(null);
+    if (library == null) {
+      return Optional.of(
+          FILE + " is not installed: install the package faketime (Debian) or libfaketime");
+    }
     try {
-      find();
-      return Optional.empty();
-    } catch (UnsupportedOperationException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      String output =
+          ExternalCommand.run(
+              "env", "LD_PRELOAD=" + library, "FAKETIME=+" + PROBE_SECONDS, "date", "+%s");
+      long now = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
+      boolean isShifted =
+          output.matches("\\d{1,18}")
+              && Math.abs(Long.parseLong(output) - now) >= PROBE_SECONDS / 2;
+      return isShifted
+          ? Optional.empty()
+          : Optional.of("%s has no effect on a program: %s".formatted(library, output));
+    } catch (IOException e) {
+      return Optional.of("failed to test %s: %s".formatted(library, e.getMessage()));
     }
   }
 
   private static Optional<Path> search() {
-    for (String folder : FOLDERS) {
-      List<Path> candidates = new ArrayList<>(List.of(Path.of(folder)));
-      candidates.addAll(folders(Path.of(folder), "*-linux-gnu*"));
-      for (Path candidate : candidates) {
-        Path library = candidate.resolve("faketime").resolve(FILE);
-        if (Files.isReadable(library)) {
-          return Optional.of(library);
-        }
-      }
-    }
-    return Optional.empty();
+    return FOLDERS.stream()
+        .map(Path::of)
+        .flatMap(folder -> Stream.concat(Stream.of(folder), architectureFolders(folder)))
+        .map(folder -> folder.resolve("faketime").resolve(FILE))
+        .filter(Files::isReadable)
+        .findFirst();
   }
 
-  private static List<Path> folders(Path parent, String pattern) {
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(parent, pattern)) {
-      List<Path> all = new ArrayList<>();
-      found.forEach(all::add);
-      return all;
-    } catch (IOException e) {
-      return List.of();
-    }
-  }
-
-  /// Tests the library on `date`.
-  private void verify() {
+  private static Stream<Path> architectureFolders(Path parent) {
     try {
-      String output =
-          ExternalCommand.run(
-              List.of("env", "LD_PRELOAD=" + library, "FAKETIME=+" + PROBE_SECONDS, "date", "+%s"),
-              "");
-      long now = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
-      if (!output.matches("\\d{1,18}")
-          || Math.abs(Long.parseLong(output) - now) < PROBE_SECONDS / 2) {
-        throw new UnsupportedOperationException(
-            "%s has no effect on a program: %s".formatted(library, output));
-      }
+      return FileTrees.names(parent).stream()
+          .filter(name -> name.contains("-linux-gnu"))
+          .map(parent::resolve);
     } catch (IOException e) {
-      throw new UnsupportedOperationException(
-          "failed to test %s: %s".formatted(library, e.getMessage()), e);
+      return Stream.empty();
     }
   }
 

@@ -1,32 +1,30 @@
 package dev.labrys.cluster.machine;
 
-import dev.labrys.cluster.Launch;
-import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeLimits;
-import java.io.Closeable;
 import java.io.IOException;
 
-/// Applies resource limits to nodes. Each kind of cluster has its own implementation.
-public interface Limiter extends Closeable {
+/// Limits the resources of one node: its cgroup, or its container.
+public interface Limiter {
 
-  /// Prepares the start of a node so that it can be limited.
-  Launch prepare(NodeId node, Launch launch) throws IOException;
+  /// The period of CPU quotas.
+  long PERIOD_MICROS = 100_000;
 
-  /// Limits the CPU time of a node, in millionths of one core; [NodeLimits#UNLIMITED] removes the
-  /// limit.
-  void limitCpu(NodeId node, long millionths) throws IOException;
+  /// Returns the CPU time per period for a share in millionths of one core; -1 if it is unlimited.
+  static long quotaMicros(long millionths) {
+    return millionths == NodeLimits.UNLIMITED ? -1 : millionths * PERIOD_MICROS / 1_000_000;
+  }
 
-  /// Returns the memory used by a node, in bytes, excluding reclaimable page cache.
-  long memoryInUse(NodeId node) throws IOException;
+  /// Limits CPU time, in millionths of one core; [NodeLimits#UNLIMITED] removes the limit.
+  void limitCpu(long millionths) throws IOException;
 
-  /// Limits the memory of a node; [NodeLimits#UNLIMITED] removes the limit.
-  void limitMemory(NodeId node, long bytes) throws IOException;
+  /// Returns the memory in use in bytes, excluding inactive page cache.
+  long memoryInUse() throws IOException;
 
-  /// Returns how many processes of a node the kernel has killed because of its memory limit. The
-  /// count may be reset when the node restarts.
-  long memoryKills(NodeId node) throws IOException;
+  /// Limits the memory to `bytes` and disables swap, which would slow the node down instead of
+  /// getting it killed. [NodeLimits#UNLIMITED] removes the limit.
+  void limitMemory(long bytes) throws IOException;
 
-  /// Releases all resources, after the nodes have exited.
-  @Override
-  void close() throws IOException;
+  /// Returns how many processes the OOM killer has terminated. The count may be reset when the node
+  /// restarts.
+  long memoryKills() throws IOException;
 }

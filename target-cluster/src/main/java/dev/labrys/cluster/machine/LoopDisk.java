@@ -9,7 +9,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -84,14 +83,13 @@ final class LoopDisk {
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(IMAGE_BYTES);
     }
-    ExternalCommand.run(List.of("mkfs.ext4", "-q", "-F", "-m", "0", image.toString()), "");
+    ExternalCommand.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
     mount();
     Files.deleteIfExists(folder.resolve("lost+found"));
   }
 
   private void mount() throws IOException {
-    ExternalCommand.run(
-        List.of("mount", "-o", MOUNT_OPTIONS, image.toString(), folder.toString()), "");
+    ExternalCommand.run("mount", "-o", MOUNT_OPTIONS, image.toString(), folder.toString());
   }
 
   /// Returns the mount point.
@@ -124,7 +122,7 @@ final class LoopDisk {
         TIMEOUT,
         () -> {
           while (isMounted()) {
-            ExternalCommand.run(List.of("umount", folder.toString()), "");
+            ExternalCommand.run("umount", folder.toString());
           }
         });
   }
@@ -133,7 +131,7 @@ final class LoopDisk {
   synchronized void detach() throws IOException {
     thaw();
     if (isMounted()) {
-      ExternalCommand.run(List.of("umount", "--lazy", folder.toString()), "");
+      ExternalCommand.run("umount", "--lazy", folder.toString());
     }
   }
 

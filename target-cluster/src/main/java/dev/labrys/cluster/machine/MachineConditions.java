@@ -9,28 +9,31 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.BestEffort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Applies faults and resource limits to local nodes, whether processes or containers.
 ///
 /// Some faults are injected from outside, others by the nodes themselves. A node may be slow to
 /// notice a fault, or may exit because of it; neither is an error.
 public final class MachineConditions implements Closeable {
-  private static final Set<Capability> DISK_CAPABILITIES =
-      EnumSet.of(LOSE_UNSYNCED_WRITES, Capability.FILL_DISK, Capability.STALL_DISK);
-  private static final Set<Capability> CGROUP_CAPABILITIES =
-      EnumSet.of(Capability.LIMIT_CPU, Capability.LIMIT_MEMORY);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final Program program;
@@ -41,14 +44,14 @@ public final class MachineConditions implements Closeable {
   private final NodeArchive archive;
   private final NodeLimitManager limits;
   private final boolean isBackupEnabled;
-  private final Remarks remarks = new Remarks();
+  private final BlockingQueue<String> remarks = new LinkedBlockingQueue<>();
   private final Capabilities found;
 
   /// Prepares fault injection for a new cluster.
   ///
   /// @param folder the run folder
   /// @param provisions the requested setup steps; unsupported ones are skipped
-  public MachineConditions(
+  MachineConditions(
       Program program, RunningNodes nodes, Path folder, Set<NodeProvision> provisions) {
     this.program = program;
     this.nodes = nodes;
@@ -59,60 +62,34 @@ public final class MachineConditions implements Closeable {
             ? Optional.of(new AdjustableClocks(folder))
             : Optional.empty();
     this.archive = new NodeArchive(program, nodes, folder);
-    this.limits =
-        new NodeLimitManager(
-            nodes,
-            nodes
-                .limiter()
-                .orElseGet(() ->
-                    new ControlGroups(
-                        found.has(Capability.LIMIT_CPU)
-                            ? ControlGroups.Mode.PER_NODE
-                            : ControlGroups.Mode.NONE)));
+    this.limits = new NodeLimitManager(nodes, found.has(Capability.LIMIT_CPU));
     this.isBackupEnabled = provisions.contains(NodeProvision.BACKUPS);
     this.disks =
         found.has(LOSE_UNSYNCED_WRITES) ? Optional.of(new NodeDisks(folder)) : Optional.empty();
   }
 
   private static Capabilities probeCapabilities(Program program, Set<NodeProvision> provisions) {
-    Capabilities all = Capabilities.none();
-    if (!provisions.contains(NodeProvision.ADJUSTABLE_CLOCKS)) {
-      all = all.without(Capability.SHIFT_CLOCK, "its nodes were started with the machine's clock");
-    } else if (!program.hasAdjustableClock()) {
-      all =
-          all.without(
-              Capability.SHIFT_CLOCK,
-              program.name() + " does not report its clock, so a shift can't be verified");
-    } else {
-      all = all.probed(Capability.SHIFT_CLOCK, Faketime.unavailableReason());
-    }
-    all = all.with(Capability.WIPE_FILES);
-    all =
-        provisions.contains(NodeProvision.BACKUPS)
-            ? all.with(Capability.ROLL_BACK_FILES)
-            : all.without(Capability.ROLL_BACK_FILES, "its nodes were started without backups");
-    all = all.probed(Capability.LIMIT_DESCRIPTORS, DescriptorLimit.unavailableReason());
-    all =
-        withProbeResult(
-            all,
-            CGROUP_CAPABILITIES,
-            provisions.contains(NodeProvision.LIMITS)
-                ? ControlGroup.unavailableReason()
-                : Optional.of("its nodes were started without their own control groups"));
-    return withProbeResult(
-        all,
-        DISK_CAPABILITIES,
-        provisions.contains(NodeProvision.OWN_DISKS)
-            ? LoopDisk.unavailableReason()
-            : Optional.of("its nodes were started without their own disks"));
+    return capabilities(provision -> {
+      if (!provisions.contains(provision)) {
+        return Optional.of("its nodes were started " + provision.absence());
+      }
+      if (provision == NodeProvision.ADJUSTABLE_CLOCKS && !program.hasAdjustableClock()) {
+        return Optional.of(
+            program.name() + " does not report its clock, so a shift can't be verified");
+      }
+      return provision.unavailableReason();
+    });
   }
 
-  /// Returns `others` plus the result of one probe that applies to all capabilities in `group`.
-  private static Capabilities withProbeResult(
-      Capabilities others, Set<Capability> group, Optional<String> problem) {
-    Capabilities all = others;
-    for (Capability capability : group) {
-      all = all.probed(capability, problem);
+  /// Returns the capabilities that need no provision, and those of each provision without a
+  /// problem.
+  private static Capabilities capabilities(Function<NodeProvision, Optional<String>> problem) {
+    Capabilities all =
+        Capabilities.none()
+            .with(Capability.WIPE_FILES)
+            .probed(Capability.LIMIT_DESCRIPTORS, DescriptorLimit.unavailableReason());
+    for (NodeProvision provision : NodeProvision.values()) {
+      all = all.probed(provision.enables(), problem.apply(provision));
     }
     return all;
   }
@@ -124,29 +101,14 @@ public final class MachineConditions implements Closeable {
 
   /// Probes the capabilities that do not depend on the program, assuming all provisions.
   public static Capabilities probe() {
-    Capabilities all =
-        Capabilities.none()
-            .with(EnumSet.of(Capability.WIPE_FILES, Capability.ROLL_BACK_FILES))
-            .probed(Capability.SHIFT_CLOCK, Faketime.unavailableReason())
-            .probed(Capability.LIMIT_DESCRIPTORS, DescriptorLimit.unavailableReason());
-    return withProbeResult(
-        withProbeResult(all, CGROUP_CAPABILITIES, ControlGroup.unavailableReason()),
-        DISK_CAPABILITIES,
-        LoopDisk.unavailableReason());
+    return capabilities(NodeProvision::unavailableReason);
   }
 
   /// Marks all machine capabilities as unsupported for the given reason.
   public static Capabilities allUnsupported(String reason) {
-    Capabilities all =
-        Capabilities.none()
-            .without(Capability.SHIFT_CLOCK, reason)
-            .without(Capability.WIPE_FILES, reason)
-            .without(Capability.ROLL_BACK_FILES, reason)
-            .without(Capability.LIMIT_DESCRIPTORS, reason);
-    return withProbeResult(
-        withProbeResult(all, CGROUP_CAPABILITIES, Optional.of(reason)),
-        DISK_CAPABILITIES,
-        Optional.of(reason));
+    Set<Capability> all = EnumSet.of(Capability.WIPE_FILES, Capability.LIMIT_DESCRIPTORS);
+    Stream.of(NodeProvision.values()).map(NodeProvision::enables).forEach(all::addAll);
+    return Capabilities.none().probed(all, Optional.of(reason));
   }
 
   /// Returns the capabilities for these nodes.
@@ -156,7 +118,7 @@ public final class MachineConditions implements Closeable {
 
   /// Returns the data folder of a node if it has its own disk.
   public Optional<Path> data(NodeId node) throws IOException {
-    return disks.isPresent() ? Optional.of(disks.get().folder(node)) : Optional.empty();
+    return disks.isPresent() ? Optional.of(disks.get().diskFor(node).folder()) : Optional.empty();
   }
 
   /// Returns the host files and folders that must be visible to a node.
@@ -167,8 +129,7 @@ public final class MachineConditions implements Closeable {
   /// Prepares the start of a node so that faults can be applied.
   ///
   /// @param toNodePath maps one of the [mount paths][#mountPaths] to its path as seen by the node
-  public Launch prepare(NodeId node, Launch launch, UnaryOperator<Path> toNodePath)
-      throws IOException {
+  Launch prepare(NodeId node, Launch launch, UnaryOperator<Path> toNodePath) throws IOException {
     requireDisk(node);
     if (isBackupEnabled) {
       archive.backUp(node);
@@ -182,15 +143,16 @@ public final class MachineConditions implements Closeable {
     return new Launch(limited.command(), environment, limited.ready());
   }
 
+  /// Checks that the disk of a node is mounted: without it, the node would have lost its data.
   private void requireDisk(NodeId node) throws IOException {
     if (disks.isPresent()) {
-      disks.get().require(node);
+      disks.get().diskFor(node).require();
     }
   }
 
   /// Sets the conditions of a node in any state. Self-injected faults are applied once the node is
   /// running.
-  public void set(NodeId node, NodeConditions conditions) throws IOException {
+  void set(NodeId node, NodeConditions conditions) throws IOException {
     boolean isExternal = disks.isPresent() && NodeDisks.supports(conditions.disk());
     selfInjected.setDesired(
         node, isExternal ? conditions.with(NodeConditions.Disk.HEALTHY) : conditions);
@@ -214,31 +176,22 @@ public final class MachineConditions implements Closeable {
     }
   }
 
-  /// Starts and kills one node of a cluster.
-  public interface Starter {
-
-    /// Starts the node and waits until it is ready.
-    ///
-    /// @throws IOException if it fails to start; the message includes its last output
-    void start() throws IOException;
-
-    /// Kills the node if it is running.
-    void kill() throws IOException;
-  }
-
   /// Starts a stopped node under its current conditions. If it fails to start with damaged files
   /// and that fault has been healed, its original files are restored and it is started again.
-  public void start(NodeId node, Starter starter) throws IOException {
+  ///
+  /// @param start starts the node and waits until it is ready
+  /// @param kill kills the node if it is running
+  void start(NodeId node, Timeline.Work start, Timeline.Work kill) throws IOException {
     try {
-      starter.start();
+      start.perform();
     } catch (IOException e) {
       if (!archive.shouldRestore(node)) {
         throw e;
       }
-      starter.kill();
+      kill.perform();
       remarks.add("restored the original files: " + e.getMessage());
       archive.restore(node);
-      starter.start();
+      start.perform();
     }
     archive.onStarted(node);
     selfInjected.onRestarted(node);
@@ -246,12 +199,14 @@ public final class MachineConditions implements Closeable {
   }
 
   /// Returns the notes for the user that have accumulated since the last call.
-  public List<String> takeRemarks() {
-    return remarks.take();
+  List<String> takeRemarks() {
+    List<String> taken = new ArrayList<>();
+    remarks.drainTo(taken);
+    return taken;
   }
 
   /// Applies all pending changes to a running node.
-  public void applyPending(NodeId node) throws IOException {
+  void applyPending(NodeId node) throws IOException {
     if (!nodes.isRunning(node)) {
       return;
     }
@@ -266,7 +221,7 @@ public final class MachineConditions implements Closeable {
         disks.get().begin(node);
       }
       if (clocks.isPresent()) {
-        clocks.get().check(node, () -> program.clockMillis(port -> nodes.address(node, port)));
+        clocks.get().check(node, () -> program.clockMillis(nodes.ports(node)));
       }
       limits.apply(node);
       if (wasExhausted && !limits.areDescriptorsExhausted(node)) {
@@ -283,15 +238,14 @@ public final class MachineConditions implements Closeable {
   private void awaitResponse(NodeId node) {
     Await.untilUninterruptibly(
         EXIT_TIMEOUT,
-        () ->
-            !nodes.isRunning(node)
-                || program.status(node, port -> nodes.address(node, port)).isPresent());
+        () -> !nodes.isRunning(node) || program.status(node, nodes.ports(node)).isPresent());
   }
 
-  /// Thaws the disk of a node. Must be called before the node is terminated or paused.
+  /// Thaws the disk of a node that is about to be terminated or paused, which is impossible while
+  /// the node is blocked on it.
   public void release(NodeId node) throws IOException {
     if (disks.isPresent()) {
-      disks.get().release(node);
+      disks.get().diskFor(node).thaw();
     }
   }
 
@@ -299,7 +253,7 @@ public final class MachineConditions implements Closeable {
   /// must be suspended, or it would see I/O errors.
   public void cutPower(NodeId node) throws IOException {
     if (disks.isPresent()) {
-      disks.get().cutPower(node);
+      disks.get().diskFor(node).cutPower();
     }
   }
 
@@ -324,19 +278,11 @@ public final class MachineConditions implements Closeable {
   /// Releases all resources, after the nodes have exited.
   @Override
   public void close() throws IOException {
-    try {
-      if (disks.isPresent()) {
-        disks.get().close();
-      }
-    } finally {
-      try {
-        limits.close();
-      } finally {
-        archive.close();
-        if (clocks.isPresent()) {
-          clocks.get().close();
-        }
-      }
-    }
+    List<Closeable> parts = new ArrayList<>();
+    disks.ifPresent(parts::add);
+    parts.add(limits);
+    parts.add(archive);
+    clocks.ifPresent(parts::add);
+    BestEffort.forEach(parts, Closeable::close);
   }
 }

@@ -10,7 +10,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,11 +26,7 @@ final class NodeArchive implements Closeable {
   private static final int FLIPPED_BYTE_OFFSET = 13;
 
   /// The bytes of a torn write: shorter than most records, and not valid in any format.
-  private static final byte[] TORN = new byte[13];
-
-  static {
-    Arrays.fill(TORN, (byte) 0xA5);
-  }
+  private static final byte[] TORN = HexFormat.of().parseHex("a5".repeat(13));
 
   private final Program program;
   private final RunningNodes nodes;

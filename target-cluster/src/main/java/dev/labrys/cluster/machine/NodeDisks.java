@@ -36,19 +36,8 @@ final class NodeDisks implements Closeable {
     };
   }
 
-  /// Returns the mount point of a node's disk, which is created on the first call.
-  Path folder(NodeId node) throws IOException {
-    return diskFor(node).folder();
-  }
-
-  /// Checks that the disk of a node is mounted: without it, the node would have lost its data.
-  ///
-  /// @throws IOException if it was unmounted externally
-  void require(NodeId node) throws IOException {
-    diskFor(node).require();
-  }
-
-  private LoopDisk diskFor(NodeId node) throws IOException {
+  /// Returns the disk of a node, which is created on the first call.
+  LoopDisk diskFor(NodeId node) throws IOException {
     LoopDisk disk = disks.get(node);
     if (disk == null) {
       Files.createDirectories(folder);
@@ -79,17 +68,6 @@ final class NodeDisks implements Closeable {
     if (desired.get(node) == NodeConditions.Disk.STALLED) {
       diskFor(node).freeze();
     }
-  }
-
-  /// Thaws the disk of a node that is about to be terminated or paused, which is impossible while
-  /// the node is blocked on it.
-  void release(NodeId node) throws IOException {
-    diskFor(node).thaw();
-  }
-
-  /// Blocks all further writes from reaching a node's disk.
-  void cutPower(NodeId node) throws IOException {
-    diskFor(node).cutPower();
   }
 
   /// Discards the unsynced data of a node that has exited.

@@ -5,9 +5,11 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeLimits;
 import dev.labrys.cluster.NodeLimits.Descriptors;
 import dev.labrys.cluster.NodeState;
+import dev.labrys.cluster.Timeline;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,7 +27,8 @@ final class NodeLimitManager implements Closeable {
   private static final int MAX_SCANS = 10;
 
   private final RunningNodes nodes;
-  private final Limiter limiter;
+  private final boolean usesControlGroups;
+  private final ControlGroups groups = new ControlGroups();
   private final Map<NodeId, NodeLimits> desired = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeLimits> applied = new ConcurrentHashMap<>();
 
@@ -38,21 +41,32 @@ final class NodeLimitManager implements Closeable {
   /// The original descriptor limits of processes, by PID.
   private final Map<NodeId, Map<Long, String>> originalLimits = new ConcurrentHashMap<>();
 
-  NodeLimitManager(RunningNodes nodes, Limiter limiter) {
+  /// @param usesControlGroups whether nodes without a limiter of their own get a cgroup
+  NodeLimitManager(RunningNodes nodes, boolean usesControlGroups) {
     this.nodes = nodes;
-    this.limiter = limiter;
+    this.usesControlGroups = usesControlGroups;
+  }
+
+  private Optional<Limiter> findLimiter(NodeId node) {
+    return nodes.limiter(node).or(() -> groups.find(node));
+  }
+
+  private Limiter limiter(NodeId node) {
+    return findLimiter(node)
+        .orElseThrow(() -> new IllegalStateException(node + " was started without a group"));
   }
 
   /// Prepares a node to start without limits.
   Launch prepare(NodeId node, Launch launch) throws IOException {
     originalLimits.remove(node);
     if (isLimited(node)) {
-      limiter.limitCpu(node, NodeLimits.UNLIMITED);
-      limiter.limitMemory(node, NodeLimits.UNLIMITED);
+      limitCpu(node, NodeLimits.UNLIMITED);
+      limitMemory(node, NodeLimits.UNLIMITED);
       applied.remove(node);
       dirtyNodes.remove(node);
     }
-    return limiter.prepare(node, launch);
+    boolean needsGroup = usesControlGroups && nodes.limiter(node).isEmpty();
+    return needsGroup ? groups.prepare(node, launch) : launch;
   }
 
   private boolean isLimited(NodeId node) {
@@ -79,7 +93,7 @@ final class NodeLimitManager implements Closeable {
       return false;
     }
     long previousKillCount = oomKillCounts.getOrDefault(node, 0L);
-    long killCount = limiter.memoryKills(node);
+    long killCount = limiter(node).memoryKills();
     oomKillCounts.put(node, killCount);
     return killCount > previousKillCount;
   }
@@ -89,7 +103,7 @@ final class NodeLimitManager implements Closeable {
   void lift(NodeId node) throws IOException {
     NodeLimits current = applied(node);
     if (current.cpuMillionths() != NodeLimits.UNLIMITED) {
-      limiter.limitCpu(node, NodeLimits.UNLIMITED);
+      limitCpu(node, NodeLimits.UNLIMITED);
     }
     if (current.descriptors() != Descriptors.DEFAULT) {
       limitDescriptors(node, Descriptors.DEFAULT);
@@ -109,7 +123,7 @@ final class NodeLimitManager implements Closeable {
     }
     dirtyNodes.add(node);
     if (isUncertain || target.cpuMillionths() != current.cpuMillionths()) {
-      limiter.limitCpu(node, target.cpuMillionths());
+      limitCpu(node, target.cpuMillionths());
     }
     if (isUncertain || target.memoryHeadroomBytes() != current.memoryHeadroomBytes()) {
       limitMemory(node, target.memoryHeadroomBytes());
@@ -121,15 +135,23 @@ final class NodeLimitManager implements Closeable {
     dirtyNodes.remove(node);
   }
 
+  private void limitCpu(NodeId node, long millionths) throws IOException {
+    if (millionths != NodeLimits.UNLIMITED || findLimiter(node).isPresent()) {
+      limiter(node).limitCpu(millionths);
+    }
+  }
+
   private void limitMemory(NodeId node, long headroomBytes) throws IOException {
     if (headroomBytes == NodeLimits.UNLIMITED) {
-      limiter.limitMemory(node, NodeLimits.UNLIMITED);
+      if (findLimiter(node).isPresent()) {
+        limiter(node).limitMemory(NodeLimits.UNLIMITED);
+      }
       return;
     }
-    oomKillCounts.put(node, limiter.memoryKills(node));
+    oomKillCounts.put(node, limiter(node).memoryKills());
     for (int attempt = 1; true; attempt++) {
       try {
-        limiter.limitMemory(node, limiter.memoryInUse(node) + headroomBytes);
+        limiter(node).limitMemory(limiter(node).memoryInUse() + headroomBytes);
         return;
       } catch (IOException e) {
         if (attempt == MAX_ATTEMPTS) {
@@ -151,15 +173,7 @@ final class NodeLimitManager implements Closeable {
           foundNewProcess = false;
           for (ProcessHandle process : nodes.processes(node)) {
             foundNewProcess |= !limitsByPid.containsKey(process.pid());
-            ignoringExit(
-                node,
-                process,
-                () -> {
-                  if (!limitsByPid.containsKey(process.pid())) {
-                    limitsByPid.put(process.pid(), DescriptorLimit.of(process));
-                  }
-                  DescriptorLimit.exhaust(process);
-                });
+            ignoringExit(node, process, () -> exhaust(process, limitsByPid));
           }
         }
       }
@@ -178,16 +192,19 @@ final class NodeLimitManager implements Closeable {
     }
   }
 
-  /// An action on a process.
-  private interface ProcessAction {
-    void run() throws IOException;
+  private static void exhaust(ProcessHandle process, Map<Long, String> originals)
+      throws IOException {
+    if (!originals.containsKey(process.pid())) {
+      originals.put(process.pid(), DescriptorLimit.of(process));
+    }
+    DescriptorLimit.exhaust(process);
   }
 
   /// Runs an action on a process, ignoring the failure if the process has exited in the meantime.
-  private void ignoringExit(NodeId node, ProcessHandle process, ProcessAction action)
+  private void ignoringExit(NodeId node, ProcessHandle process, Timeline.Work action)
       throws IOException {
     try {
-      action.run();
+      action.perform();
     } catch (IOException e) {
       if (nodes.processes(node).contains(process)) {
         throw e;
@@ -197,6 +214,6 @@ final class NodeLimitManager implements Closeable {
 
   @Override
   public void close() throws IOException {
-    limiter.close();
+    groups.close();
   }
 }

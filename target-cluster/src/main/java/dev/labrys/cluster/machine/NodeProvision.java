@@ -3,6 +3,7 @@ package dev.labrys.cluster.machine;
 import dev.labrys.cluster.Capability;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /// A setup step that must precede node startup to enable certain faults. It has a cost even if
@@ -17,7 +18,27 @@ public enum NodeProvision {
   /// Each node has its own cgroup, which can limit its resources. Requires root.
   LIMITS;
 
-  private Set<Capability> enables() {
+  /// Returns why this machine cannot provide it; empty if a probe succeeded.
+  Optional<String> unavailableReason() {
+    return switch (this) {
+      case ADJUSTABLE_CLOCKS -> Faketime.unavailableReason();
+      case OWN_DISKS -> LoopDisk.unavailableReason();
+      case BACKUPS -> Optional.empty();
+      case LIMITS -> ControlGroup.unavailableReason();
+    };
+  }
+
+  /// Describes how nodes are started without it.
+  String absence() {
+    return switch (this) {
+      case ADJUSTABLE_CLOCKS -> "with the machine's clock";
+      case OWN_DISKS -> "without their own disks";
+      case BACKUPS -> "without backups";
+      case LIMITS -> "without their own control groups";
+    };
+  }
+
+  Set<Capability> enables() {
     return switch (this) {
       case ADJUSTABLE_CLOCKS -> EnumSet.of(Capability.SHIFT_CLOCK);
       case OWN_DISKS ->

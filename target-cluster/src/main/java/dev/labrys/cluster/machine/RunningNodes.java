@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Access to the running nodes of a cluster.
 public interface RunningNodes {
@@ -27,9 +28,14 @@ public interface RunningNodes {
   /// Returns the local processes of a running node.
   List<ProcessHandle> processes(NodeId node) throws IOException;
 
-  /// Returns the limiter of this kind of cluster, if it has one.
-  default Optional<Limiter> limiter() {
+  /// Returns the limiter of a node that needs no cgroup from Labrys.
+  default Optional<Limiter> limiter(NodeId node) {
     return Optional.empty();
+  }
+
+  /// Returns the addresses of a node by port name, as a [dev.labrys.cluster.Program] expects them.
+  default Function<String, Address> ports(NodeId node) {
+    return port -> address(node, port);
   }
 
   /// Returns the path of a node's persistent data, as seen by this process.

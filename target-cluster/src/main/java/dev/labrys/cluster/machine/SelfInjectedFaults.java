@@ -50,18 +50,15 @@ final class SelfInjectedFaults {
     NodeConditions current = applied.getOrDefault(node, NodeConditions.DEFAULT);
     boolean areStalled = target.timers().areStalled();
     if (areStalled != current.timers().areStalled()) {
-      program.stallTimers(
-          port -> nodes.address(node, port), areStalled ? MAX_STALL : Duration.ZERO);
+      program.stallTimers(nodes.ports(node), areStalled ? MAX_STALL : Duration.ZERO);
     }
     long drift = target.timers().driftMillionths();
     if (drift != current.timers().driftMillionths()) {
-      program.driftTimers(port -> nodes.address(node, port), drift);
+      program.driftTimers(nodes.ports(node), drift);
     }
     if (diskDiffers(target, current)) {
       program.setDiskFault(
-          port -> nodes.address(node, port),
-          target.disk(),
-          Duration.ofNanos(target.syncDelayNanos()));
+          nodes.ports(node), target.disk(), Duration.ofNanos(target.syncDelayNanos()));
     }
     applied.put(node, target);
   }

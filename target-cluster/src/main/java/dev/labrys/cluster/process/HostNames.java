@@ -81,13 +81,8 @@ final class HostNames {
     for (NodeId viewer : nodes) {
       for (NodeId node : nodes) {
         if (!node.equals(viewer)) {
-          Address listenAddress = ports.apply(node);
-          links.between(
-              new Party.Member(viewer),
-              node,
-              listenAddress,
-              host(node, viewer),
-              listenAddress.port());
+          Address target = ports.apply(node);
+          links.between(new Party.Member(viewer), node, target, host(node, viewer), target.port());
         }
       }
     }

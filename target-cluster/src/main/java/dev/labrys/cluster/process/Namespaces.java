@@ -2,6 +2,7 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.cluster.host.Subnet;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One network namespace per node, connected to each other and to the host by a bridge. Each node
@@ -215,26 +217,16 @@ final class Namespaces implements AutoCloseable {
   /// Returns the commands that remove what is left of a network. The link is deleted first, because
   /// deleting it along with its namespace would be asynchronous.
   private static String removalCommands(String id) throws IOException {
-    String prefix = "lab" + id;
-    StringBuilder batch = new StringBuilder();
-    listNames(INTERFACES, prefix)
-        .forEach(link -> batch.append("link del ").append(link).append('\n'));
-    listNames(FOLDER, name(id))
-        .forEach(namespace -> batch.append("netns del ").append(namespace).append('\n'));
-    return batch.toString();
+    return Stream.concat(
+            names(INTERFACES, "lab" + id).map(link -> "link del " + link + "\n"),
+            names(FOLDER, name(id)).map(namespace -> "netns del " + namespace + "\n"))
+        .collect(Collectors.joining());
   }
 
-  private static List<String> listNames(Path folder, String prefix) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.startsWith(prefix))
-          .sorted()
-          .toList();
-    }
+  private static Stream<String> names(Path folder, String prefix) throws IOException {
+    return Files.isDirectory(folder)
+        ? FileTrees.names(folder).stream().filter(name -> name.startsWith(prefix))
+        : Stream.empty();
   }
 
   private static void removeQuietly(String id) {

@@ -7,12 +7,14 @@ import dev.labrys.cluster.NodeLog;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.UnexpectedExit;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.machine.MachineNode;
 import dev.labrys.cluster.machine.Suspension;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A node that runs as a local process group, which terminates with this JVM even if the JVM is
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// another session and blocks on a pipe from this JVM. When the pipe closes, as it does if the JVM
 /// is killed, the guard kills the process group. The JVM also closes the pipe when the node's main
 /// process exits, so that the guard kills any remaining children.
-final class NodeProcess {
+final class NodeProcess implements MachineNode {
   /// Takes the guard script as its first argument, followed by the node's command.
   private static final String START_SCRIPT =
       """
@@ -64,6 +67,8 @@ final class NodeProcess {
   /// How often the size of the log is checked.
   private static final long TRIM_INTERVAL_MILLIS = 100;
 
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
   private final NodeId node;
   private final Path folder;
   private final NodeLog log;
@@ -88,24 +93,31 @@ final class NodeProcess {
     this.registry = registry;
   }
 
-  NodeLog log() {
+  @Override
+  public NodeLog log() {
     return log;
   }
 
-  /// Returns the folder with the persistent data of the node.
-  Path data() {
+  @Override
+  public Path data() {
     return folder.resolve(node.name());
   }
 
-  NodeState state() {
+  @Override
+  public Path events() {
+    return folder.resolve(node.name() + ".events");
+  }
+
+  @Override
+  public NodeState state() {
     if (process == null || !process.isAlive()) {
       return NodeState.STOPPED;
     }
     return isPaused ? NodeState.PAUSED : NodeState.RUNNING;
   }
 
-  /// Returns the running processes of the node.
-  List<ProcessHandle> members() throws IOException {
+  @Override
+  public List<ProcessHandle> processes() throws IOException {
     return process == null ? List.of() : new ProcessGroup(process.toHandle()).members();
   }
 
@@ -126,7 +138,7 @@ final class NodeProcess {
     builder.environment().putAll(launch.environment());
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
-    memoryKills = MemoryKills.count();
+    memoryKills = countMemoryKills();
     Process newProcess = builder.start();
     process = newProcess;
     isPaused = false;
@@ -157,35 +169,26 @@ final class NodeProcess {
     }
   }
 
-  /// Waits up to `millis` for the process to exit.
-  ///
-  /// @return whether it is still running
-  boolean isAliveAfter(long millis) {
-    if (process == null) {
-      return false;
-    }
+  @Override
+  public boolean awaitExit(long millis) {
     try {
-      return !process.waitFor(millis, TimeUnit.MILLISECONDS);
+      return process == null || process.waitFor(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return process.isAlive();
+      return state() == NodeState.STOPPED;
     }
   }
 
-  /// Returns the tail of the output, for error messages.
-  String outputTail() {
-    return log.briefTail();
-  }
-
-  /// Describes how the process exited.
-  String describeExit() {
+  @Override
+  public String describeExit() {
     if (process == null) {
       return "was not started";
     }
     return process.isAlive() ? "is still running" : "exited with code " + process.exitValue();
   }
 
-  List<UnexpectedExit> takeUnexpectedExits() {
+  @Override
+  public List<UnexpectedExit> takeUnexpectedExits() {
     return exits.take();
   }
 
@@ -194,24 +197,37 @@ final class NodeProcess {
       return Optional.empty();
     }
     int code = process.exitValue();
-    boolean isMemoryKill = code == UnexpectedExit.KILLED && MemoryKills.count() > memoryKills;
+    boolean isMemoryKill = code == UnexpectedExit.KILLED && countMemoryKills() > memoryKills;
     return Optional.of(
         new UnexpectedExit(OptionalInt.of(code), isMemoryKill, log.tailWithStackTraces()));
   }
 
+  /// Returns the OOM kills on this machine since boot; 0 if the kernel does not report them.
+  private static long countMemoryKills() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/vmstat"))) {
+      return lines
+          .filter(line -> line.startsWith("oom_kill "))
+          .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
+          .sum();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
   /// Sends `SIGTERM` to the main process, then to any that it left behind, such as the child of a
   /// launcher script. Processes that do not exit in time are killed.
-  void stop(long timeoutMillis) throws IOException {
+  @Override
+  public void stop() throws IOException {
     if (process == null) {
       return;
     }
     exits.expectExit();
     resume();
     stopGuard(process);
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
     ProcessGroup group = new ProcessGroup(process.toHandle());
     process.toHandle().destroy();
-    if (!isAliveAfter(timeoutMillis) && group.hasMember()) {
+    if (awaitExit(STOP_TIMEOUT.toMillis()) && group.hasMember()) {
       group.sendIfAlive(Signal.TERM);
       group.awaitExit(deadline);
     }
@@ -228,8 +244,8 @@ final class NodeProcess {
     }
   }
 
-  /// Kills the process and all its children.
-  void kill() throws IOException {
+  @Override
+  public void kill() throws IOException {
     exits.expectExit();
     if (process != null) {
       new ProcessGroup(process.toHandle()).kill();
@@ -251,8 +267,8 @@ final class NodeProcess {
     }
   }
 
-  /// Suspends all processes ahead of [#kill], without waiting for their system calls to return.
-  void halt() throws IOException {
+  @Override
+  public void halt() throws IOException {
     if (process != null) {
       exits.expectExit();
       new ProcessGroup(process.toHandle()).halt();
@@ -261,7 +277,8 @@ final class NodeProcess {
 
   /// Suspends all processes and waits until they have stopped. After a timeout, another call
   /// resumes waiting.
-  void pause() throws IOException {
+  @Override
+  public void pause() throws IOException {
     if (process != null && state() != NodeState.STOPPED) {
       ProcessGroup group = new ProcessGroup(process.toHandle());
       group.send(Signal.STOP);
@@ -270,7 +287,8 @@ final class NodeProcess {
     }
   }
 
-  void resume() throws IOException {
+  @Override
+  public void resume() throws IOException {
     if (process != null && state() == NodeState.PAUSED) {
       new ProcessGroup(process.toHandle()).send(Signal.CONT);
     }

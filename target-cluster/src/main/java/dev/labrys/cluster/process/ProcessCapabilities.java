@@ -4,6 +4,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.machine.ExternalCommand;
 import dev.labrys.cluster.machine.MachineConditions;
 import java.io.IOException;
 import java.util.Optional;
@@ -47,14 +48,9 @@ public final class ProcessCapabilities {
   /// killed during the probe.
   private static Optional<String> pauseUnavailableReason() {
     try {
-      // This process exits on its own if the JVM is killed.
-      Process probe = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
-      try {
-        new ProcessGroup(probe.toHandle()).send(Signal.CONT);
-        return Optional.empty();
-      } finally {
-        probe.destroyForcibly().onExit().join();
-      }
+      ExternalCommand.withIdleProcess(
+          command -> command, idle -> new ProcessGroup(idle).send(Signal.CONT));
+      return Optional.empty();
     } catch (IOException e) {
       return Optional.of("can't send signals: " + e.getMessage());
     }

@@ -3,85 +3,51 @@ package dev.labrys.cluster.process;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Cluster;
-import dev.labrys.cluster.CrashTrigger;
-import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.Launch;
-import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeLog;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.NodeStatus;
-import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
-import dev.labrys.cluster.Routes;
-import dev.labrys.cluster.UnexpectedExit;
-import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
-import dev.labrys.cluster.host.HttpProbe;
-import dev.labrys.cluster.machine.MachineConditions;
-import dev.labrys.cluster.machine.RunningNodes;
+import dev.labrys.cluster.machine.MachineCluster;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// A cluster of local processes, connected by the loopback interface or, when run as root, by
 /// network namespaces.
 ///
 /// The loopback mode needs neither root nor containers. The nodes terminate whenever the JVM does.
-public final class ProcessCluster implements Cluster {
-  private static final String LOOPBACK = "127.0.0.1";
+public final class ProcessCluster extends MachineCluster<NodeProcess> {
 
-  /// The first port number used when each node has its own IP address.
-  private static final int FIRST_PORT = 7001;
-
-  private static final long STOP_TIMEOUT_MILLIS = 10_000;
-  private static final long POLL_MILLIS = 5;
-  private static final HttpProbe HTTP = new HttpProbe(Duration.ofSeconds(1));
-
-  private final ProcessOptions options;
-  private final Program program;
-  private final SortedMap<NodeId, NodeProcess> processes = new TreeMap<>();
-  private final SortedMap<NodeId, Map<String, Address>> addresses = new TreeMap<>();
-  private @Nullable Routes routes;
+  private final Path registry;
   private final Capabilities capabilities;
-  private final MachineConditions machine;
   private final Rejoins rejoins;
-  private final TriggeredCrashes crashes = new TriggeredCrashes(new CrashSteps());
+  private final TriggeredCrashes crashes = new TriggeredCrashes(this, machine);
   private Optional<Namespaces> namespaces = Optional.empty();
   private Optional<HostNames> hostNames = Optional.empty();
 
   private ProcessCluster(ProcessOptions options, Program program) {
-    this.options = options;
-    this.program = program;
-    this.machine =
-        new MachineConditions(program, new NodeAccess(), options.folder(), options.provisions());
+    super(options.cluster(), program);
+    this.registry = options.registry();
     this.capabilities =
         ProcessCapabilities.withLinks(
-            ProcessCapabilities.basic().with(machine.capabilities()), options.links());
+            ProcessCapabilities.basic().with(machine.capabilities()), this.options.links());
     this.rejoins = new Rejoins(this, program);
-    options.links().intercept(crashes::onData);
+    this.options.links().intercept(crashes::onData);
   }
 
   /// Starts the nodes and waits until they are ready. If one fails, all are killed.
@@ -98,32 +64,22 @@ public final class ProcessCluster implements Cluster {
     }
     ProcessCluster cluster = new ProcessCluster(options, program);
     try {
-      cluster.allocate();
-      for (NodeId node : options.nodes()) {
-        cluster.launch(node);
-      }
-      for (NodeId node : options.nodes()) {
-        cluster.awaitReady(node);
-      }
+      cluster.allocate(options.network());
+      cluster.startMembers();
       return cluster;
     } catch (IOException | RuntimeException e) {
-      try {
-        cluster.close();
-      } catch (IOException suppressed) {
-        e.addSuppressed(suppressed);
-      }
+      BestEffort.closeAfter(e, cluster::close);
       throw e;
     }
   }
 
-  private void allocate() throws IOException {
-    List<NodeId> allNodes = new ArrayList<>(options.nodes());
-    allNodes.addAll(options.spares());
+  private void allocate(ProcessOptions.Network network) throws IOException {
+    List<NodeId> allNodes = options.allNodes();
     Files.createDirectories(options.folder());
     for (NodeId node : allNodes) {
       machine.data(node);
     }
-    switch (options.network()) {
+    switch (network) {
       case LOOPBACK -> {
         Iterator<Integer> ports =
             FreePorts.take(allNodes.size() * program.ports().size()).iterator();
@@ -139,7 +95,7 @@ public final class ProcessCluster implements Cluster {
         }
       }
       case NAMESPACES -> {
-        Namespaces created = Namespaces.create(allNodes, options.registry(), options.folder());
+        Namespaces created = Namespaces.create(allNodes, registry, options.folder());
         namespaces = Optional.of(created);
         options.links().onBridge(Optional.of(created.bridge()));
         for (NodeId node : allNodes) {
@@ -150,13 +106,7 @@ public final class ProcessCluster implements Cluster {
         }
       }
     }
-    routes =
-        Routes.build(
-            options.links(),
-            allNodes,
-            this::directAddress,
-            namespaces.map(Namespaces::host).orElse(LOOPBACK),
-            LOOPBACK);
+    connect(namespaces.map(Namespaces::host).orElse(LOOPBACK));
   }
 
   private void allocate(NodeId node, String host, Iterator<Integer> ports) {
@@ -164,77 +114,42 @@ public final class ProcessCluster implements Cluster {
     for (String port : program.ports()) {
       nodePorts.put(port, new Address(host, ports.next()));
     }
-    addresses.put(node, nodePorts);
-    processes.put(
-        node, new NodeProcess(node, options.folder(), options.registry(), program.crashTexts()));
+    NodeProcess process = new NodeProcess(node, options.folder(), registry, program.crashTexts());
+    add(node, process, nodePorts, Map.of());
   }
 
-  private void launch(NodeId node) throws IOException {
-    Launch launch =
-        machine.prepare(node, program.launch(new ProcessSetup(this, options, node)), path -> path);
+  /// Launches all members before waiting for any, because a node may need its peers to become
+  /// ready.
+  private void startMembers() throws IOException {
+    Map<NodeId, Readiness> launched = new LinkedHashMap<>();
+    for (NodeId node : options.nodes()) {
+      launched.put(node, launch(node));
+    }
+    for (Map.Entry<NodeId, Readiness> node : launched.entrySet()) {
+      awaitReady(node.getKey(), node.getValue());
+    }
+  }
+
+  @Override
+  protected Readiness launch(NodeId node) throws IOException {
+    Launch launch = prepare(node, path -> path);
     List<String> command =
         namespaces
             .map(network -> network.wrap(node, launch.command()))
             .or(() -> hostNames.map(names -> names.wrap(node, launch.command())))
             .orElse(launch.command());
-    process(node).start(launch, command);
-  }
-
-  private void awaitReady(NodeId node) throws IOException {
-    Launch launch = program.launch(new ProcessSetup(this, options, node));
-    NodeProcess process = process(node);
-    long deadline = System.nanoTime() + options.startTimeout().toNanos();
-    checkInterrupted(node);
-    while (!isReady(node, launch.ready())) {
-      checkInterrupted(node);
-      boolean timedOut = System.nanoTime() > deadline;
-      if (timedOut || !process.isAliveAfter(POLL_MILLIS)) {
-        throw new IOException(
-            "%s %s. Its last output:%n%s"
-                .formatted(
-                    node,
-                    timedOut
-                        ? "did not start within "
-                            + Durations.format(options.startTimeout().toNanos())
-                        : process.describeExit() + " during startup",
-                    process.outputTail()));
-      }
-    }
-  }
-
-  private static void checkInterrupted(NodeId node) throws InterruptedIOException {
-    if (Thread.currentThread().isInterrupted()) {
-      throw new InterruptedIOException("interrupted while %s was starting".formatted(node));
-    }
-  }
-
-  private boolean isReady(NodeId node, Readiness ready) throws IOException {
-    return switch (ready) {
-      case Readiness.Line _ -> process(node).log().hasReadyLine();
-      case Readiness.Http(String port, String path) ->
-          HTTP.succeeds(directAddress(node, port), path);
-      case Readiness.Port(String port) -> directAddress(node, port).isOpen();
-    };
+    node(node).start(launch, command);
+    return launch.ready();
   }
 
   @Override
-  public List<NodeId> nodes() {
-    return List.copyOf(processes.keySet());
+  protected boolean usesHostNames() {
+    return hostNames.isPresent();
   }
 
   @Override
   public Capabilities capabilities() {
     return capabilities;
-  }
-
-  @Override
-  public NodeState state(NodeId node) {
-    return process(node).state();
-  }
-
-  @Override
-  public List<UnexpectedExit> takeUnexpectedExits(NodeId node) {
-    return process(node).takeUnexpectedExits();
   }
 
   @Override
@@ -244,59 +159,18 @@ public final class ProcessCluster implements Cluster {
     }
   }
 
-  private void perform(NodeAction action, NodeId node) throws IOException {
-    NodeProcess process = process(node);
-    switch (action) {
-      case START -> {
-        if (process.state() == NodeState.STOPPED && !rejoins.isAbsent(node)) {
-          machine.start(node, new NodeStarter(node));
-        }
-      }
-      case STOP -> {
-        machine.release(node);
-        process.stop(STOP_TIMEOUT_MILLIS);
-      }
-      case KILL -> {
-        machine.release(node);
-        process.kill();
-      }
-      case CUT_POWER -> {
-        capabilities.require(Capability.LOSE_UNSYNCED_WRITES);
-        try {
-          process.halt();
-          machine.cutPower(node);
-        } finally {
-          process.kill();
-        }
-        machine.losePower(node);
-      }
-      case PAUSE -> {
-        capabilities.require(Capability.PAUSE);
-        machine.release(node);
-        process.pause();
-      }
-      case RESUME -> {
-        process.resume();
-        machine.applyPending(node);
-      }
+  /// Like [#act], for a caller that holds the [lock][TriggeredCrashes#lock] of the node.
+  void perform(NodeAction action, NodeId node) throws IOException {
+    if (action != NodeAction.START || !rejoins.isAbsent(node)) {
+      super.act(action, node);
     }
   }
 
   @Override
-  public void network(Map<DirectedLink, LinkState> states) throws IOException {
-    options.links().set(states);
-  }
-
-  @Override
-  public Optional<Set<DirectedLink>> usedLinks() throws IOException {
-    return options.links().used();
-  }
-
-  @Override
   public void setConditions(NodeId node, NodeConditions conditions) throws IOException {
-    conditions.require(capabilities);
+
     try (Closeable _ = crashes.lock(node)) {
-      machine.set(node, conditions);
+      super.setConditions(node, conditions);
       crashes.set(node, conditions.crash());
     }
   }
@@ -307,86 +181,9 @@ public final class ProcessCluster implements Cluster {
   }
 
   @Override
-  public List<String> takeRemarks() {
-    return machine.takeRemarks();
-  }
-
-  @Override
-  public void transfer(NodeId node) throws IOException {
-    capabilities.require(Capability.TRANSFER_LEADERSHIP);
-    program.transfer(nodes(), this::directAddress, node);
-  }
-
-  @Override
-  public void takeSnapshot(NodeId node) {
-    capabilities.require(Capability.TAKE_SNAPSHOTS);
-    program.takeSnapshot(node, port -> directAddress(node, port));
-  }
-
-  @Override
   public boolean members(SortedSet<NodeId> members) throws IOException {
     capabilities.require(Capability.CHANGE_MEMBERS);
-    return program.rejoinsEmpty()
-        ? rejoins.change(members)
-        : program.members(nodes(), this::directAddress, members);
-  }
-
-  @Override
-  public Optional<NodeStatus> status(NodeId node) {
-    return program.status(node, port -> directAddress(node, port));
-  }
-
-  @Override
-  public OptionalLong clockMillis(NodeId node) {
-    return program.clockMillis(port -> directAddress(node, port));
-  }
-
-  @Override
-  public Address address(NodeId node, Party viewer) {
-    process(node);
-    return Objects.requireNonNull(routes).find(viewer, node);
-  }
-
-  /// Returns the peer address of `node` as seen by `viewer`.
-  Address peer(NodeId node, NodeId viewer) {
-    Address address =
-        node.equals(viewer)
-            ? directAddress(node, Program.PEER_PORT)
-            : address(node, new Party.Member(viewer));
-    return hostNames.isEmpty() ? address : new Address(node.name(), address.port());
-  }
-
-  /// Returns the address on which `node` itself listens for `port`.
-  public Address directAddress(NodeId node, String port) {
-    process(node);
-    Map<String, Address> nodePorts = addresses.getOrDefault(node, Map.of());
-    return Optional.ofNullable(nodePorts.get(port))
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "%s has no port %s; its ports are %s"
-                    .formatted(program.name(), port, nodePorts.keySet())));
-  }
-
-  @Override
-  public Optional<Path> log(NodeId node) {
-    return liveLog(node).map(NodeLog::file);
-  }
-
-  @Override
-  public Optional<NodeLog> liveLog(NodeId node) {
-    return Optional.of(process(node).log());
-  }
-
-  @Override
-  public Optional<Path> data(NodeId node) {
-    return Optional.of(process(node).data());
-  }
-
-  NodeProcess process(NodeId node) {
-    return Optional.ofNullable(processes.get(node))
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "unknown node %s; expected one of %s".formatted(node, processes.keySet())));
+    return program.rejoinsEmpty() ? rejoins.change(members) : super.members(members);
   }
 
   /// Kills all nodes, and removes their network. Their logs and folders remain.
@@ -395,88 +192,19 @@ public final class ProcessCluster implements Cluster {
   @Override
   public void close() throws IOException {
     List<Closeable> parts = new ArrayList<>();
-    processes.forEach((node, process) -> {
+    for (NodeId node : nodes()) {
       parts.add(() -> {
         try (Closeable _ = crashes.lock(node)) {
           crashes.set(node, Optional.empty());
         }
       });
       parts.add(() -> machine.release(node));
-      parts.add(process::kill);
-    });
+      parts.add(node(node)::kill);
+    }
     parts.add(machine);
     parts.add(options.links()::close);
     namespaces.ifPresent(created -> parts.add(created::close));
     BestEffort.forEach(parts, Closeable::close);
     namespaces = Optional.empty();
-  }
-
-  /// Gives [MachineConditions] access to the nodes.
-  private final class NodeAccess implements RunningNodes {
-    @Override
-    public Address address(NodeId node, String port) {
-      return directAddress(node, port);
-    }
-
-    @Override
-    public NodeState state(NodeId node) {
-      return ProcessCluster.this.state(node);
-    }
-
-    @Override
-    public List<ProcessHandle> processes(NodeId node) throws IOException {
-      return process(node).members();
-    }
-
-    @Override
-    public Path data(NodeId node) {
-      return process(node).data();
-    }
-  }
-
-  /// Performs a triggered crash.
-  private final class CrashSteps implements TriggeredCrashes.Crash {
-    @Override
-    public boolean begin(NodeId node, CrashTrigger.Loss loss) throws IOException {
-      if (state(node) != NodeState.RUNNING) {
-        return false;
-      }
-      process(node).suspend();
-      if (loss == CrashTrigger.Loss.POWER_LOSS) {
-        machine.cutPower(node);
-      }
-      return true;
-    }
-
-    @Override
-    public void finish(NodeId node, CrashTrigger.Loss loss) throws IOException {
-      if (loss == CrashTrigger.Loss.POWER_LOSS) {
-        process(node).kill();
-        machine.losePower(node);
-      } else {
-        perform(NodeAction.KILL, node);
-      }
-      perform(NodeAction.START, node);
-    }
-  }
-
-  /// Starts and kills one node.
-  private final class NodeStarter implements MachineConditions.Starter {
-    private final NodeId node;
-
-    NodeStarter(NodeId node) {
-      this.node = node;
-    }
-
-    @Override
-    public void start() throws IOException {
-      launch(node);
-      awaitReady(node);
-    }
-
-    @Override
-    public void kill() throws IOException {
-      process(node).kill();
-    }
   }
 }

@@ -1,10 +1,11 @@
 package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.host.ProcessStat;
 import dev.labrys.cluster.machine.ExternalCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,14 +25,6 @@ record ProcessGroup(ProcessHandle leader) {
   private static final Path PROC_DIR = Path.of("/proc");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration HALT_TIMEOUT = Duration.ofMillis(50);
-
-  /// Indexes of the fields of `/proc/<pid>/stat` after the command name.
-  private static final int STATE = 0;
-
-  private static final int GROUP = 2;
-
-  /// The states of zombie and dead processes.
-  private static final List<String> DEAD_STATES = List.of("Z", "X", "x");
 
   /// The states of stopped and dead threads.
   private static final Set<String> STOPPED_STATES = Set.of("T", "t", "Z", "X", "x");
@@ -63,8 +56,7 @@ record ProcessGroup(ProcessHandle leader) {
     if (!hasMember()) {
       throw new IOException("process %d and its children have exited".formatted(pid()));
     }
-    ExternalCommand.run(
-        List.of("/bin/sh", "-c", KILL_SCRIPT, "kill", signal.name(), "" + leader.pid()), "");
+    ExternalCommand.run("/bin/sh", "-c", KILL_SCRIPT, "kill", signal.name(), "" + leader.pid());
   }
 
   /// Waits until all threads of all members have stopped after [Signal#STOP].
@@ -100,7 +92,9 @@ record ProcessGroup(ProcessHandle leader) {
     }
     for (ProcessHandle member : members()) {
       try (Stream<Path> threads = Files.list(PROC_DIR.resolve(member.pid() + "/task"))) {
-        if (!threads.allMatch(thread -> isInState(states, thread))) {
+        if (!threads.allMatch(
+            thread ->
+                ProcessStat.read(thread).map(stat -> states.contains(stat.state())).orElse(true))) {
           return false;
         }
       } catch (NoSuchFileException | UncheckedIOException e) {
@@ -108,14 +102,6 @@ record ProcessGroup(ProcessHandle leader) {
       }
     }
     return true;
-  }
-
-  private static boolean isInState(Set<String> states, Path thread) {
-    try {
-      return states.contains(stat(thread)[STATE]);
-    } catch (IOException e) {
-      return true;
-    }
   }
 
   /// Sends a signal to each member. Does nothing if the group is empty.
@@ -159,33 +145,19 @@ record ProcessGroup(ProcessHandle leader) {
       // The PID has been reused, so the group is empty.
       return List.of();
     }
-    try (Stream<Path> files = Files.list(PROC_DIR)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(this::isMember)
-          .flatMap(name -> ProcessHandle.of(Long.parseLong(name)).stream())
-          .toList();
-    }
+    return FileTrees.names(PROC_DIR).stream()
+        .filter(this::isMember)
+        .flatMap(name -> ProcessHandle.of(Long.parseLong(name)).stream())
+        .toList();
   }
 
   private boolean isMember(String name) {
-    if (!Character.isDigit(name.charAt(0))) {
-      return false;
-    }
-    try {
-      String[] fields = stat(PROC_DIR.resolve(name));
-      String groupId = "" + pid();
-      return (name.equals(groupId) || fields[GROUP].equals(groupId))
-          && !DEAD_STATES.contains(fields[STATE]);
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  /// Returns the fields that follow the command name in the `stat` file of a process or thread.
-  private static String[] stat(Path folder) throws IOException {
-    String text = Files.readString(folder.resolve("stat"), StandardCharsets.ISO_8859_1);
-    return text.substring(text.lastIndexOf(')') + 1).strip().split(" ", -1);
+    String groupId = Long.toString(pid());
+    return Character.isDigit(name.charAt(0))
+        && ProcessStat.read(PROC_DIR.resolve(name))
+            .filter(
+                stat -> !stat.isDead() && (name.equals(groupId) || stat.group().equals(groupId)))
+            .isPresent();
   }
 
   private long pid() {

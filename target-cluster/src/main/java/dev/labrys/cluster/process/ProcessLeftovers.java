@@ -1,20 +1,15 @@
 package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Registered local nodes and networks whose runner has exited.
 ///
@@ -29,45 +24,21 @@ public final class ProcessLeftovers implements Leftovers {
   }
 
   @Override
-  public Set<ProcessHandle> runners() throws IOException {
-    return registrations(CleanupScope.ALL).stream()
-        .flatMap(registration -> registration.runner().find().stream())
-        .collect(Collectors.toSet());
-  }
-
-  @Override
-  public List<String> find(CleanupScope scope) throws IOException {
-    List<String> found = new ArrayList<>();
-    for (Registration registration : registrations(scope)) {
-      found.add(name(registration));
-    }
-    return found;
-  }
-
-  @Override
-  public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
-    BestEffort.forEach(
-        registrations(scope),
-        registration -> {
-          String name = name(registration);
-          destroy(registration.owned());
-          registration.delete();
-          removed.accept(name);
-        });
+  public List<Leftover> list(CleanupScope scope) throws IOException {
+    return registrations(scope).stream()
+        .map(entry -> new Leftover(name(entry), entry.runner().find(), () -> destroy(entry)))
+        .toList();
   }
 
   private List<Registration> registrations(CleanupScope scope) throws IOException {
     if (!Files.isDirectory(registry)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(registry)) {
-      return files
-          .filter(file -> file.getFileName().toString().contains(Registration.SUFFIX))
-          .sorted()
-          .flatMap(file -> Registration.read(file).stream())
-          .filter(registration -> isInScope(scope, registration.runner()))
-          .toList();
-    }
+    return FileTrees.names(registry).stream()
+        .filter(name -> name.contains(Registration.SUFFIX))
+        .flatMap(name -> Registration.read(registry.resolve(name)).stream())
+        .filter(registration -> isInScope(scope, registration.runner()))
+        .toList();
   }
 
   /// Returns whether a runner belongs to this machine. A home folder may be shared by machines, and
@@ -90,8 +61,8 @@ public final class ProcessLeftovers implements Leftovers {
     };
   }
 
-  private static void destroy(Registration.Owned owned) throws IOException {
-    switch (owned) {
+  private static void destroy(Registration registration) throws IOException {
+    switch (registration.owned()) {
       case Registration.Owned.NodeProcess(NodeId _, ProcessIdentity process) -> {
         Optional<ProcessHandle> found = process.find();
         if (found.isPresent()) {
@@ -100,5 +71,6 @@ public final class ProcessLeftovers implements Leftovers {
       }
       case Registration.Owned.Network(String id) -> Namespaces.remove(id);
     }
+    registration.delete();
   }
 }

@@ -4,7 +4,6 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.ProcessIdentity;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,7 +80,7 @@ record Registration(Path file, Owned owned, Path folder, ProcessIdentity runner)
   /// Reads an entry; empty if the file is missing or malformed.
   static Optional<Registration> read(Path file) {
     Properties properties = new Properties();
-    try (Reader text = new StringReader(Files.readString(file, StandardCharsets.UTF_8))) {
+    try (Reader text = Files.newBufferedReader(file)) {
       properties.load(text);
       return Optional.of(
           new Registration(

@@ -42,7 +42,7 @@ final class Rejoins {
   boolean change(SortedSet<NodeId> members) throws IOException {
     for (NodeId node : cluster.nodes()) {
       if (!members.contains(node) && !isAbsent(node)) {
-        cluster.process(node).expectExit();
+        cluster.node(node).expectExit();
         absent.put(node, Stage.LEAVING);
       }
     }
@@ -52,7 +52,7 @@ final class Rejoins {
           return false;
         }
         cluster.act(NodeAction.KILL, node);
-        FileTrees.empty(cluster.process(node).data());
+        FileTrees.empty(cluster.node(node).data());
         absent.put(node, Stage.REMOVED);
       }
     }

@@ -2,8 +2,11 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.Party;
+import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.machine.Suspension;
 import java.io.Closeable;
 import java.io.IOException;
@@ -21,18 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class TriggeredCrashes {
   private static final long MILLION = 1_000_000;
 
-  private final Crash crash;
+  private final ProcessCluster cluster;
+  private final MachineConditions machine;
   private final Map<NodeId, Slot> slots = new ConcurrentHashMap<>();
   private volatile Consumer<NodeId> listener = _ -> {};
-
-  /// The two halves of a crash.
-  interface Crash {
-    /// Stops a node at once, and returns whether it was running. The proxies wait meanwhile.
-    boolean begin(NodeId node, CrashTrigger.Loss loss) throws IOException;
-
-    /// Kills and restarts the node.
-    void finish(NodeId node, CrashTrigger.Loss loss) throws IOException;
-  }
 
   /// The trigger of one node. Its fields are guarded by the lock.
   private static final class Slot {
@@ -48,8 +43,9 @@ final class TriggeredCrashes {
     private @Nullable IOException failure;
   }
 
-  TriggeredCrashes(Crash crash) {
-    this.crash = crash;
+  TriggeredCrashes(ProcessCluster cluster, MachineConditions machine) {
+    this.cluster = cluster;
+    this.machine = machine;
   }
 
   void listen(Consumer<NodeId> onCrash) {
@@ -105,9 +101,14 @@ final class TriggeredCrashes {
       return false;
     }
     slot.chances += trigger.chanceMillionths();
+    if (slot.chances < MILLION || cluster.state(node) != NodeState.RUNNING) {
+      return false;
+    }
     try {
-      if (slot.chances < MILLION || !crash.begin(node, trigger.loss())) {
-        return false;
+      // The proxies wait meanwhile, so everything else is left to another thread.
+      cluster.node(node).suspend();
+      if (trigger.loss() == CrashTrigger.Loss.POWER_LOSS) {
+        machine.cutPower(node);
       }
     } catch (IOException e) {
       slot.failure = e;
@@ -120,7 +121,13 @@ final class TriggeredCrashes {
   private void finish(NodeId node, Slot slot, CrashTrigger.Loss loss) {
     try {
       listener.accept(node);
-      crash.finish(node, loss);
+      if (loss == CrashTrigger.Loss.POWER_LOSS) {
+        cluster.node(node).kill();
+        machine.losePower(node);
+      } else {
+        cluster.perform(NodeAction.KILL, node);
+      }
+      cluster.perform(NodeAction.START, node);
     } catch (IOException e) {
       slot.failure = e;
     } finally {

@@ -254,22 +254,14 @@ public record ClusterFile(
 
   private static Map<NodeCommand, String> commands(YamlFields fields, String field) {
     Map<NodeCommand, String> commands = new EnumMap<>(NodeCommand.class);
-    fields
-        .optional(
-            field,
-            yaml ->
-                YamlFields.of(
-                    yaml,
-                    Stream.of(NodeCommand.values())
-                        .map(NodeCommand::toString)
-                        .collect(Collectors.toSet())))
-        .ifPresent(given -> {
-          for (NodeCommand command : NodeCommand.values()) {
-            given
-                .optional(command.toString(), YamlFields::text)
-                .ifPresent(text -> commands.put(command, text));
-          }
-        });
+    Set<String> names =
+        Stream.of(NodeCommand.values()).map(NodeCommand::toString).collect(Collectors.toSet());
+    Optional<YamlFields> given = fields.optional(field, yaml -> YamlFields.of(yaml, names));
+    for (NodeCommand command : NodeCommand.values()) {
+      given
+          .flatMap(each -> each.optional(command.toString(), YamlFields::text))
+          .ifPresent(text -> commands.put(command, text));
+    }
     return commands;
   }
 

@@ -107,6 +107,15 @@ record NodeFacts(
     return new NodeFacts(Optional.of(problem), 0, Set.of(), Optional.empty());
   }
 
+  String describeShell() {
+    if (problem.isPresent()) {
+      return "no shell: " + problem.get();
+    }
+    return Math.abs(aheadSeconds) < 2
+        ? "shell"
+        : "shell; its clock is %d s ahead".formatted(aheadSeconds);
+  }
+
   /// Returns why the runner's clients cannot be cut off from this node; empty if they can.
   Optional<String> clientCutProblem(ClusterFile file) {
     return packetProblem(file, "nft")

@@ -53,15 +53,12 @@ record PacketRules(
             node.getKey(), InetAddress.getByName(node.getValue().peer()).getHostAddress());
       }
     }
-    nodes.forEach((node, host) ->
-        rules.put(
-            node,
-            of(
-                node,
-                Optional.ofNullable(runner.get(node))
-                    .map(address -> new ClientBlock(address, host.client().port())),
-                addresses,
-                links)));
+    nodes.forEach((node, host) -> {
+      Optional<ClientBlock> block =
+          Optional.ofNullable(runner.get(node))
+              .map(address -> new ClientBlock(address, host.client().port()));
+      rules.put(node, of(node, block, addresses, links));
+    });
     return rules;
   }
 

@@ -5,6 +5,7 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.FreePorts;
 import java.io.Closeable;
@@ -13,7 +14,6 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The connection to the pods of a cluster; there are none unless it runs on Kubernetes.
 ///
@@ -138,8 +139,8 @@ public final class Pods implements Closeable {
         String connections = pod.connections();
         pods.forEach((peer, other) -> {
           if (!peer.equals(node) && connections.contains(" " + other.state().ip() + ":")) {
-            used.add(new DirectedLink(new Party.Member(node), new Party.Member(peer)));
-            used.add(new DirectedLink(new Party.Member(peer), new Party.Member(node)));
+            used.add(DirectedLink.between(node, peer));
+            used.add(DirectedLink.between(peer, node));
           }
         });
       });
@@ -232,11 +233,11 @@ public final class Pods implements Closeable {
     }
   }
 
-  private void repeat(long intervalMillis, Await.Attempt task) {
+  private void repeat(long intervalMillis, Timeline.Work task) {
     Runnable attempt =
         () -> {
           try {
-            task.run();
+            task.perform();
           } catch (IOException e) {
             // The API server may be briefly unavailable; the next attempt catches up.
           }
@@ -250,44 +251,39 @@ public final class Pods implements Closeable {
 
   /// Returns a line for each permission that is missing, with its consequence.
   public static List<String> missingPermissions(ClusterFile file) {
-    record Need(String verb, String subresource, boolean isNeeded, String cost) {}
-    List<String> lines = new ArrayList<>();
-    file.kubernetes()
-        .ifPresent(set -> {
-          boolean useHostPid = file.allowFaults() && set.useHostPid();
-          for (Need need :
-              List.of(
-                  new Need("get", "", true, "no test can run"),
-                  new Need(
-                      "create",
-                      "portforward",
-                      set.context().isPresent(),
-                      "clients cannot connect from outside the cluster"),
-                  new Need(
-                      "get", "log", true, "no logs are collected, so crashes can go unnoticed"),
-                  new Need(
-                      "patch",
-                      "ephemeralcontainers",
-                      file.allowFaults(),
-                      "no helper container can be added to inject faults"),
-                  new Need(
-                      "create", "exec", file.allowFaults(), "no kills, pauses or network faults"),
-                  new Need("create", "", useHostPid, "no hostPID pod, so no kills or pauses"),
-                  new Need(
-                      "delete",
-                      "",
-                      useHostPid,
-                      "a hostPID pod that has exited cannot be replaced"))) {
-            if (need.isNeeded()
-                && !set.can(need.verb(), "pods/" + set.name() + "-0", need.subresource())) {
-              String resource =
-                  need.subresource().isEmpty() ? "pods" : "pods/" + need.subresource();
-              lines.add(
-                  "missing permission '%s %s': %s".formatted(need.verb(), resource, need.cost()));
-            }
-          }
-        });
-    return lines;
+    record Need(String verb, String subresource, boolean isNeeded, String cost) {
+      String describe() {
+        String resource = subresource.isEmpty() ? "pods" : "pods/" + subresource;
+        return "missing permission '%s %s': %s".formatted(verb, resource, cost);
+      }
+    }
+    if (file.kubernetes().isEmpty()) {
+      return List.of();
+    }
+    StatefulSet set = file.kubernetes().get();
+    boolean isOutside = set.context().isPresent();
+    boolean faults = file.allowFaults();
+    boolean hostPid = faults && set.useHostPid();
+    return Stream.of(
+            new Need("get", "", true, "no test can run"),
+            new Need(
+                "create",
+                "portforward",
+                isOutside,
+                "clients cannot connect from outside the cluster"),
+            new Need("get", "log", true, "no logs are collected, so crashes can go unnoticed"),
+            new Need(
+                "patch",
+                "ephemeralcontainers",
+                faults,
+                "no helper container can be added to inject faults"),
+            new Need("create", "exec", faults, "no kills, pauses or network faults"),
+            new Need("create", "", hostPid, "no hostPID pod, so no kills or pauses"),
+            new Need("delete", "", hostPid, "a hostPID pod that has exited cannot be replaced"))
+        .filter(Need::isNeeded)
+        .filter(need -> !set.can(need.verb(), "pods/" + set.name() + "-0", need.subresource()))
+        .map(Need::describe)
+        .toList();
   }
 
   @Override

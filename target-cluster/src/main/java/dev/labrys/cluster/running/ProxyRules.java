@@ -50,14 +50,7 @@ final class ProxyRules {
   private static String script(
       NodeId node, ClusterFile.Host host, Map<DirectedLink, LinkState> links) {
     List<String> script = new ArrayList<>(List.of("set -e"));
-    host.proxies()
-        .forEach((from, url) ->
-            script.add(
-                script(
-                    url,
-                    List.of(
-                        Optional.ofNullable(links.get(DirectedLink.between(from, node))),
-                        Optional.ofNullable(links.get(DirectedLink.between(node, from)))))));
+    host.proxies().forEach((from, url) -> script.add(script(url, from, node, links)));
     return String.join("\n", script);
   }
 
@@ -65,14 +58,16 @@ final class ProxyRules {
     return link.from() instanceof Party.Member && link.to() instanceof Party.Member;
   }
 
-  /// @param desired the states of the upstream and the downstream direction
-  private static String script(String url, List<Optional<LinkState>> desired) {
+  private static String script(
+      String url, NodeId from, NodeId to, Map<DirectedLink, LinkState> links) {
+    List<DirectedLink> directions =
+        List.of(DirectedLink.between(from, to), DirectedLink.between(to, from));
     List<String> script = new ArrayList<>();
     boolean isCut = false;
     for (int i = 0; i < STREAMS.size(); i++) {
       String stream = STREAMS.get(i);
       script.add("%s -X DELETE %s/toxics/labrys-%s".formatted(CURL, url, stream));
-      switch (desired.get(i).orElse(null)) {
+      switch (links.get(directions.get(i))) {
         case null -> {}
         case LinkState.Blocked _ -> isCut = true;
         case LinkState.Delayed late ->

@@ -30,10 +30,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -78,11 +76,9 @@ public final class RunningCluster implements Cluster {
     this.facts = facts(pods);
     this.capabilities = capabilities(pods, program, facts);
     RunTag run = RunTag.next();
-    file.nodes()
-        .keySet()
-        .forEach(node ->
-            nodes.put(
-                node, new RunningNode(file, node, pods.pod(node), run, () -> responds(node))));
+    for (NodeId node : file.nodes().keySet()) {
+      nodes.put(node, new RunningNode(file, node, pods.pod(node), run, () -> responds(node)));
+    }
     this.shutdownCleanup =
         new ShutdownCleanup(
             "faults remain in cluster %s until their timers expire".formatted(file.name()),
@@ -129,18 +125,7 @@ public final class RunningCluster implements Cluster {
   /// Returns a one-line description of each node's shell.
   public static Map<NodeId, String> describeShells(Pods pods) {
     Map<NodeId, String> lines = new TreeMap<>();
-    facts(pods)
-        .forEach((node, nodeFacts) ->
-            lines.put(
-                node,
-                nodeFacts
-                    .problem()
-                    .map(problem -> "no shell: " + problem)
-                    .orElseGet(() ->
-                        Math.abs(nodeFacts.aheadSeconds()) < 2
-                            ? "shell"
-                            : "shell; its clock is %d s ahead"
-                                .formatted(nodeFacts.aheadSeconds()))));
+    facts(pods).forEach((node, found) -> lines.put(node, found.describeShell()));
     return lines;
   }
 
@@ -162,10 +147,7 @@ public final class RunningCluster implements Cluster {
     if (!file.allowFaults()) {
       String reason =
           "%s does not allow faults: add 'allow-faults: %s'".formatted(file.file(), file.name());
-      for (Capability capability : Capability.values()) {
-        found = found.without(capability, reason);
-      }
-      return found;
+      return found.probed(Set.of(Capability.values()), Optional.of(reason));
     }
     Optional<String> signalProblem = pods.signalProblem();
     boolean hasPods = file.kubernetes().isPresent();
@@ -181,11 +163,11 @@ public final class RunningCluster implements Cluster {
 
   private static Capabilities withPacketFilter(
       Capabilities found, ClusterFile file, Map<NodeId, NodeFacts> facts) {
+    Optional<String> dropProblem = problem(facts, node -> node.packetProblem(file, "nft"));
     return found
-        .probed(Capability.CUT_LINKS, problem(file, facts, "nft"))
+        .probed(Set.of(Capability.CUT_LINKS, Capability.DROP_PACKETS), dropProblem)
         .probed(Capability.CUT_CLIENTS, problem(facts, node -> node.clientCutProblem(file)))
-        .probed(Capability.DROP_PACKETS, problem(file, facts, "nft"))
-        .probed(Capability.DELAY_LINKS, problem(file, facts, "netem"))
+        .probed(Capability.DELAY_LINKS, problem(facts, node -> node.packetProblem(file, "netem")))
         .without(Capability.CUT_ONE_WAY, ONE_WAY_REASON);
   }
 
@@ -210,11 +192,6 @@ public final class RunningCluster implements Cluster {
             file.commands().containsKey(command)
                 ? node + " has no shell"
                 : "%s has no command '%s'".formatted(file.file(), command));
-  }
-
-  private static Optional<String> problem(
-      ClusterFile file, Map<NodeId, NodeFacts> facts, String tool) {
-    return problem(facts, node -> node.packetProblem(file, tool));
   }
 
   private static Optional<String> problem(
@@ -291,17 +268,8 @@ public final class RunningCluster implements Cluster {
 
   /// Updates all nodes in parallel, because each needs its own connection.
   private void applyLinks() throws IOException {
-    List<Future<?>> changes = new ArrayList<>();
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
-      rules()
-          .forEach((node, rules) ->
-              changes.add(
-                  threads.submit(() -> {
-                    node(node).setLinks(rules);
-                    return node;
-                  })));
-    }
-    BestEffort.forEach(changes, RunningCluster::result);
+    BestEffort.forEachInParallel(
+        rules().entrySet(), rules -> node(rules.getKey()).setLinks(rules.getValue()));
   }
 
   /// Returns the script for each node; empty for nodes whose links are all healthy.
@@ -321,18 +289,6 @@ public final class RunningCluster implements Cluster {
       scripts.put(entry.getKey(), rules.isEmpty() ? "" : RunningNode.asRoot(file, script));
     }
     return scripts;
-  }
-
-  private static void result(Future<?> change) throws IOException {
-    try {
-      change.get();
-    } catch (ExecutionException e) {
-      throw new IOException(
-          Optional.ofNullable(e.getCause()).map(Throwable::getMessage).orElse("unknown error"), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
   }
 
   @Override

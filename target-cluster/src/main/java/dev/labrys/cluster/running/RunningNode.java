@@ -3,6 +3,7 @@ package dev.labrys.cluster.running;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.RunTag;
@@ -15,9 +16,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BooleanSupplier;
 
 /// A node of a running cluster, controlled by the commands in its [ClusterFile].
@@ -39,7 +40,7 @@ final class RunningNode {
 
   private final Map<Shell, UndoTimer> timers = new ConcurrentHashMap<>();
 
-  private final Queue<String> remarks = new ConcurrentLinkedQueue<>();
+  private final BlockingQueue<String> remarks = new LinkedBlockingQueue<>();
   private volatile NodeState state = NodeState.RUNNING;
 
   /// Whether an action has failed, so that the actual state may differ from `state`.
@@ -89,9 +90,7 @@ final class RunningNode {
 
   List<String> takeRemarks() {
     List<String> drained = new ArrayList<>();
-    for (String each = remarks.poll(); each != null; each = remarks.poll()) {
-      drained.add(each);
-    }
+    remarks.drainTo(drained);
     return drained;
   }
 
@@ -302,12 +301,12 @@ final class RunningNode {
   /// Restores the node and its links, and removes its timers.
   void close() throws IOException {
     BestEffort.forEach(
-        List.<Await.Attempt>of(
+        List.<Timeline.Work>of(
             () -> setLinks(""),
             () -> act(NodeAction.RESUME),
             () -> act(NodeAction.START),
             this::removeTimers),
-        Await.Attempt::run);
+        Timeline.Work::perform);
   }
 
   /// Removes the timers, unless they still have to undo something.

@@ -16,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /// Runs commands locally or on a node.
 ///
@@ -129,9 +128,7 @@ record Shell(List<String> words) {
 
   /// Returns the command line that a user would type to run `command` through this shell.
   String commandLine(String command) {
-    return equals(LOCAL)
-        ? command
-        : words.stream().collect(Collectors.joining(" ")) + " " + quoted(command);
+    return equals(LOCAL) ? command : String.join(" ", words) + " " + quoted(command);
   }
 
   /// Quotes `text` as a single argument for a POSIX shell.

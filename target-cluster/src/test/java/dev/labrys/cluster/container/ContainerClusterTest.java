@@ -11,6 +11,7 @@ import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.HttpProbe;
+import dev.labrys.cluster.machine.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,9 +44,8 @@ final class ContainerClusterTest {
     cluster =
         ContainerCluster.start(
             engine,
-            ContainerOptions.of(folder, 3, TestImage.ensure(engine))
-                .withSpares(2)
-                .withLimits(new Limits(1, 256 << 20)),
+            TestImage.ensure(engine),
+            ClusterOptions.of(folder, 3).withSpares(2),
             Inhabitant.NOTEBOOK);
   }
 
@@ -109,7 +109,7 @@ final class ContainerClusterTest {
         .unsupportedReason(Capability.LIMIT_DESCRIPTORS)
         .ifPresent(Assumptions::abort);
 
-    assertThat(cluster.container(KILLED).processes()).isNotEmpty().allMatch(ProcessHandle::isAlive);
+    assertThat(cluster.node(KILLED).processes()).isNotEmpty().allMatch(ProcessHandle::isAlive);
   }
 
   @Test

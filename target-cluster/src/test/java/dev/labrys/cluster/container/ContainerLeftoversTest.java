@@ -85,13 +85,13 @@ final class ContainerLeftoversTest {
   void whatIsNotOursIsLeftAlone() throws IOException {
     Engine engine = Engine.find();
     String here = ProcessIdentity.self().place();
-    Runner gone = new Runner(new ProcessIdentity(here, 999_999_999, "0"));
-    Runner elsewhere = new Runner(new ProcessIdentity("another machine", 999_999_999, "0"));
+    ProcessIdentity gone = new ProcessIdentity(here, 999_999_999, "0");
+    ProcessIdentity elsewhere = new ProcessIdentity("another machine", 999_999_999, "0");
     List<Run> runs =
         List.of(
             new Run("0000000001", gone),
             new Run("0000000002", elsewhere),
-            new Run("0000000003", Runner.self()));
+            new Run("0000000003", ProcessIdentity.self()));
     for (Run run : runs) {
       engine.client().createVolumeCmd().withName(run.name("v")).withLabels(run.labels()).exec();
     }

@@ -8,6 +8,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
+import dev.labrys.cluster.machine.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,27 +46,13 @@ final class FailedStartTest {
     }
   }
 
-  /// Takes all memory there is.
-  static final class Glutton {
-
-    private Glutton() {}
-
-    public static void main(String... arguments) {
-      System.out.println("more");
-      byte[][] all = new byte[1 << 10][];
-      for (int i = 0; i < all.length; i++) {
-        all[i] = new byte[1 << 20];
-      }
-      System.out.println("enough of " + all.length);
-    }
-  }
-
   @Test
   void whoDoesNotServeIsNamedWithItsLastWords() {
     assertThatThrownBy(() ->
             ContainerCluster.start(
                 engine,
-                ContainerOptions.of(folder, 2, image),
+                image,
+                ClusterOptions.of(folder, 2),
                 Inhabitant.of(Broken.class, "-Xmx64m", NEVER)))
         .isInstanceOf(IOException.class)
         .hasMessageMatching("(?s)n[12] exited with code 3 during startup.*")
@@ -80,7 +67,8 @@ final class FailedStartTest {
     assertThatThrownBy(() ->
             ContainerCluster.start(
                 engine,
-                ContainerOptions.of(folder, 2, image).withStartTimeout(Duration.ofDays(1)),
+                image,
+                ClusterOptions.of(folder, 2).withStartTimeout(Duration.ofDays(1)),
                 program))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("n2 exited with code 3");
@@ -109,24 +97,12 @@ final class FailedStartTest {
   }
 
   @Test
-  void whoWantsTooMuchMemoryIsSaidToHaveWantedIt() {
-    ContainerOptions narrow =
-        ContainerOptions.of(folder, 1, image).withLimits(new Limits(0, 64 << 20));
-    Inhabitant glutton = Inhabitant.of(Glutton.class, "-Xmx900m", NEVER);
-
-    assertThatThrownBy(() -> ContainerCluster.start(engine, narrow, glutton))
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("n1 was killed for exceeding its memory limit");
-    nothingIsLeft();
-  }
-
-  @Test
   void whoIsSilentIsGivenUp() {
-    ContainerOptions hasty =
-        ContainerOptions.of(folder, 1, image).withStartTimeout(Duration.ofMillis(100));
+    ClusterOptions hasty = ClusterOptions.of(folder, 1).withStartTimeout(Duration.ofMillis(100));
 
     assertThatThrownBy(() ->
-            ContainerCluster.start(engine, hasty, Inhabitant.of(Notebook.class, "-Xmx64m", NEVER)))
+            ContainerCluster.start(
+                engine, image, hasty, Inhabitant.of(Notebook.class, "-Xmx64m", NEVER)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("n1 did not start within 100ms");
     nothingIsLeft();
@@ -137,7 +113,7 @@ final class FailedStartTest {
     Inhabitant missing = new Inhabitant(List.of("no-such-program"), NEVER);
 
     assertThatThrownBy(
-            () -> ContainerCluster.start(engine, ContainerOptions.of(folder, 1, image), missing))
+            () -> ContainerCluster.start(engine, image, ClusterOptions.of(folder, 1), missing))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("can't start n1")
         .hasMessageContaining("no-such-program");
@@ -150,7 +126,7 @@ final class FailedStartTest {
 
     assertThatThrownBy(() ->
             ContainerCluster.start(
-                engine, ContainerOptions.of(folder, 1, absent), Inhabitant.NOTEBOOK))
+                engine, absent, ClusterOptions.of(folder, 1), Inhabitant.NOTEBOOK))
         .isInstanceOf(ContainersUnavailable.class)
         .hasMessageContaining("has no image localhost/labrys-test:absent")
         .hasMessageContaining("build it first");

@@ -8,6 +8,7 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.HttpProbe;
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.KernelLinks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +56,8 @@ final class KernelLinksTest {
         ContainerCluster cluster =
             ContainerCluster.start(
                 engine,
-                ContainerOptions.of(folder, 3, TestImage.ensure(engine)).withLinks(links),
+                TestImage.ensure(engine),
+                ClusterOptions.of(folder, 3).withLinks(links),
                 Inhabitant.NOTEBOOK)) {
       awaitHeard(cluster, N1, N2);
       assertThat(links.dropped()).isZero();
@@ -101,7 +103,8 @@ final class KernelLinksTest {
         ContainerCluster cluster =
             ContainerCluster.start(
                 engine,
-                ContainerOptions.of(folder, 2, TestImage.ensure(engine)).withLinks(links),
+                TestImage.ensure(engine),
+                ClusterOptions.of(folder, 2).withLinks(links),
                 Inhabitant.NOTEBOOK)) {
       awaitHeard(cluster, N1, N2);
       assertThat(links.lost()).isZero();

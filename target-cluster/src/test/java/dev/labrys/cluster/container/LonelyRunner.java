@@ -2,6 +2,7 @@ package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
+import dev.labrys.cluster.machine.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -15,7 +16,8 @@ final class LonelyRunner {
     ContainerCluster cluster =
         ContainerCluster.start(
             engine,
-            ContainerOptions.of(Path.of(arguments[0]), 1, TestImage.ensure(engine)),
+            TestImage.ensure(engine),
+            ClusterOptions.of(Path.of(arguments[0]), 1),
             Inhabitant.of(
                 Notebook.class, "-Xmx64m", new Readiness.Http(Program.CLIENT_PORT, "/starts")));
     System.out.println("RUNNING " + cluster.run());

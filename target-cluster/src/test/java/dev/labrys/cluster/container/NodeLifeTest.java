@@ -25,8 +25,8 @@ final class NodeLifeTest {
         life.onNext(new Frame(StreamType.STDOUT, text.getBytes(UTF_8)));
       }
 
-      assertThat(life.awaitReadyLine(0)).isTrue();
-      assertThat(life.output()).endsWith("spam...\nREADY");
+      assertThat(log.hasReadyLine()).isTrue();
+      assertThat(log.tailWithStackTraces()).endsWith("spam...\nREADY");
     }
     assertThat(Files.size(log.file())).isLessThan(NodeLog.MAX_BYTES / 2);
   }

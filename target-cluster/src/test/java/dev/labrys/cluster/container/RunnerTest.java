@@ -2,6 +2,7 @@ package dev.labrys.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.host.ProcessIdentity;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -9,12 +10,11 @@ final class RunnerTest {
 
   @Test
   void labelsTellTheRunner() {
-    Runner self = Runner.self();
+    Run run = Run.begin();
 
-    assertThat(Runner.of(self.labels())).contains(self);
-    assertThat(Runner.of(Map.of())).isEmpty();
-    assertThat(Runner.of(Map.of(Runner.PLACE, "a", Runner.PID, "b", Runner.STARTED, "c")))
-        .isEmpty();
+    assertThat(Run.runner(run.labels())).contains(ProcessIdentity.self());
+    assertThat(Run.runner(Map.of())).isEmpty();
+    assertThat(Run.runner(Map.of(Run.PLACE, "a", Run.PID, "b", Run.STARTED, "c"))).isEmpty();
   }
 
   @Test

@@ -27,7 +27,7 @@ final class Traces {
   /// The runs that this process has containers, networks or volumes of.
   static List<String> runsOf(Engine engine, long pid) {
     DockerClient client = engine.client();
-    String label = Runner.PID + "=" + pid;
+    String label = Run.PID + "=" + pid;
     List<Map<String, String>> labels = new ArrayList<>();
     client
         .listContainersCmd()

@@ -12,7 +12,7 @@ final class LonelyGroup {
   private LonelyGroup() {}
 
   public static void main(String... arguments) throws IOException {
-    ControlGroups groups = new ControlGroups(ControlGroups.Mode.PER_NODE);
+    ControlGroups groups = new ControlGroups();
     Launch launch =
         new Launch(
             List.of("/bin/sh", "-c", "echo IN; while :; do read nothing || sleep 1; done"),

@@ -71,8 +71,7 @@ final class NodeLimitManagerTest {
   }
 
   private NodeLimitManager limits(AtomicInteger looks) {
-    return new NodeLimitManager(
-        new Node(lasting.toHandle(), ended, looks), new ControlGroups(ControlGroups.Mode.NONE));
+    return new NodeLimitManager(new Node(lasting.toHandle(), ended, looks), false);
   }
 
   private String limit() throws IOException {

@@ -16,6 +16,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
 import dev.labrys.cluster.UnexpectedExit;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.machine.ClusterOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,10 @@ final class ProcessClusterTest {
   @BeforeEach
   void setUp() {
     registry = folder.resolve("registry");
+  }
+
+  private ProcessOptions with(ClusterOptions cluster) {
+    return new ProcessOptions(cluster, registry, ProcessOptions.Network.LOOPBACK);
   }
 
   private ProcessOptions options(int nodes) {
@@ -194,7 +199,7 @@ final class ProcessClusterTest {
   @Test
   void aNodeThatNeverBecomesReadyTimesOut() throws IOException {
     Sleeper silent = new Sleeper("echo hello; exec sleep 1000");
-    ProcessOptions hasty = options(1).withStartTimeout(Duration.ofMillis(50));
+    ProcessOptions hasty = with(options(1).cluster().withStartTimeout(Duration.ofMillis(50)));
 
     assertThatThrownBy(() -> ProcessCluster.start(hasty, silent))
         .isInstanceOf(IOException.class)
@@ -260,7 +265,8 @@ final class ProcessClusterTest {
 
   @Test
   void addressesAreDifferentAndStay() throws IOException {
-    try (ProcessCluster cluster = ProcessCluster.start(options(2).withSpares(1), Sleeper.GOOD)) {
+    try (ProcessCluster cluster =
+        ProcessCluster.start(with(options(2).cluster().withSpares(1)), Sleeper.GOOD)) {
       Address before = cluster.address(N1, new Party.Clients());
       cluster.act(NodeAction.KILL, N1);
       cluster.act(NodeAction.START, N1);
@@ -283,7 +289,8 @@ final class ProcessClusterTest {
     try (ProcessCluster cluster = ProcessCluster.start(options(1), Sleeper.GOOD)) {
       assertThat(cluster.capabilities().has(Capability.PAUSE)).isTrue();
       assertThat(cluster.capabilities().unsupportedReason(Capability.SHIFT_CLOCK)).isPresent();
-      assertThat(cluster.capabilities().explain()).contains("no proxies");
+      assertThat(cluster.capabilities().unsupportedReason(Capability.CUT_LINKS).orElseThrow())
+          .contains("no proxies");
       assertThatThrownBy(() -> cluster.state(NodeId.numbered(9)))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("n9");

@@ -11,12 +11,12 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.container.ContainerCluster;
 import dev.labrys.cluster.container.ContainerLeftovers;
-import dev.labrys.cluster.container.ContainerOptions;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
@@ -63,7 +63,7 @@ final class EtcdInContainersTest {
         Etcd etcd = InstalledEtcd.program(Deployment.CONTAINERS);
         ContainerCluster cluster =
             ContainerCluster.start(
-                engine, ContainerOptions.of(folder, 3, image).withLinks(links), etcd)) {
+                engine, image, ClusterOptions.of(folder, 3).withLinks(links), etcd)) {
       run = cluster.run();
       assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL)).anyMatch(isOf(run));
       replaceTheKilled(new Servers(etcd, cluster));

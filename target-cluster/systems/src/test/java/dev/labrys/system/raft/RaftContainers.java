@@ -2,11 +2,11 @@ package dev.labrys.system.raft;
 
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.container.ContainerCluster;
-import dev.labrys.cluster.container.ContainerOptions;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.NodeProvision;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +48,8 @@ final class RaftContainers {
     Image image = new ImageBuild(engine).ensure(RaftProgram.image(ImageBuild.LOCAL_BASE));
     return ContainerCluster.start(
         engine,
-        ContainerOptions.of(folder, 3, image).withSpares(1).withLinks(links).providing(provisions),
+        image,
+        ClusterOptions.of(folder, 3).withSpares(1).withLinks(links).providing(provisions),
         RaftProgram.inImage("test", RealCluster.with(defaults, options)));
   }
 

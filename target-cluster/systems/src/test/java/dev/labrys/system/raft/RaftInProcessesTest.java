@@ -79,7 +79,7 @@ final class RaftInProcessesTest {
     List<ProcessHandle> processes;
     try (BufferedReader said = runner.inputReader()) {
       assertThat(said.readLine()).isEqualTo("RUNNING");
-      processes = processes(options(3).nodes());
+      processes = processes(options(3).cluster().nodes());
     } finally {
       runner.toHandle().destroyForcibly();
     }

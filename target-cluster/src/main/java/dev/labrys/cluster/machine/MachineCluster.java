@@ -1,0 +1,342 @@
+package dev.labrys.cluster.machine;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeAction;
+import dev.labrys.cluster.NodeConditions;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeLog;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.NodeState;
+import dev.labrys.cluster.NodeStatus;
+import dev.labrys.cluster.Party;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Readiness;
+import dev.labrys.cluster.UnexpectedExit;
+import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.host.HttpProbe;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.UnaryOperator;
+
+/// A cluster whose nodes Labrys starts itself. Subclasses create the nodes and their network; this
+/// class starts them, routes their traffic and applies faults.
+///
+/// @param <N> the kind of node
+public abstract class MachineCluster<N extends MachineNode> implements Cluster {
+
+  protected static final String LOOPBACK = "127.0.0.1";
+
+  /// The first port of a node that has its own IP address; the others follow in the order of
+  /// [Program#ports].
+  protected static final int FIRST_PORT = 7001;
+
+  private static final long POLL_MILLIS = 5;
+  private static final HttpProbe HTTP = new HttpProbe(Duration.ofSeconds(1));
+
+  protected final ClusterOptions options;
+  protected final Program program;
+  protected final MachineConditions machine;
+  private final NodeTable<N> table = new NodeTable<>();
+
+  /// The address to which the sender of each link connects.
+  private final Map<DirectedLink, Address> routes = new HashMap<>();
+
+  protected MachineCluster(ClusterOptions options, Program program) {
+    this.options = options;
+    this.program = program;
+    this.machine = new MachineConditions(program, table, options.folder(), options.provisions());
+  }
+
+  /// Starts a node without waiting, and returns how to detect that it is ready.
+  protected abstract Readiness launch(NodeId node) throws IOException;
+
+  /// Returns whether nodes reach each other by name, which each resolves to its own proxy.
+  protected abstract boolean usesHostNames();
+
+  /// Returns whether a node accepts connections on one of its ports.
+  protected boolean isListening(NodeId node, String port) {
+    return directAddress(node, port).isOpen();
+  }
+
+  /// Adds a stopped node.
+  ///
+  /// @param listening the address on which it listens, by port name
+  /// @param published the addresses at which this process reaches it instead
+  protected final void add(
+      NodeId id, N node, Map<String, Address> listening, Map<String, Address> published) {
+    table.add(id, new NodeTable.Entry<>(node, listening, published));
+  }
+
+  /// Builds the links between the nodes, and from clients to them.
+  ///
+  /// @param host the address that nodes use to reach this machine
+  protected final void connect(String host) throws IOException {
+    for (NodeId to : nodes()) {
+      route(new Party.Clients(), to, Program.CLIENT_PORT, LOOPBACK);
+      for (NodeId from : nodes()) {
+        if (!from.equals(to)) {
+          route(new Party.Member(from), to, Program.PEER_PORT, host);
+        }
+      }
+    }
+  }
+
+  private void route(Party from, NodeId to, String port, String host) throws IOException {
+    Address address = options.links().between(from, to, directAddress(to, port), host);
+    routes.put(new DirectedLink(from, new Party.Member(to)), address);
+  }
+
+  /// Returns the command that starts a node, prepared for faults.
+  ///
+  /// @param toNodePath maps a path on this machine to the path that the node sees
+  protected final Launch prepare(NodeId node, UnaryOperator<Path> toNodePath) throws IOException {
+    return machine.prepare(node, program.launch(new Setup(this, node)), toNodePath);
+  }
+
+  /// Starts a node and waits until it is ready.
+  protected final void startNode(NodeId node) throws IOException {
+    awaitReady(node, launch(node));
+  }
+
+  /// Waits until a node that has been launched is ready.
+  protected final void awaitReady(NodeId id, Readiness ready) throws IOException {
+    N node = node(id);
+    long timeoutNanos = options.startTimeout().toNanos();
+    long start = System.nanoTime();
+    while (!Thread.currentThread().isInterrupted()) {
+      if (isReady(id, ready)) {
+        return;
+      }
+      boolean timedOut = System.nanoTime() - start > timeoutNanos;
+      if (timedOut || node.awaitExit(POLL_MILLIS)) {
+        String problem =
+            timedOut
+                ? "did not start within " + Durations.format(timeoutNanos)
+                : node.describeExit() + " during startup";
+        throw new IOException(
+            "%s %s. Its last output:%n%s".formatted(id, problem, node.log().briefTail()));
+      }
+    }
+    throw new InterruptedIOException("interrupted while %s was starting".formatted(id));
+  }
+
+  private boolean isReady(NodeId node, Readiness ready) throws IOException {
+    return switch (ready) {
+      case Readiness.Line _ -> node(node).log().hasReadyLine();
+      case Readiness.Http(String port, String path) ->
+          HTTP.succeeds(directAddress(node, port), path);
+      case Readiness.Port(String port) -> isListening(node, port);
+    };
+  }
+
+  /// Returns a node of this cluster.
+  public final N node(NodeId node) {
+    return table.get(node).node();
+  }
+
+  @Override
+  public List<NodeId> nodes() {
+    return table.ids();
+  }
+
+  @Override
+  public NodeState state(NodeId node) {
+    return table.state(node);
+  }
+
+  @Override
+  public List<UnexpectedExit> takeUnexpectedExits(NodeId node) {
+    return node(node).takeUnexpectedExits();
+  }
+
+  @Override
+  public void act(NodeAction action, NodeId id) throws IOException {
+    N node = node(id);
+    switch (action) {
+      case START -> {
+        if (node.state() == NodeState.STOPPED) {
+          machine.start(id, () -> startNode(id), node::kill);
+        }
+      }
+      case STOP -> {
+        machine.release(id);
+        node.stop();
+      }
+      case KILL -> {
+        machine.release(id);
+        node.kill();
+      }
+      case CUT_POWER -> {
+        capabilities().require(Capability.LOSE_UNSYNCED_WRITES);
+        try {
+          node.halt();
+          machine.cutPower(id);
+        } finally {
+          node.kill();
+        }
+        machine.losePower(id);
+      }
+      case PAUSE -> {
+        capabilities().require(Capability.PAUSE);
+        machine.release(id);
+        node.pause();
+      }
+      case RESUME -> {
+        node.resume();
+        machine.applyPending(id);
+      }
+    }
+  }
+
+  @Override
+  public void network(Map<DirectedLink, LinkState> states) throws IOException {
+    options.links().set(states);
+  }
+
+  @Override
+  public Optional<Set<DirectedLink>> usedLinks() throws IOException {
+    return options.links().used();
+  }
+
+  @Override
+  public void setConditions(NodeId node, NodeConditions conditions) throws IOException {
+    conditions.require(capabilities());
+    machine.set(node, conditions);
+  }
+
+  @Override
+  public List<String> takeRemarks() {
+    return machine.takeRemarks();
+  }
+
+  @Override
+  public void transfer(NodeId node) throws IOException {
+    capabilities().require(Capability.TRANSFER_LEADERSHIP);
+    program.transfer(nodes(), this::directAddress, node);
+  }
+
+  @Override
+  public void takeSnapshot(NodeId node) {
+    capabilities().require(Capability.TAKE_SNAPSHOTS);
+    program.takeSnapshot(node, table.ports(node));
+  }
+
+  @Override
+  public boolean members(SortedSet<NodeId> members) throws IOException {
+    capabilities().require(Capability.CHANGE_MEMBERS);
+    return program.members(nodes(), this::directAddress, members);
+  }
+
+  @Override
+  public Optional<NodeStatus> status(NodeId node) {
+    return program.status(node, table.ports(node));
+  }
+
+  @Override
+  public OptionalLong clockMillis(NodeId node) {
+    return program.clockMillis(table.ports(node));
+  }
+
+  @Override
+  public Address address(NodeId node, Party viewer) {
+    node(node);
+    DirectedLink link = new DirectedLink(viewer, new Party.Member(node));
+    return Optional.ofNullable(routes.get(link))
+        .orElseThrow(() -> new IllegalArgumentException("there is no link " + link));
+  }
+
+  /// Returns the address at which this process reaches a port of `node` without a proxy. The peer
+  /// port of a container is not published, so its address is valid only inside the network.
+  public final Address directAddress(NodeId node, String port) {
+    return table.address(node, port);
+  }
+
+  /// Returns the address on which `node` itself listens for `port`.
+  protected final Address listenAddress(NodeId node, String port) {
+    return table.listenAddress(node, port);
+  }
+
+  /// Returns the peer address of `node` as seen by `viewer`.
+  public final Address peer(NodeId node, NodeId viewer) {
+    Address own = listenAddress(node, Program.PEER_PORT);
+    if (usesHostNames()) {
+      return new Address(node.name(), own.port());
+    }
+    return node.equals(viewer) ? own : address(node, new Party.Member(viewer));
+  }
+
+  @Override
+  public Optional<Path> log(NodeId node) {
+    return liveLog(node).map(NodeLog::file);
+  }
+
+  @Override
+  public Optional<NodeLog> liveLog(NodeId node) {
+    return Optional.of(node(node).log());
+  }
+
+  @Override
+  public Optional<Path> data(NodeId node) {
+    try {
+      return node(node).localData();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// The cluster as one of its nodes sees it.
+  private record Setup(MachineCluster<?> cluster, NodeId node) implements NodeSetup {
+
+    @Override
+    public List<NodeId> members() {
+      return cluster.options.nodes();
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+      return cluster.nodes();
+    }
+
+    @Override
+    public Path data() {
+      return cluster.node(node).data();
+    }
+
+    @Override
+    public Path events() {
+      return cluster.node(node).events();
+    }
+
+    @Override
+    public Address listen(String port) {
+      return port.equals(Program.PEER_PORT) ? peer(node) : cluster.listenAddress(node, port);
+    }
+
+    @Override
+    public Address advertised(NodeId other, String port) {
+      return port.equals(Program.CLIENT_PORT)
+          ? cluster.address(other, new Party.Clients())
+          : cluster.directAddress(other, port);
+    }
+
+    @Override
+    public Address peer(NodeId peer) {
+      return cluster.peer(peer, node);
+    }
+  }
+}
