@@ -28,6 +28,7 @@ final class FaultTest {
           "kill:target=majority-with-leader",
           "delay-clients:target=all,delay=0s..2s",
           "crash:target=all,after=vote,how=power-loss,chance=30%",
+          "crash:target=one,after=write,how=kill,chance=100%",
           "snapshot:target=leader",
           "stop:target=followers",
           "pause:target=n10",
