@@ -27,9 +27,24 @@ final class LineServer {
     /// @return whether the value was set
     boolean cas(String key, String old, String value) throws Exception;
 
-    /// Returns `leader TERM` or `follower TERM`.
+    /// Returns `leader TERM` or `follower TERM`, followed by any optional fields.
     default String status() throws Exception {
       throw new Refused("no status");
+    }
+
+    /// Adds or removes a member, and waits until the change is committed.
+    default void setMember(String node, boolean isMember) throws Exception {
+      throw new Refused("unsupported");
+    }
+
+    /// Starts a leadership transfer.
+    default void transfer(String node) throws Exception {
+      throw new Refused("unsupported");
+    }
+
+    /// Starts a snapshot.
+    default void snapshot() throws Exception {
+      throw new Refused("unsupported");
     }
   }
 
@@ -77,6 +92,18 @@ final class LineServer {
         }
         case "cas" -> "ok " + store.cas(request[1], decode(request[2]), request[3]);
         case "status" -> "ok " + store.status();
+        case "add", "remove" -> {
+          store.setMember(request[1], request[0].equals("add"));
+          yield "ok";
+        }
+        case "transfer" -> {
+          store.transfer(request[1]);
+          yield "ok";
+        }
+        case "snapshot" -> {
+          store.snapshot();
+          yield "ok";
+        }
         default -> "fail unknown-request";
       };
     } catch (Refused e) {
