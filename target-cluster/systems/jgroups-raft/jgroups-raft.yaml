@@ -1,0 +1,49 @@
+name: jgroups-raft
+description: JGroups-raft, a Raft library in Java
+maven:
+  - org.jgroups:jgroups-raft:{version}
+build:
+  - "{java-home}/bin/javac"
+  - -proc:none
+  - -d
+  - "{build}"
+  - -cp
+  - "{classpath}"
+  - "{here}/../line-server/LineServer.java"
+  - "{here}/../line-server/KeyValues.java"
+  - "{here}/JgroupsNode.java"
+start:
+  - "{java-home}/bin/java"
+  - -Xmx256m
+  - -XX:+UseSerialGC
+  - -XX:TieredStopAtLevel=1
+  - -Djava.net.preferIPv4Stack=true
+  - -Djgroups.use.jdk_logger=true
+  - "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n"
+  - -cp
+  - "{classpath}:{build}"
+  - JgroupsNode
+  - "{id}"
+  - "{client-host}"
+  - "{client-port}"
+  - "{data}"
+  - "{reads}"
+  - "{failover-time}"
+  - "{resend}"
+  - "{all}"
+addresses: ip
+election-timeout: "{failover-time}ms"
+status: true
+settings:
+  version: 1.1.4.Final
+  reads: log
+  # With idle, the library's own behavior, a follower does not catch up under load.
+  resend: always
+  # In milliseconds. There is no election timer: a node is suspected after half of this time, and an
+  # election follows.
+  failover-time: 2000
+vary:
+  failover-time: [1000]
+verify:
+  - {workload: register, faults: "isolate:target=leader,direction=both,interval=2s,duration=8s", expect: valid}
+  - {set: reads=async, workload: register, faults: "isolate:target=leader,direction=both,interval=2s,duration=8s", expect: invalid}
