@@ -9,10 +9,13 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,24 +25,28 @@ import java.util.concurrent.CompletableFuture;
 
 /// A key/value node built on SOFAJRaft.
 final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
+  private static final String SNAPSHOT_FILE = "values";
+
   private final KeyValues values = new KeyValues();
   private final Reads reads;
+  private final Configuration all;
   private final Node node;
   private volatile String status = "";
+  private volatile long snapshotIndex;
 
   private enum Reads {
     LINEARIZABLE,
     LOCAL
   }
 
-  private JraftNode(PeerId self, Configuration all, Path data, Reads reads) {
+  private JraftNode(PeerId self, Configuration all, NodeOptions options, Path data, Reads reads) {
     this.reads = reads;
-    NodeOptions options = new NodeOptions();
-    options.setInitialConf(all);
+    this.all = all;
+    options.setInitialConf(all.copy());
     options.setFsm(this);
-    options.setElectionTimeoutMs(1000);
     options.setLogUri(data.resolve("log").toString());
     options.setRaftMetaUri(data.resolve("meta").toString());
+    options.setSnapshotUri(data.resolve("snapshots").toString());
     // The default server would listen on all interfaces.
     RpcServer server =
         new BoltRpcServer(
@@ -49,14 +56,20 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   }
 
   /// @param args the peer host and port, the client host and port, the data directory, the read
-  ///   mode, and `HOST:PORT` for each node
+  ///   mode, the maximum election timeout in milliseconds, the snapshot interval in seconds, and
+  ///   `HOST:PORT` for each node
   static void main(String... args) throws IOException {
     Configuration all = new Configuration();
-    Arrays.stream(args).skip(6).map(PeerId::parsePeer).forEach(all::addPeer);
+    Arrays.stream(args).skip(8).map(PeerId::parsePeer).forEach(all::addPeer);
     PeerId self = new PeerId(args[0], Integer.parseInt(args[1]));
     Reads reads = Reads.valueOf(args[5].toUpperCase());
-    LineServer.serve(
-        args[2], Integer.parseInt(args[3]), new JraftNode(self, all, Path.of(args[4]), reads));
+    NodeOptions options = new NodeOptions();
+    // The library adds a random delay to its election timeout.
+    options.setElectionTimeoutMs(Integer.parseInt(args[6]) / 2);
+    options.getRaftOptions().setMaxElectionDelayMs(options.getElectionTimeoutMs());
+    options.setSnapshotIntervalSecs(Integer.parseInt(args[7]));
+    JraftNode node = new JraftNode(self, all, options, Path.of(args[4]), reads);
+    LineServer.serve(args[2], Integer.parseInt(args[3]), node);
   }
 
   /// A command that this node has proposed.
@@ -70,11 +83,38 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   @Override
   public void onApply(Iterator entries) {
     for (; entries.hasNext(); entries.next()) {
-      String value = values.apply(StandardCharsets.US_ASCII.decode(entries.getData()).toString());
+      // The leader may still send this buffer to a follower, so its position must not change.
+      String command = StandardCharsets.US_ASCII.decode(entries.getData().duplicate()).toString();
+      String value = values.apply(entries.getIndex(), command);
       if (entries.done() instanceof Proposal(CompletableFuture<String> result)) {
         result.complete(value);
       }
     }
+  }
+
+  @Override
+  public void onSnapshotSave(SnapshotWriter writer, Closure done) {
+    try {
+      values.save(Path.of(writer.getPath(), SNAPSHOT_FILE));
+    } catch (IOException e) {
+      done.run(new Status(RaftError.EIO, "%s", e));
+      return;
+    }
+    writer.addFile(SNAPSHOT_FILE);
+    snapshotIndex = values.applied();
+    done.run(Status.OK());
+  }
+
+  @Override
+  public boolean onSnapshotLoad(SnapshotReader reader) {
+    try {
+      values.load(Path.of(reader.getPath(), SNAPSHOT_FILE));
+    } catch (IOException e) {
+      e.printStackTrace();
+      return false;
+    }
+    snapshotIndex = values.applied();
+    return true;
   }
 
   @Override
@@ -131,6 +171,44 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     if (status.isEmpty()) {
       throw new LineServer.Refused("no status yet");
     }
-    return status;
+    return "%s %s snapshot=%d".formatted(status, values.status(), snapshotIndex);
+  }
+
+  /// Commits an entry first, so that a deposed leader does not act on an outdated configuration.
+  @Override
+  public void setMember(String name, boolean isMember) throws Exception {
+    write("get members");
+    Configuration members = new Configuration(node.listPeers());
+    members.removePeer(peer(name));
+    if (isMember) {
+      members.addPeer(peer(name));
+    }
+    CompletableFuture<Status> result = new CompletableFuture<>();
+    node.changePeers(members, result::complete);
+    requireOk(result.get());
+  }
+
+  @Override
+  public void transfer(String name) throws IOException {
+    requireOk(node.transferLeadershipTo(peer(name)));
+  }
+
+  @Override
+  public void snapshot() {
+    node.snapshot(_ -> {});
+  }
+
+  /// With common addresses, the name of a node is its host name.
+  private PeerId peer(String name) {
+    return all.getPeers().stream()
+        .filter(peer -> peer.getIp().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static void requireOk(Status status) throws IOException {
+    if (!status.isOk()) {
+      throw new IOException(status.toString());
+    }
   }
 }

@@ -28,14 +28,25 @@ start:
   - "{client-port}"
   - "{data}"
   - "{reads}"
+  - "{max-election-timeout}"
+  - "{snapshot-interval}"
   - "{all}"
 addresses: common
 other: "{dial}"
-election-timeout: 2s
+election-timeout: "{max-election-timeout}ms"
 status: true
+admin: [members, transfer, snapshot]
 settings:
   version: 1.3.15.bugfix
   reads: linearizable
+  # In milliseconds. The minimum is half of it.
+  max-election-timeout: 2000
+  # In seconds. The library has no threshold in entries.
+  snapshot-interval: 3600
+vary:
+  max-election-timeout: [1000]
+  snapshot-interval: [1, 3600]
+tolerates: [membership-changes]
 verify:
   - expect: valid
   - {set: reads=local, expect: invalid}

@@ -14,24 +14,39 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.MD5FileUtil;
+import org.apache.ratis.util.SizeInBytes;
 
 /// A key/value node built on Apache Ratis. Requests go directly to the in-process server, so they
 /// are never retried.
 final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
+  private static final long ADMIN_TIMEOUT_MILLIS = 3000;
 
   private final KeyValues values = new KeyValues();
+  private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
   private final RaftServer server;
   private final Reads reads;
+  private volatile long snapshotIndex;
 
   private enum Reads {
     /// Reads go through the log.
@@ -60,17 +75,19 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   }
 
   /// @param args the node name, the peer host and port, the client host and port, the data
-  ///   directory, the read mode, and `NAME=HOST:PORT` for each node
+  ///   directory, the read mode, the maximum election timeout in milliseconds, the snapshot
+  ///   threshold, and `NAME=HOST:PORT` for each node
   static void main(String... args) throws IOException {
     RaftProperties properties = new RaftProperties();
     properties.set("raft.grpc.server.host", args[1]);
     properties.set("raft.grpc.server.port", args[2]);
-    properties.set("raft.server.rpc.timeout.min", "1s");
-    properties.set("raft.server.rpc.timeout.max", "2s");
+    properties.set("raft.server.rpc.timeout.min", Integer.parseInt(args[7]) / 2 + "ms");
+    properties.set("raft.server.rpc.timeout.max", args[7] + "ms");
+    configureSnapshots(properties, Integer.parseInt(args[8]));
     RaftServerConfigKeys.setStorageDir(properties, List.of(new File(args[5])));
     List<RaftPeer> peers =
         Arrays.stream(args)
-            .skip(7)
+            .skip(9)
             .map(peer -> peer.split("="))
             .map(peer -> RaftPeer.newBuilder().setId(peer[0]).setAddress(peer[1]).build())
             .toList();
@@ -79,10 +96,81 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
         args[3], Integer.parseInt(args[4]), new RatisNode(args[0], peers, properties, reads));
   }
 
+  /// @param threshold the number of entries between snapshots, or 0 to take them only on request
+  private static void configureSnapshots(RaftProperties properties, int threshold) {
+    RaftServerConfigKeys.Snapshot.setCreationGap(properties, 1);
+    if (threshold > 0) {
+      RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
+      RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, threshold);
+      // Purge the log early, so that a lagging follower needs a snapshot. Ratis purges whole
+      // segments.
+      RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
+      RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
+      RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16KB"));
+    }
+  }
+
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    snapshots.init(storage);
+    reinitialize();
+  }
+
+  /// Ratis pauses the state machine before it installs a snapshot, and then reinitializes it.
+  @Override
+  public synchronized void pause() {
+    if (getLifeCycleState() == LifeCycle.State.RUNNING) {
+      getLifeCycle().transition(LifeCycle.State.PAUSING);
+      getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+  }
+
+  @Override
+  public synchronized void reinitialize() throws IOException {
+    getLifeCycle().transition(LifeCycle.State.STARTING);
+    SingleFileSnapshotInfo snapshot = snapshots.loadLatestSnapshot();
+    if (snapshot != null) {
+      values.load(snapshot.getFile().getPath());
+      setLastAppliedTermIndex(snapshot.getTermIndex());
+      snapshotIndex = snapshot.getIndex();
+    }
+    getLifeCycle().transition(LifeCycle.State.RUNNING);
+  }
+
+  /// Runs on the thread that applies entries. The lock keeps Ratis from replacing the snapshot
+  /// directory at the same time.
+  @Override
+  public synchronized long takeSnapshot() throws IOException {
+    TermIndex last = getLastAppliedTermIndex();
+    if (last.getIndex() <= 0 || getLifeCycleState() != LifeCycle.State.RUNNING) {
+      return RaftLog.INVALID_LOG_INDEX;
+    }
+    File file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex());
+    values.save(file.toPath());
+    FileInfo saved = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
+    snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(saved, last));
+    snapshotIndex = last.getIndex();
+    return snapshotIndex;
+  }
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return snapshots;
+  }
+
+  @Override
+  public void notifyTermIndexUpdated(long term, long index) {
+    values.skip(index);
+    super.notifyTermIndexUpdated(term, index);
+  }
+
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
-    String result = values.apply(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
+    String command = entry.getStateMachineLogEntry().getLogData().toStringUtf8();
+    String result = values.apply(entry.getIndex(), command);
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     return CompletableFuture.completedFuture(Message.valueOf(result));
   }
@@ -126,9 +214,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
                 .setType(type)
                 .setMessage(Message.valueOf(text))
                 .build());
-    if (!reply.isSuccess()) {
-      throw reply.getException();
-    }
+    requireSuccess(reply);
     return reply.getMessage().getContent().toStringUtf8();
   }
 
@@ -139,7 +225,33 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
     RaftServer.Division division = server.getDivision(GROUP);
     synchronized (division) {
       DivisionInfo info = division.getInfo();
-      return (info.isLeader() ? "leader " : "follower ") + info.getCurrentTerm();
+      String role = info.isLeader() ? "leader" : "follower";
+      return "%s %d %s snapshot=%d"
+          .formatted(role, info.getCurrentTerm(), values.status(), snapshotIndex);
+    }
+  }
+
+  @Override
+  public void transfer(String node) throws IOException {
+    RaftPeerId target = RaftPeerId.valueOf(node);
+    long call = calls.incrementAndGet();
+    requireSuccess(
+        server.transferLeadership(
+            new TransferLeadershipRequest(
+                client, server.getId(), GROUP, call, target, ADMIN_TIMEOUT_MILLIS)));
+  }
+
+  @Override
+  public void snapshot() throws IOException {
+    requireSuccess(
+        server.snapshotManagement(
+            SnapshotManagementRequest.newCreate(
+                client, server.getId(), GROUP, calls.incrementAndGet(), ADMIN_TIMEOUT_MILLIS)));
+  }
+
+  private static void requireSuccess(RaftClientReply reply) throws IOException {
+    if (!reply.isSuccess()) {
+      throw reply.getException();
     }
   }
 

@@ -31,13 +31,24 @@ start:
   - "{client-port}"
   - "{data}"
   - "{reads}"
+  - "{max-election-timeout}"
+  - "{snapshot-threshold}"
   - "{all}"
 addresses: common
-election-timeout: 2s
+election-timeout: "{max-election-timeout}ms"
 status: true
+# Ratis shuts down a removed server, so members are not changed.
+admin: [transfer, snapshot]
 settings:
   version: 3.3.0
   reads: log
+  # In milliseconds. The minimum is half of it.
+  max-election-timeout: 2000
+  # The number of entries between snapshots. With 0, they are only taken on request.
+  snapshot-threshold: 0
+vary:
+  max-election-timeout: [1000]
+  snapshot-threshold: [0, 200]
 verify:
   - expect: valid
   - {set: reads=default, faults: "pause:target=leader,interval=1s,duration=3s", expect: invalid}
