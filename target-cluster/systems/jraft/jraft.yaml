@@ -31,13 +31,16 @@ start:
   - "{max-election-timeout}"
   - "{snapshot-interval}"
   - "{all}"
+# Otherwise, each killed node leaves a copy of the native library in the temporary directory.
+environment:
+  ROCKSDB_SHAREDLIB_DIR: "{data}"
 addresses: common
 other: "{dial}"
 election-timeout: "{max-election-timeout}ms"
 status: true
 admin: [members, transfer, snapshot]
 settings:
-  version: 1.3.15.bugfix
+  version: 1.4.1
   reads: linearizable
   # In milliseconds. The minimum is half of it.
   max-election-timeout: 2000

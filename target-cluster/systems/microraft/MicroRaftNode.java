@@ -76,7 +76,8 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
       return false;
     });
     ProtocolServer.serve(
-        MicroRaftNode::new, EnumSet.complementOf(EnumSet.of(Feature.CHECKSUMS, Feature.INEXACT)));
+        MicroRaftNode::new,
+        EnumSet.complementOf(EnumSet.of(Feature.CHECKSUMS, Feature.UNORDERED, Feature.INEXACT)));
   }
 
   @Override

@@ -60,7 +60,7 @@ final class SimulatedSystemFileTest {
     Typed typed = labrys(1, "systems check " + FILE);
 
     assertThat(typed.out())
-        .contains("not deterministic", "n1   set timer 0", "unseeded randomness");
+        .contains("not deterministic", "n1 set-timer id=0", "unseeded randomness");
     assertThat(typed.err()).contains("comparing three runs of seed 1 of 3");
   }
 

@@ -114,11 +114,11 @@ final class SystemFileRunTest {
             .mapToObj(i ->
                 "%dms..%dms crash:target=n1,after=reply\n".formatted(200 + i * 350, 400 + i * 350))
             .collect(Collectors.joining()));
-    Typed correct = run();
+    Typed correct = run("--fail-fast");
     replace(
         "mystore/node.py", "    log.flush()\n", "    threading.Timer(0.05, log.flush).start()\n");
 
-    Typed broken = run();
+    Typed broken = run("--fail-fast");
 
     assertThat(correct.out()).as(correct.err()).startsWith("VALID");
     assertThat(broken.out()).as(broken.err()).startsWith("INVALID");

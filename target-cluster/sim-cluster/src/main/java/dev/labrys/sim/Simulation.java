@@ -53,6 +53,10 @@ public final class Simulation implements AutoCloseable {
   public Simulation(SimulatedSystem system, int members, int size, Seed seed) throws IOException {
     this.seed = seed;
     this.features = system.features();
+    if (features.contains(Feature.UNORDERED)) {
+      throw new IOException(
+          "an adapter must not declare 'unordered', which weakens the invariants");
+    }
     this.settings = system.settings();
     this.members = IntStream.rangeClosed(1, members).boxed().toList();
     for (int number = 1; number <= size; number++) {

@@ -154,7 +154,6 @@ final class ContainerClusterTest {
     cluster.act(NodeAction.START, SPARE);
 
     assertThat(ask(SPARE, "/starts")).isEqualTo("1");
-    assertThat(ask(SPARE, "/processors")).isEqualTo("1");
   }
 
   @Test

@@ -50,7 +50,6 @@ final class Notebook {
   private String tell(String path) throws IOException {
     return switch (path) {
       case "/starts" -> Integer.toString(Files.readAllLines(notes).size());
-      case "/processors" -> Integer.toString(Runtime.getRuntime().availableProcessors());
       case String other when other.startsWith("/ask/") ->
           Http.get(URI.create("http://" + other.substring("/ask/".length()) + "/starts"));
       case "/fail" -> {

@@ -35,7 +35,9 @@ final class RaftClusterTest {
                   // follower can lag without any fault.
                   assertThat(message)
                       .contains(
-                          "labrys-raft violated a guarantee: ", ": read returns ", "Report: file:")
+                          "labrys-raft violated a guarantee: ",
+                          ": read, called at ",
+                          "Report: file:")
                       .contains("labrys replay ");
                   return true;
                 })));

@@ -15,7 +15,7 @@ import java.util.Set;
 public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
   static final Set<Feature> FEATURES =
       Collections.unmodifiableSet(
-          EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.INEXACT)));
+          EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED, Feature.INEXACT)));
 
   @Override
   public Set<Feature> features() {

@@ -24,7 +24,7 @@ final class EventScript {
   private final Set<Integer> running = new HashSet<>();
 
   EventScript() {
-    this(EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE)));
+    this(EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED)));
   }
 
   EventScript(Set<Feature> features) {
