@@ -20,6 +20,7 @@ import dev.labrys.nemesis.Plan.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Draws a fault plan for a real cluster, where every second counts: most of the time is spent in
@@ -30,7 +31,13 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
 
   /// The percentage of phases that produce a stale leader. Real clusters are mostly observed only
   /// through clients, for which stale reads are the likeliest symptom.
-  private static final int STALE_LEADER_PERCENT = 25;
+  private static final int STALE_LEADER_PERCENT = 50;
+
+  /// That percentage if the election timeout is short. A leader then steps down before most timers
+  /// fire, so there is less to interleave.
+  private static final int SHORT_STALE_LEADER_PERCENT = 20;
+
+  private static final long MAX_SHORT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /// The percentage of the other phases that depose one leader after another.
   private static final int FAILOVER_PERCENT = 80;
@@ -83,11 +90,15 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
   /// @param allowsPermanentFault whether a minority of the nodes may fail permanently
   /// @param damagesFile whether to damage a file of one node
   Plan phases(int count, double elections, boolean allowsPermanentFault, boolean damagesFile) {
+    int staleLeaderPercent =
+        draw.nanos(1) <= MAX_SHORT_TIMEOUT_NANOS
+            ? SHORT_STALE_LEADER_PERCENT
+            : STALE_LEADER_PERCENT;
     List<Step> phases = new ArrayList<>();
     for (int phase = 1; phase <= count; phase++) {
       long until = draw.nanos(phase * elections);
       List<Step> steps = new ArrayList<>();
-      if (draw.chance(STALE_LEADER_PERCENT) && faults.canProduceStaleLeader()) {
+      if (draw.chance(staleLeaderPercent) && faults.canProduceStaleLeader()) {
         steps.addAll(faults.staleLeader(elections, until));
       } else {
         Optional<Step> failovers = failover().filter(_ -> draw.chance(FAILOVER_PERCENT));

@@ -365,12 +365,8 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
       // The system may not support compare-and-set.
       return draw.any("register", "register:reads=85");
     }
-    if (hasKeyValueClients()
-        || (isReal
-            && !tested.hasNativeWorkloads()
-            && draw.chance(
-                60))) { // With only get, put and cas, other workloads read and rewrite an
-      // ever-growing value.
+    // With only get, put and cas, other workloads read and rewrite an ever-growing value.
+    if (hasKeyValueClients() || (isReal && !tested.hasNativeWorkloads() && draw.chance(60))) {
       return draw.any("register", "register", "register:reads=85", "cas-register", "cas-register");
     }
     return isReal && draw.chance(40)

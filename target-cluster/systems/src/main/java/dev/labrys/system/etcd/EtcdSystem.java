@@ -88,11 +88,13 @@ public final class EtcdSystem implements SystemUnderTest {
             List.of(
                 VariedSetting.of("pre-vote", "true", "false"),
                 VariedSetting.of("snapshot-count", "100", "100000")));
-    // The two timeouts depend on each other, so setting one disables both.
+    // The two timeouts depend on each other, so setting one disables both. Some runs keep the
+    // default
+    // election timeout, because retries have fixed intervals and never happen within a shorter one.
     List<VariedSetting> timeouts =
         List.of(
             VariedSetting.of("heartbeat-interval", "50"),
-            VariedSetting.of("election-timeout", "300"));
+            VariedSetting.of("election-timeout", "300", "300", "1000"));
     if (timeouts.stream()
         .noneMatch(timeout -> settings.options().stream().anyMatch(timeout::isSetBy))) {
       varied.addAll(timeouts);
