@@ -35,6 +35,9 @@ public final class Hunt {
   private static final int MAX_REAL_CLUSTERS = 8;
   private static final long POLL_MILLIS = 20;
 
+  /// How long no run is repeated after one was starved even on its own.
+  private static final long BUSY_MACHINE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
   private final Swarm swarm;
   private final Trials trials;
   private final Seed seed;
@@ -54,6 +57,7 @@ public final class Hunt {
 
   private final Map<InconclusiveGroup.Id, InconclusiveGroup> inconclusiveGroups =
       new LinkedHashMap<>();
+  private volatile long nextRepeatNanos = System.nanoTime();
   private int consecutiveFailures;
   private long operations;
   private Coverage coverage = Coverage.NONE;
@@ -156,7 +160,9 @@ public final class Hunt {
   public State perform(int parallel, Listener listener) throws IOException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int number = 0; number < parallel; number++) {
-      threads.add(Thread.ofPlatform().name("hunt-" + number).start(this::work));
+      boolean isSpare = 2 * number >= parallel;
+      threads.add(
+          Thread.ofPlatform().name("hunt-" + number).start(() -> work(parallel > 1, isSpare)));
     }
     try {
       while (threads.stream().anyMatch(Thread::isAlive) || !unreported.isEmpty()) {
@@ -199,24 +205,49 @@ public final class Hunt {
         || consecutiveFailures >= MAX_PROBLEMS;
   }
 
-  private void work() {
+  /// Executes runs until the hunt is over. A run without a verdict on an overloaded machine may
+  /// hide a liveness bug, so it is repeated while no other is in progress.
+  ///
+  /// @param isSpare whether to stop if that shows that the hunt's own runs were the load
+  private void work(boolean isConcurrent, boolean isSpare) {
     while (!isOver()) {
       long number = next.incrementAndGet();
       if (number > maxRuns) {
         return;
       }
-      pause.readLock().lock();
-      try {
-        Experiment experiment = experiment(number);
-        trials.perform(experiment, trial -> add(number, experiment, trial));
-      } catch (IOException e) {
-        addFailure(e);
-      } catch (RuntimeException | Error e) {
-        add(number, e);
-      } finally {
-        pause.readLock().unlock();
+      if (perform(number, pause.readLock()).filter(Trial::isStarved).isPresent()
+          && isConcurrent
+          && mayRepeat()) {
+        if (perform(number, pause.writeLock()).filter(Trial::isStarved).isPresent()) {
+          nextRepeatNanos = System.nanoTime() + BUSY_MACHINE_NANOS;
+        } else if (isSpare) {
+          return;
+        }
       }
     }
+  }
+
+  private boolean mayRepeat() {
+    return System.nanoTime() - nextRepeatNanos >= 0;
+  }
+
+  /// Executes a run while holding `lock`. Returns empty if it failed or the hunt is over.
+  private Optional<Trial> perform(long number, Lock lock) {
+    lock.lock();
+    try {
+      if (isOver()) {
+        return Optional.empty();
+      }
+      Experiment experiment = experiment(number);
+      return Optional.of(trials.perform(experiment, trial -> add(number, experiment, trial)));
+    } catch (IOException e) {
+      addFailure(e);
+    } catch (RuntimeException | Error e) {
+      add(number, e);
+    } finally {
+      lock.unlock();
+    }
+    return Optional.empty();
   }
 
   /// Returns the run with the given number.

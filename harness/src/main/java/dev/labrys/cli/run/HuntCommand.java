@@ -118,8 +118,9 @@ public final class HuntCommand implements Callable<Integer> {
       names = {"-p", "--parallel"},
       paramLabel = "N",
       description =
-          "Number of concurrent runs. Default: the number of CPUs in simulation;"
-              + " otherwise the number of CPUs plus one, at most 8.")
+          "Number of concurrent runs. Default: the number of CPUs in simulation; otherwise the"
+              + " number of CPUs plus one, at most 8. Up to half of them stop if they overload the"
+              + " machine.")
   private @Nullable Integer parallel;
 
   @Option(
