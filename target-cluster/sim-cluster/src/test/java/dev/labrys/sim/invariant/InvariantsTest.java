@@ -225,7 +225,7 @@ final class InvariantsTest {
   void onlyFlexibleQuorumsCommitWithHalfOfTheVoters() {
     String half = APPENDED + "1: voters 1 2\n1: leader 1 1 1";
     String minority = APPENDED + "1: leader 1 1 1";
-    Set<Feature> flexible = EnumSet.allOf(Feature.class);
+    Set<Feature> flexible = EnumSet.complementOf(EnumSet.of(Feature.UNORDERED));
 
     assertThatCode(() -> new EventScript(flexible).play(half)).doesNotThrowAnyException();
     assertThatThrownBy(() -> new EventScript(flexible).play(minority))
