@@ -1,8 +1,10 @@
 package dev.labrys.hunt;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.events.Coverage;
 import dev.labrys.experiment.spec.Experiment;
@@ -11,6 +13,8 @@ import dev.labrys.history.Seed;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Violation;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -23,7 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,11 @@ public final class Hunt {
   private static final int MAX_PROBLEMS = 5;
   private static final int MAX_REAL_CLUSTERS = 8;
   private static final long POLL_MILLIS = 20;
+
+  /// The CPU utilization below which a further real cluster is started, and its averaging period.
+  private static final double MAX_CPU_LOAD = 0.7;
+
+  private static final Duration CPU_LOAD_PERIOD = Duration.ofSeconds(2);
 
   /// How long no run is repeated after one was starved even on its own.
   private static final long BUSY_MACHINE_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -50,7 +59,10 @@ public final class Hunt {
   private final List<String> problems = new ArrayList<>();
 
   /// Workers hold the read lock during a run, so that the write lock pauses the hunt.
-  private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
+  private final ReentrantReadWriteLock pause = new ReentrantReadWriteLock(true);
+
+  /// Is held while a worker waits for idle processors, so that runs are added one at a time.
+  private final Lock admission = new ReentrantLock();
 
   /// The violations that have not been passed to the listener.
   private final BlockingQueue<Violation.Id> unreported = new LinkedBlockingQueue<>();
@@ -136,13 +148,13 @@ public final class Hunt {
     return count;
   }
 
-  /// Returns the default number of concurrent runs for `cluster` on this machine. Real nodes are
-  /// mostly idle, so there can be more runs than processors.
+  /// Returns the default limit on concurrent runs for `cluster` on this machine. Real nodes are
+  /// often idle, so there can be more runs than processors.
   public static int defaultParallel(ClusterPlan cluster) {
     int processors = Runtime.getRuntime().availableProcessors();
     return switch (cluster.deployment()) {
       case SIMULATION -> processors;
-      case PROCESSES, CONTAINERS -> Math.min(processors + 1, MAX_REAL_CLUSTERS);
+      case PROCESSES, CONTAINERS -> Math.min(3 * processors, MAX_REAL_CLUSTERS);
       case RUNNING -> 1;
     };
   }
@@ -153,14 +165,17 @@ public final class Hunt {
     void found(Found finding) throws IOException;
   }
 
-  /// Executes the runs on `parallel` threads, and returns when the hunt has finished.
+  /// Executes the runs on `parallel` threads, and returns when the hunt has finished. More real
+  /// runs than processors are started only while the machine has time for them.
   ///
   /// @param listener is called on this thread. A simulated hunt pauses meanwhile, because it would
   ///   compete for the processors
   public State perform(int parallel, Listener listener) throws IOException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int number = 0; number < parallel; number++) {
-      boolean isSpare = 2 * number >= parallel;
+      boolean isSpare =
+          swarm.cluster().deployment() != Deployment.SIMULATION
+              && number >= Runtime.getRuntime().availableProcessors();
       threads.add(
           Thread.ofPlatform().name("hunt-" + number).start(() -> work(parallel > 1, isSpare)));
     }
@@ -208,22 +223,39 @@ public final class Hunt {
   /// Executes runs until the hunt is over. A run without a verdict on an overloaded machine may
   /// hide a liveness bug, so it is repeated while no other is in progress.
   ///
-  /// @param isSpare whether to stop if that shows that the hunt's own runs were the load
+  /// @param isSpare whether each run must wait for idle processors
   private void work(boolean isConcurrent, boolean isSpare) {
-    while (!isOver()) {
+    while (!isOver() && (!isSpare || awaitIdleProcessors())) {
       long number = next.incrementAndGet();
       if (number > maxRuns) {
         return;
       }
       if (perform(number, pause.readLock()).filter(Trial::isStarved).isPresent()
           && isConcurrent
-          && mayRepeat()) {
-        if (perform(number, pause.writeLock()).filter(Trial::isStarved).isPresent()) {
-          nextRepeatNanos = System.nanoTime() + BUSY_MACHINE_NANOS;
-        } else if (isSpare) {
-          return;
-        }
+          && mayRepeat()
+          && perform(number, pause.writeLock()).filter(Trial::isStarved).isPresent()) {
+        nextRepeatNanos = System.nanoTime() + BUSY_MACHINE_NANOS;
       }
+    }
+  }
+
+  /// Waits until the processors have been partly idle. Returns false if no run is left to start.
+  private boolean awaitIdleProcessors() {
+    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    admission.lock();
+    try {
+      do {
+        // Each call measures the time since the previous one.
+        double _ = system.getCpuLoad();
+        if (Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> isOver() || next.get() >= maxRuns)) {
+          return false;
+        }
+      } while (system.getCpuLoad() >= MAX_CPU_LOAD
+          || pause.isWriteLocked()
+          || pause.hasQueuedThreads());
+      return true;
+    } finally {
+      admission.unlock();
     }
   }
 

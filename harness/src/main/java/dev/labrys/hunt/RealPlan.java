@@ -42,6 +42,9 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
   /// The percentage of the other phases that depose one leader after another.
   private static final int FAILOVER_PERCENT = 80;
 
+  /// The percentage of those that also have other faults, which often leave no leader to depose.
+  private static final int OVERLAP_PERCENT = 40;
+
   /// The scenarios that have exposed the most bugs in other testers. A hunt begins with them.
   enum Classic {
     LEADER_IN_MINORITY,
@@ -49,6 +52,16 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
     PAUSED_LEADER,
     LAGGING_FOLLOWER,
     KILLED_SUCCESSOR
+  }
+
+  /// Draws the operations per second. With short timeouts, a hunt is limited by the processors,
+  /// which are better spent on elections than on requests.
+  static double rate(Draw draw) {
+    return hasShortTimeout(draw) ? draw.any(25, 25, 50, 100) : draw.any(50, 100, 300);
+  }
+
+  private static boolean hasShortTimeout(Draw draw) {
+    return draw.nanos(1) <= MAX_SHORT_TIMEOUT_NANOS;
   }
 
   /// Returns a plan that repeats a scenario for some election timeouts; empty if the cluster does
@@ -91,9 +104,7 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
   /// @param damagesFile whether to damage a file of one node
   Plan phases(int count, double elections, boolean allowsPermanentFault, boolean damagesFile) {
     int staleLeaderPercent =
-        draw.nanos(1) <= MAX_SHORT_TIMEOUT_NANOS
-            ? SHORT_STALE_LEADER_PERCENT
-            : STALE_LEADER_PERCENT;
+        hasShortTimeout(draw) ? SHORT_STALE_LEADER_PERCENT : STALE_LEADER_PERCENT;
     List<Step> phases = new ArrayList<>();
     for (int phase = 1; phase <= count; phase++) {
       long until = draw.nanos(phase * elections);
@@ -103,7 +114,7 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
       } else {
         Optional<Step> failovers = failover().filter(_ -> draw.chance(FAILOVER_PERCENT));
         failovers.ifPresent(step -> steps.add(step.until(until, draw.range(0.1, 1.5))));
-        if (failovers.isEmpty() || draw.chance(70)) {
+        if (failovers.isEmpty() || draw.chance(OVERLAP_PERCENT)) {
           steps.addAll(faults.mixed(until));
         }
       }

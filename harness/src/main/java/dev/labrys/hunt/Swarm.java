@@ -334,7 +334,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     String workload = workload(draw, isReal);
     double simulatedRate = simulatedRate(draw, workload, size, time);
     int clients = (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20));
-    double rate = isReal ? draw.any(50, 100, 300) : simulatedRate;
+    double rate = isReal ? RealPlan.rate(draw) : simulatedRate;
     return new Experiment.Load(
         workload,
         cluster.running().map(file -> Math.min(clients, file.maxClients())).orElse(clients),

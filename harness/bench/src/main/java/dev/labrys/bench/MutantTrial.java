@@ -48,8 +48,7 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
       throws IOException, InterruptedException {
     ClusterPlan mutated = cluster.with(cluster.nodes(), List.of("mutant=" + mutant.name()));
     boolean isSimulated = cluster.deployment() == Deployment.SIMULATION;
-    OptionalInt nodes = isSimulated ? OptionalInt.empty() : OptionalInt.of(3);
-    Swarm swarm = new Swarm(mutated, nodes, Run.capabilities(mutated));
+    Swarm swarm = new Swarm(mutated, OptionalInt.empty(), Run.capabilities(mutated));
     List<Result> results = new ArrayList<>();
     for (int number = 1; number <= repeat; number++) {
       HuntLog.Key key = log.key(cluster, mutant, time, number);

@@ -118,9 +118,8 @@ public final class HuntCommand implements Callable<Integer> {
       names = {"-p", "--parallel"},
       paramLabel = "N",
       description =
-          "Number of concurrent runs. Default: the number of CPUs in simulation; otherwise the"
-              + " number of CPUs plus one, at most 8. Up to half of them stop if they overload the"
-              + " machine.")
+          "Max number of concurrent runs. More real clusters than CPUs run only while the CPUs are"
+              + " partly idle. Default: one per CPU in simulation; otherwise three, at most 8 in all.")
   private @Nullable Integer parallel;
 
   @Option(

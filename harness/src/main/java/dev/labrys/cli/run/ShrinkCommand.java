@@ -60,7 +60,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Option(
       names = {"-p", "--parallel"},
       paramLabel = "N",
-      description = "Number of concurrent runs. Default: the same as for 'labrys hunt'.")
+      description = "Number of concurrent runs. Default: the number of CPUs.")
   private @Nullable Integer parallel;
 
   public ShrinkCommand(Terminal terminal) {
@@ -80,6 +80,9 @@ public final class ShrinkCommand implements Callable<Integer> {
                     folder.name() + " has no violation, so there is nothing to shrink"));
     Experiment failing = stored.authorize(folder.readExperiment(), terminal);
     int parallelism = Hunt.parallel(failing.cluster(), parallel);
+    if (parallel == null) {
+      parallelism = Math.min(parallelism, Runtime.getRuntime().availableProcessors());
+    }
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
     try (Closeable _ = terminal.stopOnInterrupt(trials::stop);
         Closeable _ = trials.stopAt(deadlineNanos)) {

@@ -94,7 +94,7 @@ public final class EtcdSystem implements SystemUnderTest {
     List<VariedSetting> timeouts =
         List.of(
             VariedSetting.of("heartbeat-interval", "50"),
-            VariedSetting.of("election-timeout", "300", "300", "1000"));
+            VariedSetting.of("election-timeout", "300", "300", "300", "1000"));
     if (timeouts.stream()
         .noneMatch(timeout -> settings.options().stream().anyMatch(timeout::isSetBy))) {
       varied.addAll(timeouts);
