@@ -1,5 +1,6 @@
 package dev.labrys.experiment;
 
+import dev.labrys.cluster.NodeId;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.io.Recorder;
@@ -27,6 +28,7 @@ final class NodeEvents implements Closeable {
   private final RunContext context;
   private final RunFolder folder;
   private final Recorder recorder;
+  private final boolean areExpected;
   private final EventStreams streams;
   private final ScheduledExecutorService poller =
       Executors.newSingleThreadScheduledExecutor(
@@ -36,7 +38,10 @@ final class NodeEvents implements Closeable {
   private boolean isOver;
 
   /// Starts to follow the files of all nodes.
-  NodeEvents(RunContext context, RunFolder folder, Recorder recorder) {
+  ///
+  /// @param areExpected whether every node should write events
+  NodeEvents(RunContext context, RunFolder folder, Recorder recorder, boolean areExpected) {
+    this.areExpected = areExpected;
     this.context = context;
     this.folder = folder;
     this.recorder = recorder;
@@ -88,6 +93,12 @@ final class NodeEvents implements Closeable {
     poller.execute(this::poll);
     poller.execute(this::poll);
     poller.close();
+    if (areExpected && !isOver && !streams.silentNodes().isEmpty()) {
+      Notes.remark(
+          recorder,
+          "no invariants were checked for %s, which wrote no step that ends with 'done' to {events}"
+              .formatted(streams.silentNodes().stream().map(NodeId::numbered).toList()));
+    }
     invariants.ifPresent(
         checked -> checked.describeCoverage().forEach(text -> Notes.remark(recorder, text)));
     try (streams) {

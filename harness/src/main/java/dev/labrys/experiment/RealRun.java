@@ -226,7 +226,8 @@ final class RealRun {
       version.ifPresent(tested -> Notes.remark(recorder, "tested " + tested));
       recordExclusions(recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
-          NodeEvents _ = new NodeEvents(context, folder, recorder);
+          NodeEvents _ =
+              new NodeEvents(context, folder, recorder, started.program().writesEvents());
           HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
         RunPhases course =
             new RunPhases(
@@ -256,6 +257,7 @@ final class RealRun {
         recordLoggedCrashes(started, recorder);
       }
       started.trimmedLogs().forEach(remark -> Notes.remark(recorder, remark));
+      started.program().malformedStatuses().forEach(reason -> Notes.deviation(recorder, reason));
       if (bug.get() != null) {
         Notes.deviation(recorder, "the harness failed: " + bug.get());
       }

@@ -260,6 +260,10 @@ public final class StartedCluster implements AutoCloseable {
     return crashes;
   }
 
+  Program program() {
+    return program;
+  }
+
   /// Returns a remark for each node whose log was trimmed.
   List<String> trimmedLogs() {
     List<String> remarks = new ArrayList<>();

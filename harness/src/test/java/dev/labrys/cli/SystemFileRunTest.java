@@ -105,6 +105,30 @@ final class SystemFileRunTest {
         .containsPattern("the state machines of n. and n. differ after entry 7");
   }
 
+  @Test
+  void checksThatANodeDoesNotSupportAfterAllAreReported() throws IOException {
+    replace(FILE, "status: false", "status: true\nadmin: [snapshot]\nenvironment: {E: '{events}'}");
+    replace(
+        "mystore/node.py",
+        "    if node != \"n1\":\n",
+        """
+            if request == "status":
+                return "ok follower 1 aplied=7 hash=9f"
+            if request == "snapshot":
+                return "fail unsupported"
+            if node != "n1":
+        """);
+    Files.writeString(folder.resolve("faults"), "500ms..1s snapshot:target=all\n");
+
+    Typed typed = run();
+
+    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isNotZero();
+    assertThat(typed.out().replaceAll("\\s+", " "))
+        .contains("no operation overlapped a fault")
+        .contains("n1 answered 'ok follower 1 aplied=7 hash=9f' to 'status'")
+        .contains("no invariants were checked for [n1, n2, n3]");
+  }
+
   /// A kill at a random time would rarely fall between the reply and the write.
   @Test
   void aCrashAfterAReplyFindsAWriteThatIsStoredJustAfterIt() throws IOException {

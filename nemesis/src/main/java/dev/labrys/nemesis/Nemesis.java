@@ -276,7 +276,17 @@ public final class Nemesis {
     } else if (fault.nodes().stream().allMatch(node -> cluster.state(node) == NodeState.STOPPED)) {
       throw new IOException("the target is down");
     } else {
-      fault.nodes().forEach(cluster::takeSnapshot);
+      List<IOException> refusals = new ArrayList<>();
+      for (NodeId node : fault.nodes()) {
+        try {
+          cluster.takeSnapshot(node);
+        } catch (IOException e) {
+          refusals.add(e);
+        }
+      }
+      if (refusals.size() == fault.nodes().size()) {
+        throw refusals.getFirst();
+      }
     }
   }
 

@@ -102,8 +102,9 @@ public interface Cluster extends AutoCloseable {
 
   /// Asks `node` to take a snapshot and compact its log. Returns once the request has been sent.
   ///
+  /// @throws IOException if the node has certainly not begun a snapshot
   /// @throws UnsupportedOperationException if such requests are not supported
-  default void takeSnapshot(NodeId node) {
+  default void takeSnapshot(NodeId node) throws IOException {
     capabilities().require(Capability.TAKE_SNAPSHOTS);
   }
 

@@ -121,8 +121,18 @@ public interface Program {
   }
 
   /// Asks a node to take a snapshot. See [Cluster#takeSnapshot].
-  default void takeSnapshot(NodeId node, Function<String, Address> ports) {
+  default void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException {
     throw new UnsupportedOperationException(name() + " does not take snapshots on request");
+  }
+
+  /// Returns whether the nodes are expected to write to [NodeSetup#events].
+  default boolean writesEvents() {
+    return false;
+  }
+
+  /// Returns descriptions of the status replies that could not be used, at most one per node.
+  default List<String> malformedStatuses() {
+    return List.of();
   }
 
   /// Returns whether a removed node exits, and can be added again only with an empty data folder.

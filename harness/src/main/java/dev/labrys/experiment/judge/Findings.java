@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks everything about a run except the consistency of its operations: whether the cluster
@@ -148,7 +149,15 @@ public final class Findings {
 
   /// Checks whether the run exercised the system enough to reveal a bug.
   private RunReport.Finding checkCoverage() {
-    List<FaultInterval> faults = FaultInterval.of(history);
+    Set<Long> refused =
+        events.faults().stream()
+            .filter(fault -> fault.isMissed() && fault.fault().isEvent())
+            .map(RecordedFault::startNanos)
+            .collect(Collectors.toSet());
+    List<FaultInterval> faults =
+        FaultInterval.of(history).stream()
+            .filter(fault -> !refused.contains(fault.from()))
+            .toList();
     long successes = history.operations().stream().filter(Operation::isOk).count();
     if (successes < MIN_SUCCESSES) {
       return vacuous(
@@ -312,7 +321,7 @@ public final class Findings {
         Status.VALID,
         missed == 0
             ? "every fault was injected as planned, and healed"
-            : "every fault was injected as planned, and healed, except %d that had no target"
+            : "every fault was injected as planned, and healed, except %d that had no target or were refused"
                 .formatted(missed));
   }
 

@@ -130,7 +130,8 @@ final class Execution implements Observer {
     if (message != null) {
       moment.received = message;
       moment.deliveries = ++deliveries;
-      moment.isDuplicate = message.receiver != null;
+      // Real nodes don't identify their messages, so equal ones can't be told apart.
+      moment.isDuplicate = message.receiver != null && !has(Feature.UNORDERED);
       message.receiver = Objects.requireNonNullElse(message.receiver, moment);
       if (message.summary.isRequest()) {
         cursor.pendingRequests.addFirst(message);

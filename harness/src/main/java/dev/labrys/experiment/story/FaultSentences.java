@@ -70,7 +70,20 @@ final class FaultSentences {
   static List<Sentence> of(List<RecordedFault> faults, int size) {
     FaultSentences all = new FaultSentences(size);
     faults.stream().filter(fault -> fault.kind() != FaultKind.CRASH).forEach(all::add);
+    all.sentences.removeIf(sentence -> sentence.isHealing() && staysDown(sentence, faults));
     return all.sentences;
+  }
+
+  /// Returns whether another fault keeps the nodes from restarting when one is healed.
+  private static boolean staysDown(Sentence healing, List<RecordedFault> faults) {
+    return stopsProcess(healing.fault())
+        && faults.stream()
+            .filter(other ->
+                stopsProcess(other) && other.kind() != FaultKind.CRASH && !other.isMissed())
+            .anyMatch(other ->
+                other.startNanos() <= healing.nanos()
+                    && healing.nanos() < other.healingNanos()
+                    && other.fault().nodes().containsAll(healing.fault().fault().nodes()));
   }
 
   static boolean stopsProcess(RecordedFault fault) {

@@ -318,7 +318,7 @@ final class Sentences {
         };
     List<String> fields = new ArrayList<>();
     if (summary.term() > 0) {
-      fields.add("term " + summary.term());
+      fields.add((message.isAcknowledgment() ? "sent in term " : "term ") + summary.term());
     }
     if (!position.isEmpty() && summary.index() >= 0) {
       fields.add("%s %d of term %d".formatted(position, summary.index(), summary.logTerm()));

@@ -7,6 +7,7 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.nemesis.Evidence;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
@@ -116,6 +117,10 @@ public final class Stories {
 
     addMoments();
     addFaults();
+    if (execution.has(Feature.UNORDERED)) {
+      notes.add(
+          "The nodes share no clock: each of their events has the time at which it was read.");
+    }
     if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
       addLeaders();
     }
@@ -339,7 +344,7 @@ public final class Stories {
           long nanos = moment.nanos - originNanos;
           String text =
               moment.isCrash() && execution.has(Feature.UNORDERED)
-                  ? "n%d has crashed; its last events may be missing.".formatted(moment.node)
+                  ? "n%d has been down; its last events may be missing.".formatted(moment.node)
                   : moment.isCrash()
                       ? FaultSentences.crash(
                               events.faults(), NodeId.numbered(moment.node).name(), nanos)
@@ -368,6 +373,9 @@ public final class Stories {
     long from = core.stream().mapToLong(Line::nanos).min().orElseThrow();
     long end = core.stream().mapToLong(Line::nanos).max().orElseThrow();
     boolean hasEvents = execution.lastActive().isPresent();
+    if (!hasEvents || execution.has(Feature.UNORDERED)) {
+      addTriggeredCrashes(from, end);
+    }
     for (FaultSentences.Sentence sentence :
         FaultSentences.of(events.faults(), report.run().nodes())) {
       RecordedFault fault = sentence.fault();
@@ -395,6 +403,24 @@ public final class Stories {
                 0,
                 Story.Kind.FAULT,
                 sentence.text(),
+                null));
+      }
+    }
+  }
+
+  /// Adds the crashes that a proxy triggered, whose times the nodes can't report.
+  private void addTriggeredCrashes(long from, long end) {
+    for (Evidence evidence : Evidence.of(report.history())) {
+      if (evidence instanceof Evidence.TriggeredCrash(long nanos, String node) && nanos <= end) {
+        String text =
+            FaultSentences.crash(events.faults(), node, nanos) + " after sending a message.";
+        lines.add(
+            new Line(
+                nanos >= from - AFTERMATH_NANOS ? 2 : MAX_RANK,
+                nanos,
+                0,
+                Story.Kind.FAULT,
+                text,
                 null));
       }
     }

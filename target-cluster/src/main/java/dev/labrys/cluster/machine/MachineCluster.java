@@ -231,7 +231,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
   }
 
   @Override
-  public void takeSnapshot(NodeId node) {
+  public void takeSnapshot(NodeId node) throws IOException {
     capabilities().require(Capability.TAKE_SNAPSHOTS);
     program.takeSnapshot(node, table.ports(node));
   }

@@ -105,6 +105,14 @@ public final class EventStreams implements Closeable {
     }
   }
 
+  /// Returns the nodes from which no step has been passed on.
+  public List<Integer> silentNodes() {
+    return sources.stream()
+        .filter(source -> !source.hasStarted)
+        .map(source -> source.node)
+        .toList();
+  }
+
   private void read(Source source, long nanos) throws IOException {
     if (source.reader == null && Files.isRegularFile(source.file, LinkOption.NOFOLLOW_LINKS)) {
       source.channel = FileChannel.open(source.file, LinkOption.NOFOLLOW_LINKS);

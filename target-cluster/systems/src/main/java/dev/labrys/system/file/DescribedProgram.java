@@ -12,6 +12,8 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.keyvalue.KeyValueClient;
+import dev.labrys.keyvalue.MalformedReplyException;
+import dev.labrys.keyvalue.NotDoneException;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -37,6 +39,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -53,7 +56,11 @@ final class DescribedProgram implements Program, Closeable {
       Pattern.compile(
           "(leader|follower) (\\d{1,18})(?: (\\d{1,18}))?((?: [a-z-]+=\\S{1,128}){0,16})");
 
+  private static final String STATUS_SYNTAX =
+      "ok leader|follower TERM [COMMITTED] [applied=N [hash=WORD]] [last=N] [last-term=N] [snapshot=N]";
   private static final Pattern FIELD = Pattern.compile("([a-z-]+)=(\\S+)");
+  private static final List<String> INDEX_FIELDS =
+      List.of("last", "snapshot", "applied", "last-term");
 
   private final SystemFile file;
   private final Map<String, List<String>> settings;
@@ -68,6 +75,9 @@ final class DescribedProgram implements Program, Closeable {
 
   /// Reused for status requests, because many servers start a thread for each connection.
   private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
+
+  /// The first malformed reply of each node to `status`.
+  private final Map<NodeId, String> malformedStatuses = new ConcurrentSkipListMap<>();
 
   /// The nodes for which a removal has been requested, and no later addition has succeeded.
   private final Set<NodeId> removed = new ConcurrentSkipListSet<>();
@@ -228,10 +238,30 @@ final class DescribedProgram implements Program, Closeable {
   @Override
   public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
     try {
-      return status(send(node, ports, "status", STATUS_TIMEOUT));
+      String reply = send(node, ports, "status", STATUS_TIMEOUT);
+      Optional<NodeStatus> status = status(reply);
+      if (status.isEmpty()) {
+        malformedStatuses.putIfAbsent(node, LineConnection.truncate(reply));
+      }
+      return status;
     } catch (IOException _) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public List<String> malformedStatuses() {
+    return malformedStatuses.entrySet().stream()
+        .map(reply ->
+            "%s answered 'ok %s' to 'status', which does not match '%s'"
+                .formatted(reply.getKey(), reply.getValue(), STATUS_SYNTAX))
+        .toList();
+  }
+
+  @Override
+  public boolean writesEvents() {
+    return Stream.concat(file.start().stream(), file.environment().values().stream())
+        .anyMatch(template -> template.has("events"));
   }
 
   private String send(
@@ -259,7 +289,7 @@ final class DescribedProgram implements Program, Closeable {
     }
   }
 
-  /// Parses the reply to `status`. Unknown fields are ignored.
+  /// Parses the reply to `status`; empty if it is malformed. Unknown fields are ignored.
   static Optional<NodeStatus> status(String reply) {
     Matcher matcher = STATUS.matcher(reply);
     if (!matcher.matches()) {
@@ -270,7 +300,12 @@ final class DescribedProgram implements Program, Closeable {
         .matcher(matcher.group(4))
         .results()
         .forEach(each -> fields.put(each.group(1), each.group(2)));
-
+    if (INDEX_FIELDS.stream()
+            .map(fields::get)
+            .anyMatch(text -> text != null && !text.equals("-1") && index(text) < 0)
+        || (fields.containsKey("hash") && !fields.containsKey("applied"))) {
+      return Optional.empty();
+    }
     NodeStatus.Log log =
         new NodeStatus.Log(
             index(matcher.group(3)),
@@ -346,11 +381,13 @@ final class DescribedProgram implements Program, Closeable {
   }
 
   @Override
-  public void takeSnapshot(NodeId node, Function<String, Address> ports) {
+  public void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException {
     try {
       send(node, ports, "snapshot", STATUS_TIMEOUT);
+    } catch (NotDoneException | MalformedReplyException e) {
+      throw e;
     } catch (IOException _) {
-      // The node may be down, have nothing new to save, or still be saving it.
+      // The node may still be saving it.
     }
   }
 

@@ -81,7 +81,7 @@ record LineConnection(String server, Socket socket) implements Closeable {
     return new MalformedReplyException(server + " " + violation);
   }
 
-  private static String truncate(String text) {
+  static String truncate(String text) {
     return text.substring(0, Math.min(MAX_QUOTED_LENGTH, text.length())).replace('\n', ' ');
   }
 

@@ -108,9 +108,10 @@ final class SystemFileTest {
 
     assertThat(status.log()).isEqualTo(new NodeStatus.Log(17, 18, -1, 16, 2));
     assertThat(status.hash()).isPresent();
-    assertThat(DescribedProgram.status("leader 3 hash=9f").orElseThrow().hash())
+    assertThat(DescribedProgram.status("leader 3 hash=9f"))
         .as("a hash without its index")
         .isEmpty();
+    assertThat(DescribedProgram.status("leader 3 applied=abc")).isEmpty();
   }
 
   @Test
