@@ -92,12 +92,14 @@ public final class Trials {
               report.findings(),
               report.history(),
               Coverage.of(report.history(), RunEvents.of(report.history())));
-      isKept = isSample.test(trial) || report.conclusion().status() == Status.INVALID;
+      // A violation is kept first, because its folder may be requested as soon as it is passed on.
+      isKept = report.conclusion().status() == Status.INVALID;
       if (isKept) {
-        RunFolder older = kept.put(experiment, folder);
-        if (older != null) {
-          FileTrees.delete(older.path());
-        }
+        keep(experiment, folder);
+      }
+      if (isSample.test(trial) && !isKept) {
+        isKept = true;
+        keep(experiment, folder);
       }
       return trial;
     } finally {
@@ -105,6 +107,13 @@ public final class Trials {
       if (!isKept && !Files.exists(folder.threadDump())) {
         FileTrees.delete(folder.path());
       }
+    }
+  }
+
+  private void keep(Experiment experiment, RunFolder folder) throws IOException {
+    RunFolder older = kept.put(experiment, folder);
+    if (older != null) {
+      FileTrees.delete(older.path());
     }
   }
 

@@ -29,11 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /// A whole run in containers. Without an engine it is skipped, saying why, or fails with
 /// `-Dcontainers=required`.
 @Timeout(600)
+@ResourceLock("container engine")
 final class ContainerRunTest {
   @TempDir private Path folder;
 

@@ -30,9 +30,11 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Systems that are described in a file, with their nodes in containers.
 @Timeout(300)
+@ResourceLock("container engine")
 final class SystemFileInContainersTest {
 
   /// Like a vendor's image: an entry point that is not on the `PATH`, a user, and no shell.

@@ -1,6 +1,7 @@
 package dev.labrys.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.Client;
@@ -9,11 +10,13 @@ import dev.labrys.cluster.host.Await;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -94,6 +97,27 @@ final class ShrinkerTest {
         .contains("isolate")
         .doesNotContain("pause");
     assertThat(Trial.of(trials.folder(smallest)).violations()).isNotEmpty();
+  }
+
+  /// Otherwise a hunt would repeat the run for its report, and might not see the violation again.
+  @Test
+  void aRealRunIsKeptBeforeItsViolationIsPassedOn() throws IOException {
+    Trials trials = trials(1);
+    Experiment experiment = stale(Deployment.PROCESSES);
+    List<RunFolder> folders = new ArrayList<>();
+
+    Trial trial =
+        trials.perform(
+            experiment,
+            _ -> {
+              trials.stop();
+              assertThatCode(() -> folders.add(trials.folder(experiment)))
+                  .doesNotThrowAnyException();
+              return false;
+            });
+
+    assertThat(trial.violations()).isNotEmpty();
+    assertThat(folders).containsExactly(trials.folder(experiment));
   }
 
   @Test

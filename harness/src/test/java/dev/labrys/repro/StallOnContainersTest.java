@@ -13,11 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// The sleep stall in containers: once with each kind of stall, and with the cure that cures it.
 /// Without an engine it is skipped, saying why, or fails with `-Dcontainers=required`.
 @EnabledIfSystemProperty(named = "nightly", matches = "containers")
 @Timeout(600)
+@ResourceLock("container engine")
 final class StallOnContainersTest {
   @TempDir private Path folder;
 

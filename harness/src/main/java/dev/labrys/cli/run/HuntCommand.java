@@ -119,7 +119,8 @@ public final class HuntCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Max number of concurrent runs. More real clusters than CPUs run only while the CPUs are"
-              + " partly idle. Default: one per CPU in simulation; otherwise three, at most 8 in all.")
+              + " partly idle. Default: one per CPU in simulation; otherwise three, at most 8 in"
+              + " all.")
   private @Nullable Integer parallel;
 
   @Option(

@@ -1,6 +1,7 @@
 package dev.labrys.experiment.judge;
 
 import dev.labrys.experiment.events.Notes;
+import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.events.RunEvents.StatusSample;
 import dev.labrys.nemesis.FaultKind;
@@ -188,7 +189,7 @@ final class StatusCheck {
   /// @param node the node, or an empty string for any node
   private boolean isAffected(Set<FaultKind> kinds, String node, long fromNanos, long toNanos) {
     return events.faults().stream()
-        .filter(fault -> !fault.isMissed())
+        .filter(RecordedFault::wasStarted)
         .filter(fault -> fault.startNanos() <= toNanos && fault.healedNanos() >= fromNanos)
         .anyMatch(fault -> kinds.contains(fault.kind()) && (node.isEmpty() || fault.targets(node)));
   }

@@ -163,9 +163,9 @@ final class FaultSentences {
         recorded.activeNanos() == RunReport.NEVER ? recorded.startNanos() : recorded.activeNanos();
     sentences.add(new Sentence(recorded, false, startNanos, sentence(phrases.getFirst(), fault)));
     if (recorded.healingNanos() != RunReport.NEVER && !fault.isEvent()) {
-      sentences.add(
-          new Sentence(
-              recorded, true, recorded.healingNanos(), sentence(phrases.getLast(), fault)));
+      // Healing may have been requested while a slow injection was still in progress.
+      long nanos = recorded.healingNanos() < startNanos ? startNanos + 1 : recorded.healingNanos();
+      sentences.add(new Sentence(recorded, true, nanos, sentence(phrases.getLast(), fault)));
     }
   }
 

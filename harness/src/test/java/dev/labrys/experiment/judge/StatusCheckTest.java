@@ -124,6 +124,17 @@ final class StatusCheckTest {
   }
 
   @Test
+  void aRemovalThatTookEffectTooLateIsAnExcuse() {
+    follows(1, "n1", 7);
+    happened(2, Incident.Phase.BEGINS, "remove:target=n1");
+    follows(3, "n1", 1);
+    happened(4, Incident.Phase.MISSED, "remove:target=n1");
+    happened(5, Incident.Phase.HEALED, "remove:target=n1");
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
   void theCommitIndexMustNotDecrease() {
     tells(1, "n1", ObservedState.FOLLOWS, 2, 120);
     tells(2, "n1", ObservedState.FOLLOWS, 2, 80);

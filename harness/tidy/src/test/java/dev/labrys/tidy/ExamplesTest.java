@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Java that a document shows is part of a test, word for word: every ` ```java ` block stands, as
-/// a whole, in some file of a folder `example` among the tests.
+/// a whole, in some file of a folder `example` among the tests. Bug reports are exempt: they show
+/// programs for a fixed version of another library, which changes here cannot break.
 final class ExamplesTest {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
 
@@ -24,6 +25,7 @@ final class ExamplesTest {
             .toList();
 
     return Checkout.files(".md").stream()
+        .filter(document -> !Checkout.name(document).startsWith("docs/findings/"))
         .map(document ->
             DynamicTest.dynamicTest(
                 Checkout.name(document),

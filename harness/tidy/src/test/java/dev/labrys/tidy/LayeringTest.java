@@ -110,7 +110,8 @@ final class LayeringTest {
                   "raft.mutant",
                   "nemesis",
                   "experiment",
-                  "report"),
+                  "report",
+                  "com.sun.management"),
               may(
                   "suite",
                   "history",

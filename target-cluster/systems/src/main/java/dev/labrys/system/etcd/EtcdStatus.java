@@ -14,11 +14,12 @@ record EtcdStatus(String member, NodeStatus status) {
 
   private static final int HEXADECIMAL = 16;
 
-  /// Parses the response of `/debug/vars`. Returns empty if Raft has not started yet.
+  /// Parses the response of `/debug/vars`. Returns empty if Raft has not started yet, or has
+  /// stopped, in which case all fields are zero.
   static Optional<EtcdStatus> of(JsonNode json) {
     JsonNode raft = json.path("raft.status");
     String id = raft.path("id").asText();
-    if (id.isEmpty()) {
+    if (id.isEmpty() || id.equals("0")) {
       return Optional.empty();
     }
     boolean isLeader = raft.path("raftState").asText().equals("StateLeader");

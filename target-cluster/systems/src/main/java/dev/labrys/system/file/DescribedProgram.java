@@ -57,7 +57,8 @@ final class DescribedProgram implements Program, Closeable {
           "(leader|follower) (\\d{1,18})(?: (\\d{1,18}))?((?: [a-z-]+=\\S{1,128}){0,16})");
 
   private static final String STATUS_SYNTAX =
-      "ok leader|follower TERM [COMMITTED] [applied=N [hash=WORD]] [last=N] [last-term=N] [snapshot=N]";
+      "ok leader|follower TERM [COMMITTED] [applied=N [hash=WORD]] [last=N] [last-term=N]"
+          + " [snapshot=N]";
   private static final Pattern FIELD = Pattern.compile("([a-z-]+)=(\\S+)");
   private static final List<String> INDEX_FIELDS =
       List.of("last", "snapshot", "applied", "last-term");
