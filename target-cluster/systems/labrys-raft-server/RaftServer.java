@@ -242,7 +242,7 @@ final class RaftServer implements NodeObserver {
       case ClientOutcome.Answered(StepResult.Found(Datum.Text value)) -> "ok " + value.text();
       case ClientOutcome.Answered(StepResult.Bool(boolean isSet)) -> "ok " + isSet;
       case ClientOutcome.Answered _ -> "ok -";
-      case ClientOutcome.Refused(String reason) -> "fail " + reason;
+      case ClientOutcome.Refused(String reason) -> "fail not-leader: " + reason;
       case ClientOutcome.Unknown(String reason) -> "unknown " + reason;
     };
   }

@@ -60,7 +60,8 @@ vary:
   check-quorum: [true, false]
   no-op: [true, true, true, false]
   snapshot-entries: [0, 5, 20, 200]
-  batch-entries: [1, 20, 1000]
+  # With single entries, a slow machine can't keep up with the clients.
+  batch-entries: [4, 20, 1000]
   pipeline: [1, 8, 64]
 tolerates:
   - damaged-files

@@ -82,10 +82,15 @@ final class LoadDeadline {
     return Math.max(plannedNanos, quietStartNanos + quietNanos);
   }
 
+  /// Returns the time of the last successful write, or the start of the quiet period if later.
+  synchronized long servedUntilNanos() {
+    return Math.max(quietStartNanos, lastChange == UNSET ? lastSuccess : lastChange);
+  }
+
   /// Returns the current estimate of the end time. An outage in progress extends it, because an
   /// outage that follows the first success may still be permanent.
   synchronized long latestNanos() {
-    long servedUntil = Math.max(quietStartNanos, lastChange == UNSET ? lastSuccess : lastChange);
+    long servedUntil = servedUntilNanos();
     long earliest = earliestNanos();
     return servedUntil > quietStartNanos
             && earliest - servedUntil < AvailabilityAnalysis.OUTAGE_NANOS

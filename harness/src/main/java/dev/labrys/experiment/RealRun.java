@@ -228,7 +228,9 @@ final class RealRun {
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ =
               new NodeEvents(context, folder, recorder, started.program().writesEvents());
-          HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
+          HostMonitor _ =
+              new HostMonitor(
+                  started.cluster(), folder.history(), recorder, origin, context.stalls()::add)) {
         RunPhases course =
             new RunPhases(
                 context,

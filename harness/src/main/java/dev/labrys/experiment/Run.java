@@ -100,6 +100,12 @@ public final class Run {
     return context.progress();
   }
 
+  /// Returns whether the cluster has not recovered, and the run is waiting for the host to stop
+  /// stalling. Thread-safe.
+  public boolean isConfirmingOutage() {
+    return context.isConfirmingOutage();
+  }
+
   /// Stops the run early: pending operations complete, faults are healed, and the run is judged. A
   /// real run is interrupted if this takes more than two seconds. Thread-safe.
   public void stop() {

@@ -1,8 +1,11 @@
 package dev.labrys.experiment;
 
+import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.workload.Workload;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// The shared state of a run: its experiment, its progress, and whether it should stop early.
 public final class RunContext {
@@ -10,6 +13,8 @@ public final class RunContext {
   private final Workload workload;
   private final Progress progress = new Progress();
   private final Optional<ManualRun> manual;
+  private final Queue<Notes.Note.Stalled> stalls = new ConcurrentLinkedQueue<>();
+  private volatile boolean isConfirmingOutage;
   private volatile boolean isStopped;
   private volatile boolean isCancelled;
   private volatile boolean isViolated;
@@ -40,6 +45,19 @@ public final class RunContext {
 
   Progress progress() {
     return progress;
+  }
+
+  /// Returns the host stalls so far. Thread-safe.
+  Queue<Notes.Note.Stalled> stalls() {
+    return stalls;
+  }
+
+  boolean isConfirmingOutage() {
+    return isConfirmingOutage;
+  }
+
+  void setConfirmingOutage(boolean isConfirming) {
+    isConfirmingOutage = isConfirming;
   }
 
   /// Requests the run to stop. Thread-safe.

@@ -8,6 +8,8 @@ import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.experiment.events.Notes;
+import dev.labrys.experiment.host.HostMonitor;
+import dev.labrys.experiment.judge.HostStalls;
 import dev.labrys.experiment.judge.OperationEffects;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
@@ -23,6 +25,7 @@ import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +51,11 @@ final class RunPhases implements ClientPool.Listener {
 
   private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
+  /// The longest extension of the load by [#confirmOutage]. It outlasts a hunt's other runs.
+  private static final long MAX_CONFIRMATION_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private static final long CONFIRMATION_STEP_NANOS = Duration.ofMillis(250).toNanos();
+
   private final RunContext context;
   private final Cluster cluster;
   private final List<NodeId> nodes;
@@ -62,6 +70,7 @@ final class RunPhases implements ClientPool.Listener {
   private final ClusterMonitor monitor;
   private volatile boolean isPlanFinished;
   private volatile boolean isQuiet;
+  private volatile long quietStartNanos;
 
   /// Advances time by sleeping or by simulation.
   @FunctionalInterface
@@ -215,6 +224,7 @@ final class RunPhases implements ClientPool.Listener {
     await(() -> shouldStop.getAsBoolean() || isQuiet);
     await(() ->
         shouldStop.getAsBoolean() || timeline.nowNanos() >= end.latestNanos() || mayEndEarly());
+    confirmOutage(shouldStop);
     if (context.isStopped()) {
       progress.step("stopping early");
       if (context.isViolated()) {
@@ -227,6 +237,32 @@ final class RunPhases implements ClientPool.Listener {
     heal();
     clients.stop();
     finish(load);
+  }
+
+  /// Continues the load while the cluster has not recovered, but host stalls would excuse that.
+  /// Otherwise no liveness bug could be reported on a busy machine.
+  private void confirmOutage(BooleanSupplier shouldStop) throws InterruptedException {
+    long limitNanos = timeline.nowNanos() + MAX_CONFIRMATION_NANOS;
+    while (!shouldStop.getAsBoolean()
+        && timeline.nowNanos() < limitNanos
+        && hasUnconfirmedOutage()) {
+      context.setConfirmingOutage(true);
+      clock.advance(CONFIRMATION_STEP_NANOS);
+    }
+    context.setConfirmingOutage(false);
+  }
+
+  private boolean hasUnconfirmedOutage() {
+    long now = timeline.nowNanos();
+    long boundNanos = experiment.nemesis().recovery().toNanos();
+    boolean isUnavailable = now - end.servedUntilNanos() > boundNanos;
+    return !context.stalls().isEmpty()
+        && (isUnavailable || monitor.livenessViolation().isPresent())
+        && !HostStalls.of(List.copyOf(context.stalls()))
+            .hasStallFreeInterval(
+                boundNanos,
+                isUnavailable ? end.servedUntilNanos() : quietStartNanos,
+                now - HostMonitor.INTERVAL_NANOS);
   }
 
   private boolean mayEndEarly() {
@@ -251,7 +287,8 @@ final class RunPhases implements ClientPool.Listener {
     if (!isQuiet) {
       Notes.began(recorder, Notes.Phase.QUIET);
       monitor.startQuietPeriod();
-      end.startQuietPeriod(timeline.nowNanos());
+      quietStartNanos = timeline.nowNanos();
+      end.startQuietPeriod(quietStartNanos);
       isQuiet = true;
     }
   }

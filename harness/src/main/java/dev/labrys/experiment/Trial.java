@@ -3,7 +3,6 @@ package dev.labrys.experiment;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.experiment.events.Coverage;
-import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.judge.Findings;
 import dev.labrys.experiment.judge.RunChecker;
@@ -21,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -54,13 +52,6 @@ public record Trial(
   /// Returns this run's violation with the given identity, if it has one.
   public Optional<Violation> violation(Violation.Id id) {
     return violations().stream().filter(violation -> violation.id().equals(id)).findFirst();
-  }
-
-  /// Returns whether the run was inconclusive, and the host stalled for at least a second in total.
-  public boolean isStarved() {
-    return conclusion.status() == Status.INCONCLUSIVE
-        && RunEvents.of(history).stalls().stream().mapToLong(Notes.Note.Stalled::nanos).sum()
-            >= TimeUnit.SECONDS.toNanos(1);
   }
 
   /// Returns how the adapter of a simulated system failed, if it did.

@@ -27,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,7 @@ public final class Hunt {
 
   private static final Duration CPU_LOAD_PERIOD = Duration.ofSeconds(2);
 
-  /// How long no run is repeated after one was starved even on its own.
-  private static final long BUSY_MACHINE_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
   private final Swarm swarm;
   private final Trials trials;
@@ -59,7 +59,7 @@ public final class Hunt {
   private final List<String> problems = new ArrayList<>();
 
   /// Workers hold the read lock during a run, so that the write lock pauses the hunt.
-  private final ReentrantReadWriteLock pause = new ReentrantReadWriteLock(true);
+  private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
 
   /// Is held while a worker waits for idle processors, so that runs are added one at a time.
   private final Lock admission = new ReentrantLock();
@@ -69,7 +69,6 @@ public final class Hunt {
 
   private final Map<InconclusiveGroup.Id, InconclusiveGroup> inconclusiveGroups =
       new LinkedHashMap<>();
-  private volatile long nextRepeatNanos = System.nanoTime();
   private int consecutiveFailures;
   private long operations;
   private Coverage coverage = Coverage.NONE;
@@ -176,8 +175,7 @@ public final class Hunt {
       boolean isSpare =
           swarm.cluster().deployment() != Deployment.SIMULATION
               && number >= Runtime.getRuntime().availableProcessors();
-      threads.add(
-          Thread.ofPlatform().name("hunt-" + number).start(() -> work(parallel > 1, isSpare)));
+      threads.add(Thread.ofPlatform().name("hunt-" + number).start(() -> work(isSpare)));
     }
     try {
       while (threads.stream().anyMatch(Thread::isAlive) || !unreported.isEmpty()) {
@@ -220,22 +218,18 @@ public final class Hunt {
         || consecutiveFailures >= MAX_PROBLEMS;
   }
 
-  /// Executes runs until the hunt is over. A run without a verdict on an overloaded machine may
-  /// hide a liveness bug, so it is repeated while no other is in progress.
+  /// Executes runs until the hunt is over. None starts while another is confirming an outage, so
+  /// that the hunt's own load can't hide a liveness bug.
   ///
   /// @param isSpare whether each run must wait for idle processors
-  private void work(boolean isConcurrent, boolean isSpare) {
+  private void work(boolean isSpare) {
     while (!isOver() && (!isSpare || awaitIdleProcessors())) {
+      Await.untilUninterruptibly(MAX_WAIT, () -> isOver() || !trials.isConfirmingOutage());
       long number = next.incrementAndGet();
       if (number > maxRuns) {
         return;
       }
-      if (perform(number, pause.readLock()).filter(Trial::isStarved).isPresent()
-          && isConcurrent
-          && mayRepeat()
-          && perform(number, pause.writeLock()).filter(Trial::isStarved).isPresent()) {
-        nextRepeatNanos = System.nanoTime() + BUSY_MACHINE_NANOS;
-      }
+      perform(number);
     }
   }
 
@@ -250,36 +244,27 @@ public final class Hunt {
         if (Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> isOver() || next.get() >= maxRuns)) {
           return false;
         }
-      } while (system.getCpuLoad() >= MAX_CPU_LOAD
-          || pause.isWriteLocked()
-          || pause.hasQueuedThreads());
+      } while (system.getCpuLoad() >= MAX_CPU_LOAD || trials.isConfirmingOutage());
       return true;
     } finally {
       admission.unlock();
     }
   }
 
-  private boolean mayRepeat() {
-    return System.nanoTime() - nextRepeatNanos >= 0;
-  }
-
-  /// Executes a run while holding `lock`. Returns empty if it failed or the hunt is over.
-  private Optional<Trial> perform(long number, Lock lock) {
-    lock.lock();
+  private void perform(long number) {
+    pause.readLock().lock();
     try {
-      if (isOver()) {
-        return Optional.empty();
+      if (!isOver()) {
+        Experiment experiment = experiment(number);
+        Trial _ = trials.perform(experiment, trial -> add(number, experiment, trial));
       }
-      Experiment experiment = experiment(number);
-      return Optional.of(trials.perform(experiment, trial -> add(number, experiment, trial)));
     } catch (IOException e) {
       addFailure(e);
     } catch (RuntimeException | Error e) {
       add(number, e);
     } finally {
-      lock.unlock();
+      pause.readLock().unlock();
     }
-    return Optional.empty();
   }
 
   /// Returns the run with the given number.

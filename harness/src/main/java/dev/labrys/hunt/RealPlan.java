@@ -132,6 +132,16 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
         faults.permanentFaults(allowsPermanentFault && !damagesFile, phases));
   }
 
+  /// Returns `plan`, after which the leader is killed and stays down, if the cluster allows that.
+  Plan losingLeader(Plan plan) {
+    Fault kill = fault(KILL, "leader");
+    return faults.isPossible(kill) && plan.faults().stream().noneMatch(Fault::changesMembers)
+        ? new Plan(
+            plan.steps(),
+            new Plan.Ending(plan.ending().atNanos(), List.of(kill), Plan.Ending.UNTIL_RECOVERED))
+        : plan;
+  }
+
   /// A permanent fault may depose one leader after another, with service in between.
   private Plan plan(List<Step> steps, double elections, List<Fault> permanent) {
     return new Plan(

@@ -55,6 +55,10 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   /// have no other faults, because a node that joins must reach the others.
   private static final int REJOIN_PERCENT = 15;
 
+  /// The percentage of the other runs on a real cluster whose leader is killed and stays down.
+  /// Restarting it could hide that the others can't elect a leader by themselves.
+  private static final int LOST_LEADER_PERCENT = 35;
+
   /// The length of a classic scenario, in election timeouts.
   private static final double CLASSIC_ELECTIONS = 12;
 
@@ -71,7 +75,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   /// The same limit for a child process, where each step costs a round trip.
   private static final int MAX_CHILD_WORK = 1_000;
 
-  private static final int MAX_PHASES = 4;
+  private static final int MAX_PHASES = 2;
   private static final int MAX_ATTEMPTS = 100;
 
   /// The recovery bound and its minimum for slow systems, in election timeouts.
@@ -147,9 +151,15 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
             && new Draw(root.stream("idle"), 0).chance(IDLE_PERCENT);
     boolean allowsPermanentFault =
         !isIdle && tolerances.contains(Tolerance.PARTIAL_PARTITIONS) && draw.chance(50);
+    boolean losesLeader =
+        isReal
+            && !isIdle
+            && !allowsPermanentFault
+            && drawn.nodes() > 2
+            && draw.chance(LOST_LEADER_PERCENT);
     if (isIdle) {
       timing = timing.idle(draw);
-    } else if (allowsPermanentFault) {
+    } else if (allowsPermanentFault || losesLeader) {
       timing = timing.withFailedNodes((drawn.nodes() - 1) / 2);
     }
     Capabilities allowed = capabilities(tolerances);
@@ -173,13 +183,14 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
               && drawn.nodes() > 2
               && draw.chance(DAMAGE_PERCENT);
       plan = real.phases(timing.phases, timing.elections, allowsPermanentFault, damagesFile);
+      plan = losesLeader && !damagesFile ? real.losingLeader(plan) : plan;
     } else {
       Draw admin = new Draw(root.stream("admin"), draw.electionNanos());
       plan = real.faults().withFailover(timing.elections, allowsPermanentFault, admin);
     }
     // The node that a client is pinned to must not fail permanently.
     Optional<Client.Routing> routing =
-        Optional.of(Client.Routing.LEADER).filter(_ -> allowsPermanentFault);
+        Optional.of(Client.Routing.LEADER).filter(_ -> allowsPermanentFault || losesLeader);
     return experiment(
         seed, drawn, plan, timing, load(draw, drawn.nodes(), total(timing, plan), timing, routing));
   }
@@ -294,7 +305,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     }
     return cluster.deployment() == Deployment.SIMULATION
         ? (int) draw.any(3, 3, 3, 5, 5, 5, 4, 4, 2, 7, 1)
-        : (int) draw.any(3, 3, 3, 5);
+        : (int) draw.any(3, 3, 3, 3, 4, 5);
   }
 
   private ClusterPlan cluster(Draw draw) {

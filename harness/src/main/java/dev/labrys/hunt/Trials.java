@@ -180,6 +180,11 @@ public final class Trials {
     kept.values().retainAll(folders);
   }
 
+  /// Returns whether a run needs a quiet machine; see [Run#isConfirmingOutage].
+  boolean isConfirmingOutage() {
+    return activeRuns.stream().anyMatch(Run::isConfirmingOutage);
+  }
+
   /// Stops the real runs that are in progress. This method is thread-safe.
   void stopActiveRuns() {
     activeRuns.forEach(Run::stop);

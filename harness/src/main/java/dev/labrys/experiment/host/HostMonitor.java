@@ -7,13 +7,16 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Records the stalls of this machine, until it is closed.
 public final class HostMonitor implements AutoCloseable {
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /// The interval between measurements, and thus the delay with which stalls are recorded.
+  public static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /// The shortest stall that is recorded.
   private static final long MIN_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -22,6 +25,7 @@ public final class HostMonitor implements AutoCloseable {
   private final Path history;
   private final Recorder recorder;
   private final long originNanos;
+  private final Consumer<Notes.Note.Stalled> listener;
   private final StallWatch host = StallWatch.start();
   private final CpuWait wait = new CpuWait();
   private final Thread thread;
@@ -32,7 +36,14 @@ public final class HostMonitor implements AutoCloseable {
   ///
   /// @param history the file that `recorder` writes
   /// @param originNanos the value of [System#nanoTime] at the start of the run
-  public HostMonitor(Cluster cluster, Path history, Recorder recorder, long originNanos) {
+  /// @param listener receives each stall that is recorded
+  public HostMonitor(
+      Cluster cluster,
+      Path history,
+      Recorder recorder,
+      long originNanos,
+      Consumer<Notes.Note.Stalled> listener) {
+    this.listener = listener;
     this.cluster = cluster;
     this.history = history;
     this.recorder = recorder;
@@ -75,15 +86,19 @@ public final class HostMonitor implements AutoCloseable {
   }
 
   private void record(HostStall stall) {
-    record(recorder, stall.startNanos() - originNanos, stall.nanos(), stall.cause());
+    record(recorder, stall.startNanos() - originNanos, stall.nanos(), stall.cause())
+        .ifPresent(listener);
   }
 
-  /// Records a delay of `nanos`, unless it is too short.
-  public static void record(Recorder recorder, long fromNanos, long nanos, StallCause cause) {
-    if (nanos >= MIN_STALL_NANOS) {
-      Notes.stalled(
-          recorder, new Notes.Note.Stalled(Math.max(0, fromNanos), nanos, cause.meaning()));
+  /// Records and returns a delay of `nanos`, unless it is too short.
+  public static Optional<Notes.Note.Stalled> record(
+      Recorder recorder, long fromNanos, long nanos, StallCause cause) {
+    if (nanos < MIN_STALL_NANOS) {
+      return Optional.empty();
     }
+    var stall = new Notes.Note.Stalled(Math.max(0, fromNanos), nanos, cause.meaning());
+    Notes.stalled(recorder, stall);
+    return Optional.of(stall);
   }
 
   /// Stops, and records the last measurements.

@@ -11,12 +11,12 @@ import java.util.stream.LongStream;
 /// The time lost to host stalls, during which runnable threads were not scheduled.
 ///
 /// @param sums the cumulative lost time at the start and the end of each stall
-record HostStalls(NavigableMap<Long, Long> sums) {
+public record HostStalls(NavigableMap<Long, Long> sums) {
   /// An interval counts as stall-free if at most 1/`TOLERANCE` of it was lost.
   private static final int TOLERANCE = 10;
 
   /// Sums up `stalls`, which may overlap.
-  static HostStalls of(List<Notes.Note.Stalled> stalls) {
+  public static HostStalls of(List<Notes.Note.Stalled> stalls) {
     NavigableMap<Long, Long> sums = new TreeMap<>();
     long sum = 0;
     long last = Long.MIN_VALUE;
@@ -51,7 +51,7 @@ record HostStalls(NavigableMap<Long, Long> sums) {
 
   /// Returns whether there is a nearly stall-free interval of length `nanos` between `from` and
   /// `to`.
-  boolean hasStallFreeInterval(long nanos, long from, long to) {
+  public boolean hasStallFreeInterval(long nanos, long from, long to) {
     long last = to - nanos;
     // It suffices to try the earliest and latest start times and the end of each stall.
     return last >= from

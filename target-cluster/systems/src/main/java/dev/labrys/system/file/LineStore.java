@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// With own-node routing, each request goes to the client's own node, and moves to the next only
 /// after `fail not-leader`. With leader routing, the client stays with the last node that served
-/// it, and also moves on after a failed connection or an unknown outcome.
+/// it, and also moves on after any other failure or an unknown outcome.
 final class LineStore implements KeyValueStore {
   private static final String NO_VALUE = "-";
 
@@ -71,10 +71,13 @@ final class LineStore implements KeyValueStore {
       try {
         return sendToNode(request, deadline);
       } catch (NotDoneException e) {
-        if (!isRetryable(e) || shouldStop(attempts, deadline)) {
+        boolean isFinal = !isRetryable(e) || shouldStop(attempts, deadline);
+        if (!isFinal || routing == Client.Routing.LEADER) {
+          switchTo((node + 1) % nodes.size());
+        }
+        if (isFinal) {
           throw e;
         }
-        switchTo((node + 1) % nodes.size());
       } catch (IOException e) {
         if (routing == Client.Routing.LEADER) {
           switchTo((node + 1) % nodes.size());
