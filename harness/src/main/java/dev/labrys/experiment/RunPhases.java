@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
+import dev.labrys.experiment.events.LivenessVerdict;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.host.HostMonitor;
 import dev.labrys.experiment.judge.HostStalls;
@@ -257,12 +258,22 @@ final class RunPhases implements ClientPool.Listener {
     long boundNanos = experiment.nemesis().recovery().toNanos();
     boolean isUnavailable = now - end.servedUntilNanos() > boundNanos;
     return !context.stalls().isEmpty()
-        && (isUnavailable || monitor.livenessViolation().isPresent())
+        && (isUnavailable || hasStuckReplica())
         && !HostStalls.of(List.copyOf(context.stalls()))
             .hasStallFreeInterval(
                 boundNanos,
                 isUnavailable ? end.servedUntilNanos() : quietStartNanos,
                 now - HostMonitor.INTERVAL_NANOS);
+  }
+
+  /// Returns whether a node does not catch up, although no permanent fault explains that.
+  private boolean hasStuckReplica() {
+    return monitor
+            .livenessViolation()
+            .filter(LivenessVerdict.Violated::isReplicationFailure)
+            .isPresent()
+        && !(experiment.nemesis().faults() instanceof Faults.Planned(Plan plan)
+            && !plan.ending().stays().isEmpty());
   }
 
   private boolean mayEndEarly() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
@@ -178,7 +179,7 @@ final class SwarmTest {
   }
 
   private static List<Experiment> runs(Swarm swarm) {
-    return LongStream.range(0, 100).mapToObj(swarm::draw).toList();
+    return LongStream.range(0, 400).mapToObj(swarm::draw).toList();
   }
 
   @Test
@@ -207,6 +208,15 @@ final class SwarmTest {
         .isNotEmpty()
         .allMatch(run -> run.cluster().settings().contains("pre-vote=true"));
     assertThat(swarm.exclusions()).isEmpty();
+  }
+
+  @Test
+  void everySystemMustRecoverFromALeaderThatStaysDown(@TempDir Path folder) throws IOException {
+    assertThat(runs(swarm(folder, "")))
+        .filteredOn(run -> run.nemesis().faults().fileText().orElseThrow().contains("stays:"))
+        .isNotEmpty()
+        .allMatch(
+            run -> run.load().routing() == Client.Routing.LEADER && run.cluster().nodes() > 2);
   }
 
   @Test

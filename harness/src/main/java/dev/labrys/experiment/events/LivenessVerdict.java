@@ -15,6 +15,12 @@ public sealed interface LivenessVerdict {
   ///
   /// @param reason a description of the observations
   record Violated(LivenessFailure failure, String reason) implements LivenessVerdict {
+    /// Returns whether there is a stable leader, and yet a node does not catch up.
+    public boolean isReplicationFailure() {
+      return failure == LivenessFailure.COMMIT_WITHOUT_APPLY
+          || failure == LivenessFailure.LEADER_WITHOUT_COMMIT;
+    }
+
     public String describe() {
       return failure + ": " + reason;
     }

@@ -2,7 +2,6 @@ package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.experiment.events.LivenessFailure;
 import dev.labrys.experiment.events.LivenessVerdict;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RecordedFault;
@@ -108,7 +107,7 @@ public final class Findings {
         events.faults().stream()
             .noneMatch(fault -> !fault.isMissed() && fault.healedNanos() > quiet);
     return events.stuck().stream()
-        .filter(Findings::isReplicationFailure)
+        .filter(LivenessVerdict.Violated::isReplicationFailure)
         .filter(_ ->
             isHealed && HostStalls.of(events.stalls()).hasStallFreeInterval(recovery, quiet, end))
         .findFirst()
@@ -121,7 +120,7 @@ public final class Findings {
     long recovery = experiment.nemesis().recovery().toNanos();
     HostStalls lost = HostStalls.of(events.stalls());
     return events.stuckIdle().stream()
-        .filter(idle -> isReplicationFailure(idle.why()))
+        .filter(idle -> idle.why().isReplicationFailure())
         .filter(idle -> lost.hasStallFreeInterval(recovery, idle.fromNanos(), idle.toNanos()))
         .findFirst()
         .map(idle ->
@@ -135,11 +134,6 @@ public final class Findings {
     return new RunReport.Finding.Violated(
         "replicas",
         new Violation("replicas", Violation.Kind.STUCK_REPLICA, List.of(), nanos, evidence));
-  }
-
-  private static boolean isReplicationFailure(LivenessVerdict.Violated why) {
-    return why.failure() == LivenessFailure.COMMIT_WITHOUT_APPLY
-        || why.failure() == LivenessFailure.LEADER_WITHOUT_COMMIT;
   }
 
   /// Returns the time at which the final reads began, or [RunReport#NEVER].
