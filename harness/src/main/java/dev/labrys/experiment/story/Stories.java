@@ -215,7 +215,7 @@ public final class Stories {
             ? "is pending"
             : switch (operation.outcome()) {
               case Outcome.Ok(Value output) ->
-                  output.isNil() && !operation.function().equals("read")
+                  output.isNil() && !Set.of("read", "get").contains(operation.function())
                       ? "succeeds"
                       : "returns " + output.brief();
               case Outcome.Failed _ -> "fails";
