@@ -56,6 +56,10 @@ final class LoadDeadline {
     quietStartNanos = nanos;
   }
 
+  synchronized long quietStartNanos() {
+    return quietStartNanos;
+  }
+
   synchronized void completed(Action action, long nanos, Reply reply) {
     successesByModel.merge(
         action.model(), reply.outcome() instanceof Outcome.Ok ? 1 : 0, Integer::sum);

@@ -52,7 +52,7 @@ final class RunPhases implements ClientPool.Listener {
 
   private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
-  /// The longest extension of the load by [#confirmOutage]. It outlasts a hunt's other runs.
+  /// The longest extension of the load by [#confirmOutage].
   private static final long MAX_CONFIRMATION_NANOS = Duration.ofMinutes(1).toNanos();
 
   private static final long CONFIRMATION_STEP_NANOS = Duration.ofMillis(250).toNanos();
@@ -71,7 +71,6 @@ final class RunPhases implements ClientPool.Listener {
   private final ClusterMonitor monitor;
   private volatile boolean isPlanFinished;
   private volatile boolean isQuiet;
-  private volatile long quietStartNanos;
 
   /// Advances time by sleeping or by simulation.
   @FunctionalInterface
@@ -262,7 +261,7 @@ final class RunPhases implements ClientPool.Listener {
         && !HostStalls.of(List.copyOf(context.stalls()))
             .hasStallFreeInterval(
                 boundNanos,
-                isUnavailable ? end.servedUntilNanos() : quietStartNanos,
+                isUnavailable ? end.servedUntilNanos() : end.quietStartNanos(),
                 now - HostMonitor.INTERVAL_NANOS);
   }
 
@@ -298,8 +297,7 @@ final class RunPhases implements ClientPool.Listener {
     if (!isQuiet) {
       Notes.began(recorder, Notes.Phase.QUIET);
       monitor.startQuietPeriod();
-      quietStartNanos = timeline.nowNanos();
-      end.startQuietPeriod(quietStartNanos);
+      end.startQuietPeriod(timeline.nowNanos());
       isQuiet = true;
     }
   }

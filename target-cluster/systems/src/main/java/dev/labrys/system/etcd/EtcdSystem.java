@@ -89,8 +89,7 @@ public final class EtcdSystem implements SystemUnderTest {
                 VariedSetting.of("pre-vote", "true", "false"),
                 VariedSetting.of("snapshot-count", "100", "100000")));
     // The two timeouts depend on each other, so setting one disables both. Some runs keep the
-    // default
-    // election timeout, because retries have fixed intervals and never happen within a shorter one.
+    // default election timeout, because retries have fixed intervals that exceed a shorter one.
     List<VariedSetting> timeouts =
         List.of(
             VariedSetting.of("heartbeat-interval", "50"),
