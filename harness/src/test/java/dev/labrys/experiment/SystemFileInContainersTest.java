@@ -3,6 +3,7 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Deployment;
@@ -62,6 +63,13 @@ final class SystemFileInContainersTest {
       other: "{id}=http://{dial}"
       addresses: common
       adapter: python3 {here}/adapter.py {listen-port} {node}
+      election-timeout: 1s
+      """;
+
+  private static final String LOCAL_SYSTEM =
+      """
+      name: local
+      start: python3 {here}/node.py {client-host} {client-port}
       election-timeout: 1s
       """;
 
@@ -164,16 +172,10 @@ final class SystemFileInContainersTest {
         server = socket.create_server((sys.argv[1], int(sys.argv[2])))
         time.sleep(300)
         """);
-    String system =
-        """
-        name: local
-        start: python3 {here}/node.py {client-host} {client-port}
-        election-timeout: 1s
-        """;
     RunFolder run = RunFolder.create(folder.resolve("runs"), "local", Instant.now());
 
     try (StartedCluster started =
-        StartedCluster.open(plan(system, 1), run, folder.resolve("registry"))) {
+        StartedCluster.open(plan(LOCAL_SYSTEM, 1), run, folder.resolve("registry"))) {
       Cluster cluster = started.cluster();
       NodeId node = cluster.nodes().getFirst();
       cluster.act(NodeAction.STOP, node);
@@ -184,6 +186,43 @@ final class SystemFileInContainersTest {
       assertThat(data.orElseThrow().resolve("starts"))
           .as("the data survives, the script is read-only, runs are hidden, and a start waits")
           .hasContent("n1 False ['node.py', 'system.yaml']\n".repeat(2));
+    }
+  }
+
+  @Test
+  void aPowerLossDiscardsExactlyTheUnsyncedWrites() throws IOException {
+    ContainerRunTest.engine();
+    Files.writeString(
+        folder.resolve("node.py"),
+        """
+        import os, socket, sys, time
+        with open("log", "a", buffering=1) as log:
+            print("synced", file=log)
+            os.fsync(log.fileno())
+            print("unsynced", file=log)
+        server = socket.create_server((sys.argv[1], int(sys.argv[2])))
+        time.sleep(300)
+        """);
+    Experiment.ClusterPlan plan = plan(LOCAL_SYSTEM, 1);
+    Assumptions.assumeTrue(Run.capabilities(plan).has(Capability.LOSE_UNSYNCED_WRITES));
+    Experiment experiment =
+        Experiment.builder(plan)
+            .nemesis(
+                new Experiment.NemesisPlan(
+                    Faults.parse("1s..2s power-loss:target=n1", Duration.ZERO),
+                    Duration.ofSeconds(5)))
+            .build();
+    RunFolder run = RunFolder.create(folder.resolve("runs"), "local", Instant.now());
+
+    try (StartedCluster started =
+        StartedCluster.open(experiment, run, folder.resolve("registry"))) {
+      Cluster cluster = started.cluster();
+      NodeId node = cluster.nodes().getFirst();
+      cluster.act(NodeAction.CUT_POWER, node);
+      cluster.act(NodeAction.START, node);
+
+      assertThat(cluster.data(node).orElseThrow().resolve("log"))
+          .hasContent("synced\nsynced\nunsynced\n");
     }
   }
 

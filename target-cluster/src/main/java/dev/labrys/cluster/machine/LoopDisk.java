@@ -208,6 +208,9 @@ final class LoopDisk {
 
   /// Waits until the shut-down file system is released. Otherwise mounting would reuse it.
   private void awaitUnused() throws IOException {
+    // Newer mount namespaces have a copy of the mount, which removing the mount point detaches.
+    Files.delete(folder);
+    Files.createDirectory(folder);
     if (!Await.untilUninterruptibly(TIMEOUT, () -> DiskDevice.of(image).isEmpty())) {
       throw new IOException(
           "the disk %s that lost power is still in use: `losetup -j %s` names its device"

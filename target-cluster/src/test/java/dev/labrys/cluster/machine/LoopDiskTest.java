@@ -114,37 +114,23 @@ final class LoopDiskTest {
     assertThat(disk.folder().resolve("never")).doesNotExist();
   }
 
-  /// As containers do for a moment while they are made.
+  /// Containers and `ip netns exec` copy all mounts.
   @Test
-  void powerComesBackOnlyWhenNobodyHoldsTheDeadDisk() throws IOException {
+  void aPowerLossSucceedsWhileAnotherMountNamespaceHasTheDisk() throws IOException {
+    Files.writeString(disk.folder().resolve("unsynced"), "x");
     Process holder =
         new ProcessBuilder("unshare", "--mount", "--propagation", "private", "sh", "-c", HOLD)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
-    CompletableFuture<Void> lost;
     try {
       assertThat(holder.inputReader().readLine()).isEqualTo("HOLDS");
-      lost = CompletableFuture.runAsync(this::losePower);
-      while (disk.isMounted()) {
-        Thread.onSpinWait();
-      }
-      for (int looks = 0; looks < MAX_LOOKS; looks++) {
-        assertThat(disk.isMounted()).isFalse();
-      }
+      disk.losePower();
     } finally {
       holder.destroyForcibly().onExit().join();
     }
-    lost.orTimeout(60, TimeUnit.SECONDS).join();
 
+    assertThat(disk.folder().resolve("unsynced")).doesNotExist();
     assertThat(Files.writeString(disk.folder().resolve("again"), "x")).hasContent("x");
-  }
-
-  private void losePower() {
-    try {
-      disk.losePower();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   @Test
