@@ -220,9 +220,9 @@ final class ClusterMonitor implements AutoCloseable {
     if (isIdle()) {
       idleStartNanos = Math.min(idleStartNanos, Math.max(now, delayedUntilNanos));
     } else if (idleStartNanos != Long.MAX_VALUE) {
-      if (now - lastChangeNanos >= experiment.nemesis().recovery().toNanos() / 2) {
-        livenessViolation(idleStartNanos)
-            .ifPresent(violation -> Notes.stuckIdle(recorder, idleStartNanos, violation));
+      if (now - lastChangeNanos >= experiment.nemesis().recovery().toNanos() / 2
+          && liveness(idleStartNanos).orElse(null) instanceof LivenessVerdict.Violated violation) {
+        Notes.stuckIdle(recorder, idleStartNanos, violation);
       }
       snapshots.removeIf(snapshot -> snapshot.nanos() < quietStartNanos);
       idleStartNanos = Long.MAX_VALUE;
@@ -243,10 +243,9 @@ final class ClusterMonitor implements AutoCloseable {
     quietStartNanos = timeline.nowNanos();
   }
 
-  /// Returns the liveness violation in the quiet period, or empty if there is none or it cannot be
-  /// determined.
-  synchronized Optional<LivenessVerdict.Violated> livenessViolation() {
-    return livenessViolation(quietStartNanos);
+  /// Judges the quiet period so far; empty if the nodes do not report their status.
+  synchronized Optional<LivenessVerdict> liveness() {
+    return liveness(quietStartNanos);
   }
 
   /// Returns whether, in the quiet period, all delayed messages have arrived and all running nodes
@@ -255,15 +254,7 @@ final class ClusterMonitor implements AutoCloseable {
     // Each node must have been polled since the faults were healed.
     return timeline.nowNanos() - 2 * INTERVAL_NANOS >= Math.max(quietStartNanos, delayedUntilNanos)
         && (nodesWithStatus.isEmpty()
-            || liveness(quietStartNanos)
-                .filter(LivenessVerdict.Satisfied.class::isInstance)
-                .isPresent());
-  }
-
-  private Optional<LivenessVerdict.Violated> livenessViolation(long fromNanos) {
-    return liveness(fromNanos)
-        .filter(LivenessVerdict.Violated.class::isInstance)
-        .map(LivenessVerdict.Violated.class::cast);
+            || liveness().orElse(null) instanceof LivenessVerdict.Satisfied);
   }
 
   private Optional<LivenessVerdict> liveness(long fromNanos) {

@@ -170,7 +170,9 @@ final class RunPhases implements ClientPool.Listener {
       await(() -> finalReads.isDone() || context.isStopped());
       timeline.at(timeline.nowNanos() + SHORT_FINAL_READS_TIMEOUT_NANOS, clients::stop);
       finish(finalReads);
-      monitor.livenessViolation().ifPresent(violation -> Notes.stuck(recorder, violation));
+      if (monitor.liveness().orElse(null) instanceof LivenessVerdict.Violated violation) {
+        Notes.stuck(recorder, violation);
+      }
     }
   }
 
@@ -253,26 +255,29 @@ final class RunPhases implements ClientPool.Listener {
   }
 
   private boolean hasUnconfirmedOutage() {
-    long now = timeline.nowNanos();
-    long boundNanos = experiment.nemesis().recovery().toNanos();
-    boolean isUnavailable = now - end.servedUntilNanos() > boundNanos;
-    return !context.stalls().isEmpty()
-        && (isUnavailable || hasStuckReplica())
-        && !HostStalls.of(List.copyOf(context.stalls()))
-            .hasStallFreeInterval(
-                boundNanos,
-                isUnavailable ? end.servedUntilNanos() : end.quietStartNanos(),
-                now - HostMonitor.INTERVAL_NANOS);
+    if (context.stalls().isEmpty()) {
+      return false;
+    }
+    if (timeline.nowNanos() - end.servedUntilNanos() > experiment.nemesis().recovery().toNanos()) {
+      return isExcusedSince(end.servedUntilNanos());
+    }
+    // A permanent fault explains why a node does not catch up.
+    if (experiment.nemesis().faults() instanceof Faults.Planned(Plan plan)
+        && !plan.ending().stays().isEmpty()) {
+      return false;
+    }
+    return switch (monitor.liveness().orElse(null)) {
+      case LivenessVerdict.Undecided _ -> true;
+      case LivenessVerdict.Violated stuck ->
+          stuck.isReplicationFailure() && isExcusedSince(end.quietStartNanos());
+      case null, default -> false;
+    };
   }
 
-  /// Returns whether a node does not catch up, although no permanent fault explains that.
-  private boolean hasStuckReplica() {
-    return monitor
-            .livenessViolation()
-            .filter(LivenessVerdict.Violated::isReplicationFailure)
-            .isPresent()
-        && !(experiment.nemesis().faults() instanceof Faults.Planned(Plan plan)
-            && !plan.ending().stays().isEmpty());
+  private boolean isExcusedSince(long nanos) {
+    long boundNanos = experiment.nemesis().recovery().toNanos();
+    return !HostStalls.of(List.copyOf(context.stalls()))
+        .hasStallFreeInterval(boundNanos, nanos, timeline.nowNanos() - HostMonitor.INTERVAL_NANOS);
   }
 
   private boolean mayEndEarly() {
