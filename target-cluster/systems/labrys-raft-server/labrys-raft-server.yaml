@@ -56,7 +56,7 @@ settings:
 # check-quorum and no-op are enabled if the read mode requires them.
 vary:
   reads: [index, index, lease, lease, log]
-  pre-vote: [true, false]
+  pre-vote: [true, true, false]
   check-quorum: [true, false]
   no-op: [true, true, true, false]
   snapshot-entries: [0, 5, 20, 200]

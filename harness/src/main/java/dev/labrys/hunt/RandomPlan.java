@@ -149,7 +149,7 @@ final class RandomPlan {
         .with("direction", draw.any("inbound", "outbound"));
   }
 
-  private Fault latency(String target, double delay) {
+  Fault latency(String target, double delay) {
     return fault(LATENCY, target).with("delay", draw.exactly(delay)).with("jitter", "0s");
   }
 
@@ -291,7 +291,7 @@ final class RandomPlan {
         : Optional.empty();
   }
 
-  private static boolean restarts(Fault fault) {
+  static boolean restarts(Fault fault) {
     return fault.kind() == KILL || fault.kind() == POWER_LOSS;
   }
 
@@ -346,19 +346,25 @@ final class RandomPlan {
     for (int i = 0; i < count; i++) {
       steps.add(repeated(nextFault(), until));
     }
-    if (draw.chance(30)) {
-      // These messages arrive in a later term. Between bursts, the cluster advances without them.
-      Fault late =
-          fault(UNRELIABLE, draw.any("all", "majority", "one"))
-              .with("drop", "0%")
-              .with("duplicate", "50%")
-              .with("reorder", "0%")
-              .with("delay", new TimeRange(0, draw.nanos(draw.any(3, 6))));
-      if (isPossible(late)) {
-        steps.add(inject(late, draw.range(0.1, 1)).until(until, draw.range(0.3, 2)));
-      }
-    }
+    lateMessages(until).ifPresent(steps::add);
     return steps;
+  }
+
+  /// Draws bursts of messages that arrive in a later term, or none. Between bursts, the cluster
+  /// advances without them.
+  Optional<Step> lateMessages(long until) {
+    if (!draw.chance(30)) {
+      return Optional.empty();
+    }
+    Fault late =
+        fault(UNRELIABLE, draw.any("all", "majority", "one"))
+            .with("drop", "0%")
+            .with("duplicate", "50%")
+            .with("reorder", "0%")
+            .with("delay", new TimeRange(0, draw.nanos(draw.any(3, 6))));
+    return Optional.of(late)
+        .filter(this::isPossible)
+        .map(fault -> inject(fault, draw.range(0.1, 1)).until(until, draw.range(0.3, 2)));
   }
 
   /// Returns steps that delay the messages to the leader, pause it, and resume it just as they

@@ -11,12 +11,14 @@ import static dev.labrys.nemesis.FaultKind.PAUSE;
 import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
+import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
 
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;
+import dev.labrys.nemesis.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +46,14 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
 
   /// The percentage of those that also have other faults, which often leave no leader to depose.
   private static final int OVERLAP_PERCENT = 40;
+
+  /// The percentage of the other phases that have a slow network. On loopback, the time between a
+  /// message and its reply is too short for a fault to hit.
+  private static final int SLOW_NETWORK_PERCENT = 65;
+
+  /// The percentage of failover phases that restart nodes. A restart takes longer than an election,
+  /// and more CPU time.
+  private static final int RESTART_PERCENT = 50;
 
   /// The scenarios that have exposed the most bugs in other testers. A hunt begins with them.
   enum Classic {
@@ -91,10 +101,37 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
     return inject(fault(KILL, "minority"), draw.exactly(4), meanwhile);
   }
 
-  /// Returns a plan that only removes nodes and adds them again.
-  Plan membershipChanges(double elections) {
-    Step step = inject(fault(REMOVE, "leader/one"), draw.range(2, 4));
-    return plan(List.of(step.until(draw.nanos(elections), draw.range(3, 6))), elections, List.of());
+  /// Returns a plan that removes nodes and adds them again.
+  ///
+  /// @param rejoinsEmpty whether a node must reach the others to join, which rules out other faults
+  Plan membershipChanges(double elections, boolean rejoinsEmpty) {
+    long until = draw.nanos(elections);
+    Fault remove = fault(REMOVE, "leader/one");
+    if (rejoinsEmpty) {
+      Step step = inject(remove, draw.range(2, 4)).until(until, draw.range(3, 6));
+      return plan(List.of(step), elections, List.of());
+    }
+    List<Step> steps = new ArrayList<>();
+    steps.add(inject(remove, draw.range(1, 2)).until(until, draw.range(1, 2)));
+    failover().ifPresent(step -> steps.add(step.until(until, draw.range(1, 5))));
+    slowNetwork(elections).ifPresent(steps::add);
+    return plan(List.of(Step.of(new Task.Batch(steps))), elections, List.of());
+  }
+
+  /// Draws a step that delays all messages slightly, and may duplicate and reorder them.
+  private Optional<Step> slowNetwork(double elections) {
+    double delay = draw.any(0.01, 0.03, 0.1);
+    Fault unreliable =
+        fault(UNRELIABLE, "all")
+            .with("drop", "0%")
+            .with("duplicate", draw.any("0%", "60%", "60%"))
+            .with("reorder", draw.any("0%", "0%", "20%"))
+            .with("delay", new TimeRange(0, draw.nanos(2 * delay)));
+    Fault latency = faults.latency("all", delay).with("jitter", draw.exactly(delay));
+    return Stream.of(unreliable, latency)
+        .filter(faults::isPossible)
+        .findFirst()
+        .map(fault -> inject(fault, draw.exactly(elections)));
   }
 
   /// Returns a plan of consecutive phases, each with its own kinds of faults.
@@ -112,10 +149,13 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
       if (draw.chance(staleLeaderPercent) && faults.canProduceStaleLeader()) {
         steps.addAll(faults.staleLeader(elections, until));
       } else {
+        slowNetwork(elections).filter(_ -> draw.chance(SLOW_NETWORK_PERCENT)).ifPresent(steps::add);
         Optional<Step> failovers = failover().filter(_ -> draw.chance(FAILOVER_PERCENT));
         failovers.ifPresent(step -> steps.add(step.until(until, draw.range(0.1, 1.5))));
         if (failovers.isEmpty() || draw.chance(OVERLAP_PERCENT)) {
           steps.addAll(faults.mixed(until));
+        } else {
+          faults.lateMessages(until).ifPresent(steps::add);
         }
       }
       // Damage on different nodes could add up to a majority.
@@ -154,6 +194,7 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
 
   /// Draws a step that deposes the leader in varying ways, and sometimes crashes a voter.
   private Optional<Step> failover() {
+    boolean mayRestart = draw.chance(RESTART_PERCENT);
     List<Plan.Choice> choices =
         Stream.of(
                 isolate("leader", "both"),
@@ -162,6 +203,7 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
                 fault(PAUSE, "leader"),
                 fault(KILL, "leader"),
                 fault(POWER_LOSS, "leader"))
+            .filter(fault -> mayRestart || !RandomPlan.restarts(fault))
             .filter(fault -> faults.isPossible(fault) && draw.chance(60))
             .map(fault -> new Plan.Choice(1, depose(fault, delay(draw.range(0, 0.7)))))
             .toList();
@@ -175,7 +217,7 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
         Step.of(
             new Task.Sequence(List.of(delay(draw.exactly(0.2)), inject(crash, draw.exactly(1.5)))));
     return Optional.of(
-        draw.chance(40) && faults.isPossible(crash)
+        mayRestart && draw.chance(60) && faults.isPossible(crash)
             ? Step.of(new Task.Batch(List.of(depose, crashVoter)))
             : depose);
   }

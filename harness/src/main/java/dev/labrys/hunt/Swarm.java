@@ -51,9 +51,13 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
   /// The percentage of runs on a real cluster that damage a file, if the system tolerates that.
   private static final int DAMAGE_PERCENT = 15;
 
-  /// The percentage of runs that change the membership of a system whose nodes rejoin empty. They
-  /// have no other faults, because a node that joins must reach the others.
-  private static final int REJOIN_PERCENT = 15;
+  /// The percentage of runs on a real cluster that mainly change its membership.
+  private static final int MEMBERSHIP_PERCENT = 20;
+
+  /// The percentage of runs that end with a permanent fault, if partial partitions are tolerated.
+  private static final int PERMANENT_PERCENT = 50;
+
+  private static final int REAL_PERMANENT_PERCENT = 75;
 
   /// The percentage of the other runs on a real cluster whose leader is killed and stays down.
   /// Restarting it could hide that the others can't elect a leader by themselves.
@@ -149,34 +153,38 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
             && capabilities.has(Capability.CUT_CLIENTS)
             && !sparesMajority()
             && new Draw(root.stream("idle"), 0).chance(IDLE_PERCENT);
+    Capabilities allowed = capabilities(tolerances);
+    boolean maySpareNode = isReal && !isIdle && drawn.nodes() > 2;
+    boolean changesMembers =
+        maySpareNode && allowed.has(Capability.CHANGE_MEMBERS) && draw.chance(MEMBERSHIP_PERCENT);
     boolean allowsPermanentFault =
-        !isIdle && tolerances.contains(Tolerance.PARTIAL_PARTITIONS) && draw.chance(50);
+        !isIdle
+            && !changesMembers
+            && tolerances.contains(Tolerance.PARTIAL_PARTITIONS)
+            && draw.chance(isReal ? REAL_PERMANENT_PERCENT : PERMANENT_PERCENT);
     boolean losesLeader =
-        isReal
-            && !isIdle
+        maySpareNode
+            && !changesMembers
             && !allowsPermanentFault
-            && drawn.nodes() > 2
             && draw.chance(LOST_LEADER_PERCENT);
     if (isIdle) {
       timing = timing.idle(draw);
     } else if (allowsPermanentFault || losesLeader) {
       timing = timing.withFailedNodes((drawn.nodes() - 1) / 2);
     }
-    Capabilities allowed = capabilities(tolerances);
-    boolean rejoinsEmpty =
-        isReal && allowed.has(Capability.CHANGE_MEMBERS) && drawn.program().rejoinsEmpty();
     RealPlan real =
         realPlan(
             draw,
             drawn,
-            rejoinsEmpty
-                ? allowed.without(Capability.CHANGE_MEMBERS, "it needs a run of its own")
+            isReal
+                ? allowed.without(Capability.CHANGE_MEMBERS, "it has runs of its own")
                 : allowed);
     Plan plan;
     if (isIdle) {
       plan = real.faults().idle(timing.elections);
-    } else if (rejoinsEmpty && drawn.nodes() > 2 && draw.chance(REJOIN_PERCENT)) {
-      plan = real.membershipChanges(timing.phases * timing.elections);
+    } else if (changesMembers) {
+      plan =
+          real.membershipChanges(timing.phases * timing.elections, drawn.program().rejoinsEmpty());
     } else if (isReal) {
       boolean damagesFile =
           tolerances.contains(Tolerance.DAMAGED_FILES)

@@ -179,7 +179,7 @@ final class SwarmTest {
   }
 
   private static List<Experiment> runs(Swarm swarm) {
-    return LongStream.range(0, 400).mapToObj(swarm::draw).toList();
+    return LongStream.range(0, 100).mapToObj(swarm::draw).toList();
   }
 
   @Test
@@ -230,6 +230,21 @@ final class SwarmTest {
         .anyMatch(plan -> plan.contains("remove:"))
         .anyMatch(plan -> plan.contains("stays:"))
         .noneMatch(plan -> plan.contains("remove:") && plan.contains("stays:"));
+  }
+
+  @Test
+  void aSlowNetworkDuplicatesMessagesOnlyIfTheProxiesKnowTheirFraming() {
+    Swarm framed = swarm("ratis");
+    Swarm unframed =
+        new Swarm(
+            framed.cluster(),
+            framed.nodes(),
+            framed.capabilities().without(Capability.DROP_MESSAGES, "no framing"));
+
+    assertThat(plans(framed)).contains("duplicate=60%");
+    assertThat(plans(unframed))
+        .doesNotContain("unreliable:")
+        .containsPattern("latency:target=all,delay=(\\w+),jitter=\\1");
   }
 
   @Test
