@@ -25,21 +25,6 @@ public interface Pace {
     return (dueNanos, random) -> dueNanos + (long) (-mean * Math.log(1 - random.nextDouble()));
   }
 
-  /// Returns a rate that starts at `perSecond` and increases by `increment` every `everyNanos`.
-  static Pace stairs(double perSecond, double increment, long everyNanos) {
-    gap(perSecond);
-    if (everyNanos < 1) {
-      throw new IllegalArgumentException("expected at least 1, not " + everyNanos);
-    }
-    if (increment < 0) {
-      throw new IllegalArgumentException("rate increment must not be negative: " + increment);
-    }
-    return (dueNanos, _) -> {
-      long step = dueNanos / everyNanos;
-      return dueNanos + gap(perSecond + increment * step);
-    };
-  }
-
   private static long gap(double perSecond) {
     if (!(perSecond > 0) || Double.isInfinite(perSecond)) {
       throw new IllegalArgumentException("rate must be positive, not " + perSecond);

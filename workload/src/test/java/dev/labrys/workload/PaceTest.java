@@ -20,15 +20,6 @@ final class PaceTest {
   }
 
   @Test
-  void stairsLeadUp() {
-    List<Long> times = times(Pace.stairs(10, 10, SECOND), 10 + 20 + 30);
-
-    assertThat(times.stream().filter(time -> time < 1_000)).hasSize(10);
-    assertThat(times.stream().filter(time -> time >= 1_000 && time < 2_000)).hasSize(20);
-    assertThat(times.stream().filter(time -> time >= 2_000 && time < 3_000)).hasSize(30);
-  }
-
-  @Test
   void aPoissonPaceKeepsItsMean() {
     assertThat(times(Pace.poisson(1_000), 20_000).getLast()).isBetween(19_000L, 21_000L);
   }
@@ -66,7 +57,6 @@ final class PaceTest {
   void rejectsInvalidRates() {
     assertThatIllegalArgumentException().isThrownBy(() -> Pace.fixed(0));
     assertThatIllegalArgumentException().isThrownBy(() -> Pace.poisson(Double.NaN));
-    assertThatIllegalArgumentException().isThrownBy(() -> Pace.stairs(1, -1, 1));
   }
 
   /// In milliseconds.
