@@ -12,6 +12,7 @@ import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.Plan.Ending.UNTIL_RECOVERED;
 
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
@@ -174,12 +175,8 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
 
   /// Returns `plan`, after which the leader is killed and stays down, if the cluster allows that.
   Plan losingLeader(Plan plan) {
-    Fault kill = fault(KILL, "leader");
-    return faults.isPossible(kill) && plan.faults().stream().noneMatch(Fault::changesMembers)
-        ? new Plan(
-            plan.steps(),
-            new Plan.Ending(plan.ending().atNanos(), List.of(kill), Plan.Ending.UNTIL_RECOVERED))
-        : plan;
+    List<Fault> kill = Stream.of(fault(KILL, "leader")).filter(faults::isPossible).toList();
+    return new Plan(plan.steps(), new Plan.Ending(plan.ending().atNanos(), kill, UNTIL_RECOVERED));
   }
 
   /// A permanent fault may depose one leader after another, with service in between.
@@ -187,9 +184,7 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
     return new Plan(
         steps,
         new Plan.Ending(
-            draw.nanos(elections),
-            permanent,
-            permanent.isEmpty() ? Plan.Ending.UNTIL_RECOVERED : 0));
+            draw.nanos(elections), permanent, permanent.isEmpty() ? UNTIL_RECOVERED : 0));
   }
 
   /// Draws a step that deposes the leader in varying ways, and sometimes crashes a voter.

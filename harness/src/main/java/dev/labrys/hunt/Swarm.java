@@ -133,7 +133,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
                 load(
                     draw,
                     drawn.nodes(),
-                    total(timing, plan),
+                    timing.total(plan),
                     timing,
                     Optional.of(Client.Routing.OWN_NODE))))
         .orElseGet(() -> draw(seed));
@@ -154,19 +154,16 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
             && !sparesMajority()
             && new Draw(root.stream("idle"), 0).chance(IDLE_PERCENT);
     Capabilities allowed = capabilities(tolerances);
-    boolean maySpareNode = isReal && !isIdle && drawn.nodes() > 2;
+    boolean canLoseNode = isReal && !isIdle && drawn.nodes() > 2;
     boolean changesMembers =
-        maySpareNode && allowed.has(Capability.CHANGE_MEMBERS) && draw.chance(MEMBERSHIP_PERCENT);
+        canLoseNode && allowed.has(Capability.CHANGE_MEMBERS) && draw.chance(MEMBERSHIP_PERCENT);
     boolean allowsPermanentFault =
         !isIdle
             && !changesMembers
             && tolerances.contains(Tolerance.PARTIAL_PARTITIONS)
             && draw.chance(isReal ? REAL_PERMANENT_PERCENT : PERMANENT_PERCENT);
     boolean losesLeader =
-        maySpareNode
-            && !changesMembers
-            && !allowsPermanentFault
-            && draw.chance(LOST_LEADER_PERCENT);
+        canLoseNode && !changesMembers && !allowsPermanentFault && draw.chance(LOST_LEADER_PERCENT);
     if (isIdle) {
       timing = timing.idle(draw);
     } else if (allowsPermanentFault || losesLeader) {
@@ -187,8 +184,8 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
           real.membershipChanges(timing.phases * timing.elections, drawn.program().rejoinsEmpty());
     } else if (isReal) {
       boolean damagesFile =
-          tolerances.contains(Tolerance.DAMAGED_FILES)
-              && drawn.nodes() > 2
+          canLoseNode
+              && tolerances.contains(Tolerance.DAMAGED_FILES)
               && draw.chance(DAMAGE_PERCENT);
       plan = real.phases(timing.phases, timing.elections, allowsPermanentFault, damagesFile);
       plan = losesLeader && !damagesFile ? real.losingLeader(plan) : plan;
@@ -200,7 +197,7 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
     Optional<Client.Routing> routing =
         Optional.of(Client.Routing.LEADER).filter(_ -> allowsPermanentFault || losesLeader);
     return experiment(
-        seed, drawn, plan, timing, load(draw, drawn.nodes(), total(timing, plan), timing, routing));
+        seed, drawn, plan, timing, load(draw, drawn.nodes(), timing.total(plan), timing, routing));
   }
 
   private RealPlan realPlan(Draw draw, ClusterPlan drawn, Capabilities allowed) {
@@ -209,10 +206,6 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
         draw,
         new RandomPlan(draw, drawn.nodes(), allowed, system, sparesMajority()),
         system.reportsStatus());
-  }
-
-  private static Duration total(Timing timing, Plan plan) {
-    return Duration.ofNanos(timing.total(plan.ending().atNanos()));
   }
 
   private static Experiment experiment(
@@ -289,10 +282,10 @@ public record Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabil
           timeout, recovery, RandomPlan.BEFORE_IDLE + 1.3 * recovery / draw.nanos(1), 1);
     }
 
-    /// Returns the length of a run that has faults for `faults` nanoseconds and then time to
-    /// recover.
-    long total(long faults) {
-      return faults + Math.max(recovery * 13 / 10, faults * 3 / 10 + SECOND);
+    /// Returns the length of a run with `plan` and then time to recover.
+    Duration total(Plan plan) {
+      long faults = plan.ending().atNanos();
+      return Duration.ofNanos(faults + Math.max(recovery * 13 / 10, faults * 3 / 10 + SECOND));
     }
   }
 
