@@ -202,6 +202,10 @@ final class Elections {
   private void sentAsLeader(NodeView node, long term) {
     if (!features.contains(Feature.STATE)) {
       lead(node, term);
+    } else if (features.contains(Feature.UNORDERED) && !isLeader(node.number(), term)) {
+      // A real node may win and lose a term within one step, and report only its last state.
+      lead(node, term);
+      requireVotes(node, term);
     } else if (!isLeader(node.number(), term)) {
       throw Invariant.ELECTION_SAFETY.violated(
           "%s sent a leader's message in term %d, in which it was not elected"

@@ -97,6 +97,18 @@ final class EventStreamsTest {
   }
 
   @Test
+  void aLeaderMayBeDeposedInTheStepThatElectsIt() throws IOException {
+    write(1, "state 1 1 candidate 0\ndone\n");
+    write(1, "receive 3 - vote-response 1 0 0 1\nreceive 2 - vote-request 2 0 0 0\n");
+    write(1, "state 2 0 follower 0\ndone\nsend 3 - append-request 1 0 0 0\ndone\n");
+    poll();
+
+    write(1, "send 3 - append-request 2 0 0 0\ndone\n");
+
+    assertThatThrownBy(this::poll).hasMessageContaining("term 2 with the votes of [1]");
+  }
+
+  @Test
   void aVoteMustSurviveARestart() throws IOException {
     write(1, "state 1 2 follower 0\nsend 2 - vote-response 1 0 0 1\ndone\n" + START);
 
