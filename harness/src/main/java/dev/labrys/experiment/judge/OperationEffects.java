@@ -33,7 +33,7 @@ public final class OperationEffects {
         : !READS.contains(function);
   }
 
-  public static boolean isWrite(Operation operation) {
+  static boolean isWrite(Operation operation) {
     return isWrite(operation.function(), operation.input());
   }
 

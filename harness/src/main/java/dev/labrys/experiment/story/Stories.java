@@ -3,7 +3,6 @@ package dev.labrys.experiment.story;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
-import dev.labrys.experiment.judge.OperationEffects;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
@@ -216,7 +215,7 @@ public final class Stories {
             ? "is pending"
             : switch (operation.outcome()) {
               case Outcome.Ok(Value output) ->
-                  output.isNil() && OperationEffects.isWrite(operation)
+                  output.isNil() && !Set.of("read", "get").contains(operation.function())
                       ? "succeeds"
                       : "returns " + output.brief();
               case Outcome.Failed _ -> "fails";
