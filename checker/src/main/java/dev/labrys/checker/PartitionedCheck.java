@@ -15,7 +15,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// This wastes little work, because the budgets grow quickly, and avoids keeping the tables of all
 /// partitions in memory.
 ///
+/// Results are recorded in the order of the partitions, so threads don't change which contradiction
+/// is reported. The exception is the last, unlimited round, which ends at any contradiction.
+///
 /// @param <S> the state of the model
 public final class PartitionedCheck<S> {
   private static final long[] ROUNDS = {1 << 13, 1 << 19, Long.MAX_VALUE};
@@ -33,14 +35,14 @@ public final class PartitionedCheck<S> {
   private final PartitionChecker<S> checker;
   private final List<Partition> partitions;
   private final Limits limits;
-  private final AtomicReferenceArray<@Nullable Decision> decisions;
+  private final @Nullable Decision[] decisions;
   private Verdict.Effort effort = new Verdict.Effort(0, 0, 0, 0);
 
   PartitionedCheck(PartitionChecker<S> checker, List<Partition> partitions, Limits limits) {
     this.checker = checker;
     this.partitions = partitions;
     this.limits = limits;
-    this.decisions = new AtomicReferenceArray<>(partitions.size());
+    this.decisions = new Decision[partitions.size()];
   }
 
   void run(int threads, long startNanos, long operations) {
@@ -49,7 +51,7 @@ public final class PartitionedCheck<S> {
       if (threads == 1 || order.length == 1) {
         for (int index : order) {
           // A single remaining partition cannot delay any other, so it needs no limit.
-          decide(index, order.length == 1 ? Long.MAX_VALUE : effortPerPartition);
+          record(index, decide(index, order.length == 1 ? Long.MAX_VALUE : effortPerPartition));
         }
       } else if (order.length > 0) {
         runOnThreads(threads, order, effortPerPartition);
@@ -57,7 +59,7 @@ public final class PartitionedCheck<S> {
     }
     long configurations = 0;
     for (int i = 0; i < partitions.size(); i++) {
-      Decision decision = decisions.get(i);
+      Decision decision = decisions[i];
       configurations += decision == null ? 0 : decision.configurations();
     }
     effort =
@@ -69,7 +71,7 @@ public final class PartitionedCheck<S> {
   private int[] undecided() {
     return IntStream.range(0, partitions.size())
         .filter(i -> {
-          Decision decision = decisions.get(i);
+          Decision decision = decisions[i];
           return decision == null || decision.answer() instanceof Answer.Undecided;
         })
         .boxed()
@@ -83,22 +85,15 @@ public final class PartitionedCheck<S> {
         Executors.newFixedThreadPool(
             threads, Thread.ofPlatform().daemon().name("labrys-checker").factory());
     try {
-      List<Future<?>> tasks = new ArrayList<>();
+      List<Future<@Nullable Decision>> tasks = new ArrayList<>();
       for (int index : order) {
         tasks.add(pool.submit(() -> decide(index, effortPerPartition)));
       }
-      for (Future<?> task : tasks) {
-        await(task);
+      for (int i = 0; i < order.length; i++) {
+        if (record(order[i], tasks.get(i).get())) {
+          break;
+        }
       }
-    } finally {
-      pool.shutdownNow();
-      pool.close();
-    }
-  }
-
-  private static void await(Future<?> task) {
-    try {
-      task.get();
     } catch (InterruptedException e) {
       // The partitions left undecided make the verdict *undecided*.
       Thread.currentThread().interrupt();
@@ -107,24 +102,38 @@ public final class PartitionedCheck<S> {
         throw cause;
       }
       throw new IllegalStateException(e.getCause());
+    } finally {
+      pool.shutdownNow();
+      pool.close();
     }
   }
 
-  private void decide(int index, long effort) {
+  private @Nullable Decision decide(int index, long effort) {
     if (limits.isReached()) {
-      return;
+      return null;
     }
     Decision decision = checker.decide(partitions.get(index), limits, effort);
-    decisions.set(index, decision);
-    if (decision.answer() instanceof Answer.Contradiction) {
+    if (effort == Long.MAX_VALUE && decision.answer() instanceof Answer.Contradiction) {
       limits.isCancelled().set(true);
     }
+    return decision;
+  }
+
+  /// Returns whether the result is a contradiction, which cancels the remaining work.
+  private boolean record(int index, @Nullable Decision decision) {
+    if (decision == null) {
+      return false;
+    }
+    decisions[index] = decision;
+    boolean isContradiction = decision.answer() instanceof Answer.Contradiction;
+    limits.isCancelled().compareAndSet(false, isContradiction);
+    return isContradiction;
   }
 
   Status status() {
     Status status = Status.VALID;
     for (int i = 0; i < partitions.size(); i++) {
-      Decision decision = decisions.get(i);
+      Decision decision = decisions[i];
       Answer answer = decision == null ? Answer.Undecided.INSTANCE : decision.answer();
       status =
           status.worse(
@@ -143,7 +152,7 @@ public final class PartitionedCheck<S> {
     List<Certificate> certificates = new ArrayList<>(partitions.size());
     for (int i = 0; i < partitions.size(); i++) {
       Partition partition = partitions.get(i);
-      Decision decision = decisions.get(i);
+      Decision decision = decisions[i];
       if (decision == null) {
         undecided = undecided(partition, limits.reason(), 0, undecided);
         continue;

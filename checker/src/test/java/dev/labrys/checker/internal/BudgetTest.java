@@ -168,6 +168,17 @@ final class BudgetTest {
     }
   }
 
+  @Test
+  void threadsDoNotChangeWhichContradictionIsReported() {
+    History slow = Adversary.SUBSET_SUM_ODD.make(8, new Seed(1));
+    History history = onTwoKeys(slow, Adversary.SUBSET_SUM_ODD.make(2, new Seed(1)));
+
+    for (int i = 0; i < 100; i++) {
+      Verdict verdict = counter().within(BUDGET.withThreads(1 + i % 2)).check(history);
+      assertThat(((Verdict.Invalid) verdict).counterexample().key()).isEqualTo(Value.of("first"));
+    }
+  }
+
   private static History onTwoKeys(History first, History second) {
     HistoryBuilder builder = new HistoryBuilder();
     addOnKey(builder, "first", 0, first);
