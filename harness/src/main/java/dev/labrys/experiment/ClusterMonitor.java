@@ -103,7 +103,8 @@ final class ClusterMonitor implements AutoCloseable {
         () -> {
           // If this thread is late, the client threads are late too.
           long lateNanos = timeline.nowNanos() - dueNanos;
-          HostMonitor.record(recorder, dueNanos, lateNanos, StallCause.RUNNER);
+          HostMonitor.record(recorder, dueNanos, lateNanos, StallCause.RUNNER)
+              .ifPresent(context.stalls()::add);
           record(node, observe(node));
         },
         failure -> {

@@ -2,8 +2,8 @@ package dev.labrys.experiment;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
+import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.judge.AvailabilityAnalysis;
-import dev.labrys.experiment.judge.OperationEffects;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;

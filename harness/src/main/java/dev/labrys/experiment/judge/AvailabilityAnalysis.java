@@ -1,5 +1,6 @@
 package dev.labrys.experiment.judge;
 
+import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;

@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
+import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.spec.Experiment;

@@ -6,6 +6,7 @@ import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.model.Models;
+import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.spec.MalformedRunException;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;

@@ -1,6 +1,7 @@
 package dev.labrys.experiment.story;
 
 import dev.labrys.cluster.NodeId;
+import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.store.RunFolder;
@@ -215,7 +216,7 @@ public final class Stories {
             ? "is pending"
             : switch (operation.outcome()) {
               case Outcome.Ok(Value output) ->
-                  output.isNil() && !Set.of("read", "get").contains(operation.function())
+                  output.isNil() && OperationEffects.isWrite(operation)
                       ? "succeeds"
                       : "returns " + output.brief();
               case Outcome.Failed _ -> "fails";

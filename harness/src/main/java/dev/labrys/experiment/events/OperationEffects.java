@@ -1,4 +1,4 @@
-package dev.labrys.experiment.judge;
+package dev.labrys.experiment.events;
 
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
@@ -20,8 +20,8 @@ public final class OperationEffects {
   private OperationEffects() {}
 
   /// One step of a transaction, `[function object value]`.
-  record Step(Value function, Value object, Value value) {
-    boolean isRead() {
+  public record Step(Value function, Value object, Value value) {
+    public boolean isRead() {
       return function.equals(READ_STEP);
     }
   }
@@ -33,11 +33,11 @@ public final class OperationEffects {
         : !READS.contains(function);
   }
 
-  static boolean isWrite(Operation operation) {
+  public static boolean isWrite(Operation operation) {
     return isWrite(operation.function(), operation.input());
   }
 
-  static boolean isLocking(Operation operation) {
+  public static boolean isLocking(Operation operation) {
     return LOCKING.contains(operation.function());
   }
 
@@ -48,7 +48,7 @@ public final class OperationEffects {
   }
 
   /// Returns whether an operation certainly changed the state.
-  static boolean changedState(Operation operation) {
+  public static boolean changedState(Operation operation) {
     return operation.isOk()
         && isWrite(operation)
         && isChange(operation.function(), operation.output());
@@ -56,7 +56,7 @@ public final class OperationEffects {
 
   /// Returns whether any operation observed a non-empty state after a successful write to its key.
   /// Locks can't be read, so for them a second successful operation counts.
-  static boolean hasObservedWrite(History history) {
+  public static boolean hasObservedWrite(History history) {
     Map<Value, Integer> firstWrite = new HashMap<>();
     for (Operation operation : history.operations()) {
       boolean isAfterWrite =
@@ -86,7 +86,7 @@ public final class OperationEffects {
   }
 
   /// Returns the steps in the input or output of a transaction.
-  static Stream<Step> steps(Value transaction) {
+  public static Stream<Step> steps(Value transaction) {
     return items(transaction)
         .filter(Value.Sequence.class::isInstance)
         .map(Value.Sequence.class::cast)
