@@ -36,6 +36,7 @@ public final class PartitionedCheck<S> {
   private final List<Partition> partitions;
   private final Limits limits;
   private final @Nullable Decision[] decisions;
+  private boolean hasContradiction;
   private Verdict.Effort effort = new Verdict.Effort(0, 0, 0, 0);
 
   PartitionedCheck(PartitionChecker<S> checker, List<Partition> partitions, Limits limits) {
@@ -89,10 +90,8 @@ public final class PartitionedCheck<S> {
       for (int index : order) {
         tasks.add(pool.submit(() -> decide(index, effortPerPartition)));
       }
-      for (int i = 0; i < order.length; i++) {
-        if (record(order[i], tasks.get(i).get())) {
-          break;
-        }
+      for (int i = 0; i < order.length && !hasContradiction; i++) {
+        record(order[i], tasks.get(i).get());
       }
     } catch (InterruptedException e) {
       // The partitions left undecided make the verdict *undecided*.
@@ -119,15 +118,12 @@ public final class PartitionedCheck<S> {
     return decision;
   }
 
-  /// Returns whether the result is a contradiction, which cancels the remaining work.
-  private boolean record(int index, @Nullable Decision decision) {
-    if (decision == null) {
-      return false;
+  private void record(int index, @Nullable Decision decision) {
+    if (decision != null) {
+      decisions[index] = decision;
+      hasContradiction = decision.answer() instanceof Answer.Contradiction;
+      limits.isCancelled().compareAndSet(false, hasContradiction);
     }
-    decisions[index] = decision;
-    boolean isContradiction = decision.answer() instanceof Answer.Contradiction;
-    limits.isCancelled().compareAndSet(false, isContradiction);
-    return isContradiction;
   }
 
   Status status() {

@@ -70,7 +70,8 @@ public final class KeyValueClient implements Client {
     }
   }
 
-  private static Duration remaining(long deadline) throws NotDoneException {
+  /// Returns the timeout for the next request, given a deadline in [System#nanoTime].
+  public static Duration remaining(long deadline) throws NotDoneException {
     long nanos = deadline - System.nanoTime();
     if (nanos <= 0) {
       throw new NotDoneException("timed-out");

@@ -1,5 +1,7 @@
 package dev.labrys.system.etcd;
 
+import static dev.labrys.keyvalue.KeyValueClient.remaining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Address;
@@ -139,14 +141,6 @@ final class WatchClient implements Client {
     } finally {
       lists.compaction().unlock();
     }
-  }
-
-  private static Duration remaining(long deadline) throws NotDoneException {
-    long nanos = deadline - System.nanoTime();
-    if (nanos <= 0) {
-      throw new NotDoneException("timed-out");
-    }
-    return Duration.ofNanos(nanos);
   }
 
   @Override
