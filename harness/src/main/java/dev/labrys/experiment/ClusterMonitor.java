@@ -1,6 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.NodeStatus;
@@ -267,7 +268,7 @@ final class ClusterMonitor implements AutoCloseable {
     long timeout = Math.max(1, experiment.nemesis().recovery().toNanos() / electionTimeout);
     // Nodes that were added by a fault have been stopped.
     Set<NodeId> running =
-        cluster.nodes().stream()
+        nodesWithStatus.stream()
             .filter(node -> cluster.state(node) == NodeState.RUNNING)
             .collect(Collectors.toCollection(TreeSet::new));
     if (running.isEmpty()) {
@@ -301,5 +302,14 @@ final class ClusterMonitor implements AutoCloseable {
       Notes.snapshots(recorder, snapshotsSeen);
     }
     cluster.nodes().forEach(this::recordExits);
+    List<NodeId> silent =
+        cluster.nodes().stream().filter(node -> !nodesWithStatus.contains(node)).toList();
+    if (!silent.isEmpty()
+        && experiment.cluster().deployment() != Deployment.SIMULATION
+        && experiment.cluster().tested().reportsStatus()) {
+      Notes.remark(
+          recorder,
+          "no status checks were made for %s, which never answered 'status'".formatted(silent));
+    }
   }
 }

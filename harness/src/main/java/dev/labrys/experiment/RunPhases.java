@@ -249,6 +249,7 @@ final class RunPhases implements ClientPool.Listener {
         && timeline.nowNanos() < limitNanos
         && hasUnconfirmedOutage()) {
       context.setConfirmingOutage(true);
+      progress.step("extending the run: host stalls leave it unclear whether all nodes recover");
       clock.advance(CONFIRMATION_STEP_NANOS);
     }
     context.setConfirmingOutage(false);

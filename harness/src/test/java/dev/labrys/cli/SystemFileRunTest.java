@@ -73,7 +73,8 @@ final class SystemFileRunTest {
     Typed typed = run("--set", "data-after-a-crash=lost");
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out()).startsWith("INVALID");
+    // Two thirds of the clients ask another node first, but only n1 serves them.
+    assertThat(typed.out()).startsWith("INVALID").doesNotContainPattern("(by|through) n[23]");
   }
 
   /// Replaces a text in a file, which must have it.
@@ -103,6 +104,27 @@ final class SystemFileRunTest {
         .as(typed.err())
         .startsWith("INVALID")
         .containsPattern("the state machines of n. and n. differ after entry 7");
+  }
+
+  @Test
+  void aStatusThatIsNeverReadIsReported() throws IOException {
+    replace(FILE, "status: false", "status: true");
+    replace(
+        "mystore/node.py",
+        "    if node != \"n1\":\n",
+        """
+            if request == "status":
+                return {"n1": "ok leader 1", "n2": "fail busy", "n3": "follower 1"}[node]
+            if node != "n1":
+        """);
+
+    Typed typed = run();
+
+    assertThat(typed.out().replaceAll("\\s+", " "))
+        .as(typed.err())
+        .startsWith("INCONCLUSIVE")
+        .contains("n3 answered 'follower 1' to 'status', not ok, fail or unknown")
+        .contains("no status checks were made for [n2, n3]");
   }
 
   @Test

@@ -8,10 +8,11 @@ import dev.labrys.history.Outcome;
 /// @param remark the reason in a few words if the outcome is not `Ok`; else empty
 /// @param isMalformed whether the node or its adapter violated the client protocol. A run with such
 ///   a reply has no verdict.
-public record Reply(Outcome outcome, String remark, boolean isMalformed) {
+/// @param node the node that answered, if the client may have been redirected; else empty
+public record Reply(Outcome outcome, String remark, boolean isMalformed, String node) {
   /// Creates a reply that follows the protocol.
   public Reply(Outcome outcome, String remark) {
-    this(outcome, remark, false);
+    this(outcome, remark, false, "");
   }
 
   /// Returns the reply for a successful action.
@@ -31,6 +32,11 @@ public record Reply(Outcome outcome, String remark, boolean isMalformed) {
 
   /// Returns a copy of this reply that is marked as a protocol violation.
   public Reply asMalformed() {
-    return new Reply(outcome, remark, true);
+    return new Reply(outcome, remark, true, node);
+  }
+
+  /// Returns a copy of this reply that names the node that answered.
+  public Reply from(String answering) {
+    return new Reply(outcome, remark, isMalformed, answering);
   }
 }

@@ -93,12 +93,6 @@ public interface Generator {
     return new Concat(List.copyOf(parts));
   }
 
-  /// Returns a generator that runs `phases` in sequence. Each phase starts only when all clients
-  /// are idle, so operations of different phases do not overlap.
-  static Generator phases(List<Generator> phases) {
-    return new Phases(List.copyOf(phases));
-  }
-
   /// Returns a generator that runs `script` on keys that rotate according to `plan`.
   static Generator keyed(KeyPlan plan, KeyedScript script) {
     return Rotation.of(plan, script);
@@ -121,11 +115,6 @@ public interface Generator {
   /// Returns the actions of this generator that match the predicate. This generator must be finite.
   default Generator only(Predicate<Action> predicate) {
     return new Filter(predicate, this);
-  }
-
-  /// Returns a generator that stops at `timeNanos`.
-  default Generator until(long timeNanos) {
-    return new Until(timeNanos, this);
   }
 
   /// Returns a generator that is rate-limited to `pace`, with the first action due immediately.

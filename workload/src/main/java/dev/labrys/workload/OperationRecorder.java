@@ -20,7 +20,7 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
   /// The key of the invocation metadata field that names the model.
   public static final Value MODEL = Value.keyword("model");
 
-  /// The key of the invocation metadata field that names the node that the client contacts first.
+  /// The key of the metadata field that names the node that is contacted first, or that answered.
   public static final Value NODE = Value.keyword("node");
 
   /// The key of the completion metadata field that gives the reason for a failed or unknown
@@ -58,6 +58,9 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
     Map<Value, Value> extras = new LinkedHashMap<>();
     if (!reply.remark().isEmpty()) {
       extras.put(ERROR, Value.of(reply.remark()));
+    }
+    if (!reply.node().isEmpty()) {
+      extras.put(NODE, Value.of(reply.node()));
     }
     if (reply.isMalformed()) {
       extras.put(MALFORMED, Value.of(true));

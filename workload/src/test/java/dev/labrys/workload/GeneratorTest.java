@@ -31,38 +31,12 @@ final class GeneratorTest {
 
   @Test
   void limitCountsActionsOnly() {
-    Generator generator = Generator.phases(List.of(named("a").limit(1), named("b"))).limit(2);
+    Generator generator =
+        Generator.concat(List.of(named("a").limit(1), named("b"))).atMost(1).limit(2);
     Generator.Act first = (Generator.Act) generator.next(IDLE, random());
     Generator.Wait waiting = (Generator.Wait) first.rest().next(new Context(0, 1, 1, 1), random());
 
     assertThat(functions(waiting.rest(), 5)).containsExactly("b");
-  }
-
-  @Test
-  void untilStopsAtItsTime() {
-    Generator generator = named("a").until(10);
-
-    assertThat(generator.next(new Context(9, 0, 0, 0), random())).isInstanceOf(Generator.Act.class);
-    assertThat(generator.next(new Context(10, 0, 0, 0), random())).isEqualTo(new Generator.Done());
-  }
-
-  @Test
-  void untilWakesAWaitingGenerator() {
-    Generator generator = ((Generator) (_, _) -> new Generator.Wait(99, named("a"))).until(10);
-
-    assertThat(generator.next(IDLE, random()))
-        .isInstanceOfSatisfying(
-            Generator.Wait.class, wait -> assertThat(wait.untilNanos()).isEqualTo(10));
-  }
-
-  @Test
-  void aPhaseWaitsForTheOperationsOfTheOneBefore() {
-    Generator generator =
-        Generator.phases(List.of(Generator.none(), Generator.each(List.of(action("b")))));
-
-    assertThat(generator.next(new Context(0, 0, 0, 1), random()))
-        .isInstanceOf(Generator.Wait.class);
-    assertThat(functions(generator, 5)).containsExactly("b");
   }
 
   @Test

@@ -115,20 +115,6 @@ final class SimulatedPoolTest {
   }
 
   @Test
-  void aPhaseStartsWhenAllClientsAreIdle() {
-    ClientPool pool = pool(3, later(7));
-
-    work(
-        pool,
-        Generator.phases(List.of(new Always(_ -> READ).limit(4), Generator.each(List.of(READ)))));
-    time.runUntil(100);
-
-    assertThat(recorder.history().operations())
-        .extracting(Operation::callTime)
-        .containsExactly(0L, 0L, 0L, 7L, 14L);
-  }
-
-  @Test
   void stoppingLetsPendingActionsFinish() {
     ClientPool pool = pool(3, later(7));
     CompletableFuture<Void> work = work(pool, new Always(_ -> READ));
@@ -157,7 +143,9 @@ final class SimulatedPoolTest {
         };
     ClientPool pool = pool(List.of(late, later(7)));
 
-    CompletableFuture<Void> work = work(pool, new Always(_ -> READ).until(60));
+    CompletableFuture<Void> work = work(pool, new Always(_ -> READ));
+    time.runUntil(60);
+    pool.stop();
     time.runUntil(100);
 
     assertThat(work).isCompleted();

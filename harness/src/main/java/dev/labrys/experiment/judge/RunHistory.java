@@ -90,8 +90,12 @@ public record RunHistory(
         contactedNodes.add(text(invoked, OperationRecorder.NODE).orElse("").intern());
       } else if (event instanceof Event.Completed completed) {
         Map<Value, Value> extras = completed.extras().entries();
+        int index = lastOperationByProcess.getOrDefault(completed.process(), -1);
+        if (index >= 0 && extras.get(OperationRecorder.NODE) instanceof Value.Text(String node)) {
+          contactedNodes.set(index, node.intern());
+        }
         if (extras.get(OperationRecorder.ERROR) instanceof Value.Text(String reason)) {
-          errors.put(lastOperationByProcess.getOrDefault(completed.process(), -1), reason);
+          errors.put(index, reason);
           if (malformed.isEmpty() && extras.containsKey(OperationRecorder.MALFORMED)) {
             malformed = reason;
           }

@@ -32,7 +32,7 @@ public final class KeyValueClient implements Client {
       while (true) {
         switch (step) {
           case KeyValueStep.Done(Reply reply) -> {
-            return reply;
+            return reply.from(store.currentNode());
           }
           case KeyValueStep.Get get -> step = get.next().apply(get(get.key(), deadline));
           case KeyValueStep.Put put -> {

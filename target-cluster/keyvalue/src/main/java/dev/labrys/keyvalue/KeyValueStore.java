@@ -30,6 +30,11 @@ public interface KeyValueStore extends AutoCloseable {
   boolean compareAndPut(String key, Optional<String> expected, String value, Duration timeout)
       throws IOException;
 
+  /// Returns the node that served the last request; empty if this store never switches nodes.
+  default String currentNode() {
+    return "";
+  }
+
   @Override
   void close();
 }

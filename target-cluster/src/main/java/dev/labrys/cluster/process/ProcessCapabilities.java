@@ -30,6 +30,8 @@ public final class ProcessCapabilities {
     boolean isLinux = System.getProperty("os.name").equals("Linux");
     return links
         .add(nodes)
+        .without(
+            Capability.CLASSIFY_MESSAGES, "real messages are opaque; use after=send or after=reply")
         .probed(
             Capability.TRIGGER_CRASHES,
             isLinux && links.canIntercept()

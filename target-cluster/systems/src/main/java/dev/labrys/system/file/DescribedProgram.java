@@ -242,9 +242,14 @@ final class DescribedProgram implements Program, Closeable {
       String reply = send(node, ports, "status", STATUS_TIMEOUT);
       Optional<NodeStatus> status = status(reply);
       if (status.isEmpty()) {
-        malformedStatuses.putIfAbsent(node, LineConnection.truncate(reply));
+        throw new MalformedReplyException(
+            "%s answered 'ok %s' to 'status', which does not match '%s'"
+                .formatted(node, LineConnection.truncate(reply), STATUS_SYNTAX));
       }
       return status;
+    } catch (MalformedReplyException e) {
+      malformedStatuses.putIfAbsent(node, String.valueOf(e.getMessage()));
+      return Optional.empty();
     } catch (IOException _) {
       return Optional.empty();
     }
@@ -252,11 +257,7 @@ final class DescribedProgram implements Program, Closeable {
 
   @Override
   public List<String> malformedStatuses() {
-    return malformedStatuses.entrySet().stream()
-        .map(reply ->
-            "%s answered 'ok %s' to 'status', which does not match '%s'"
-                .formatted(reply.getKey(), reply.getValue(), STATUS_SYNTAX))
-        .toList();
+    return List.copyOf(malformedStatuses.values());
   }
 
   @Override

@@ -82,7 +82,8 @@ record LineConnection(String server, Socket socket) implements Closeable {
   }
 
   static String truncate(String text) {
-    return text.substring(0, Math.min(MAX_QUOTED_LENGTH, text.length())).replace('\n', ' ');
+    String line = text.replace('\n', ' ');
+    return line.length() > MAX_QUOTED_LENGTH ? line.substring(0, MAX_QUOTED_LENGTH) + "..." : line;
   }
 
   /// Reads one line. Any data after it is a protocol violation.

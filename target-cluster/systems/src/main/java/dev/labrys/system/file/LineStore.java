@@ -58,8 +58,13 @@ final class LineStore implements KeyValueStore {
       default ->
           throw new MalformedReplyException(
               "%s answered 'ok %s' to a cas, not ok true or ok false"
-                  .formatted(nodes.get(node).getKey(), reply));
+                  .formatted(currentNode(), reply));
     };
+  }
+
+  @Override
+  public String currentNode() {
+    return nodes.get(node).getKey();
   }
 
   private String send(String request, Duration timeout) throws IOException {
@@ -114,7 +119,7 @@ final class LineStore implements KeyValueStore {
   private String sendToNode(String request, long deadline) throws IOException {
     LineConnection open = connection;
     if (open == null) {
-      open = LineConnection.open(nodes.get(node).getKey(), nodes.get(node).getValue(), deadline);
+      open = LineConnection.open(currentNode(), nodes.get(node).getValue(), deadline);
       connection = open;
     }
     try {
