@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 ///
 /// All methods except [#inject] and [#heal] run on the timeline's thread.
 public final class Nemesis {
+  /// How long healing may take before similar faults are skipped instead of being queued behind it.
+  private static final long MAX_BACKLOG_NANOS = 5_000_000_000L;
+
   private final Cluster cluster;
   private final List<NodeId> nodes;
   private final Timeline timeline;
@@ -46,6 +49,9 @@ public final class Nemesis {
 
   /// Faults that are being healed.
   private final SortedMap<Integer, Fault> healing = new TreeMap<>();
+
+  /// The time at which the healing of each of those began.
+  private final Map<Integer, Long> healingSinceNanos = new HashMap<>();
 
   /// Faults whose healing failed.
   private final SortedMap<Integer, Fault> unhealed = new TreeMap<>();
@@ -300,6 +306,9 @@ public final class Nemesis {
     if (cluster.maxRestartDelay().isPositive() && isAwaitingRestart(fault)) {
       throw new MissedException("the target has not been restarted yet");
     }
+    if (!fault.changesMembers() && isBacklogged(fault)) {
+      throw new MissedException("an earlier fault of this kind is still being healed");
+    }
     List<Fault> all = new ArrayList<>(inForce.values());
     all.add(fault);
     DesiredState combined = DesiredState.of(nodes, all);
@@ -322,6 +331,15 @@ public final class Nemesis {
         && Stream.concat(inForce.values().stream(), healing.values().stream())
             .filter(other -> other.kind().haltsProcess() && other.kind() != FaultKind.PAUSE)
             .anyMatch(other -> !Collections.disjoint(other.nodes(), fault.nodes()));
+  }
+
+  private boolean isBacklogged(Fault fault) {
+    long overdue = timeline.nowNanos() - MAX_BACKLOG_NANOS;
+    return healing.entrySet().stream()
+        .filter(entry -> healingSinceNanos.getOrDefault(entry.getKey(), overdue) < overdue)
+        .map(Map.Entry::getValue)
+        .anyMatch(other ->
+            other.kind() == fault.kind() && !Collections.disjoint(other.nodes(), fault.nodes()));
   }
 
   /// Returns the number of nodes that are affected neither by `faults` nor by faults that are not
@@ -361,11 +379,13 @@ public final class Nemesis {
     }
     report(entry, Incident.Phase.HEALING, healed, "");
     healing.put(entry, healed);
+    healingSinceNanos.put(entry, timeline.nowNanos());
     reconcile(failures -> afterHealing(entry, healed, failures));
   }
 
   private void afterHealing(int entry, Fault healed, List<String> failures) {
     healing.remove(entry);
+    healingSinceNanos.remove(entry);
     if (failures.isEmpty()) {
       String remarks = String.join("; ", cluster.takeRemarks());
       report(entry, Incident.Phase.HEALED, healed, remarks);

@@ -8,6 +8,7 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Event;
 import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Seed;
@@ -21,8 +22,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +93,47 @@ final class NemesisTest {
 
   private void play(String... lines) {
     nemesis.play(Schedule.parse(String.join("\n", lines)));
+  }
+
+  /// A timeline on which each action takes eight seconds to complete.
+  private record SlowTimeline(Timeline timeline) implements Timeline {
+    @Override
+    public long nowNanos() {
+      return timeline.nowNanos();
+    }
+
+    @Override
+    public void at(long timeNanos, Runnable task) {
+      timeline.at(timeNanos, task);
+    }
+
+    @Override
+    public void perform(String lane, long timeout, Work work, Consumer<Optional<Exception>> then) {
+      at(nowNanos() + 8 * SECOND, () -> timeline.perform(lane, timeout, work, then));
+    }
+  }
+
+  @Test
+  void faultsDoNotPileUpBehindASlowRestart() {
+    Timeline slow = new SlowTimeline(new SimTimeline(simulation, 0));
+    new Nemesis(
+            cluster, cluster.nodes(), slow, new Seed(8).stream("nemesis"), recorder, incidents::add)
+        .play(
+            Schedule.parse(
+                """
+                1s..2s kill:target=n1
+                3s..4s kill:target=n1
+                8s..9s kill:target=n1
+                8s..9s kill:target=n2
+                20s..21s kill:target=n1
+                """));
+
+    simulation.run(40 * SECOND);
+
+    assertThat(incidents)
+        .filteredOn(incident -> incident.phase() == Phase.MISSED)
+        .extracting(incident -> incident.fault() + " at " + incident.timeNanos() / SECOND)
+        .containsExactly("kill:target=n1 at 8");
   }
 
   @Test
