@@ -132,7 +132,10 @@ final class NodeContainer implements MachineNode, Limiter {
   public long memoryInUse() throws IOException {
     MemoryStatsConfig memory =
         call("read the memory usage of", () -> MemoryUsage.at(client(), requireId()));
-    StatsConfig stats = Objects.requireNonNull(memory.getStats());
+    StatsConfig stats = memory.getStats();
+    if (stats == null) {
+      throw new IOException("can't read the memory usage of a container that has exited");
+    }
     Optional<Long> inactive =
         Optional.ofNullable(stats.getTotalInactiveFile())
             .or(() -> Optional.ofNullable(stats.getInactiveFile()));

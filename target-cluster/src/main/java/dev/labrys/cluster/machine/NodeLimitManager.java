@@ -148,12 +148,17 @@ final class NodeLimitManager implements Closeable {
       }
       return;
     }
-    oomKillCounts.put(node, limiter(node).memoryKills());
+    long kills = limiter(node).memoryKills();
+    oomKillCounts.put(node, kills);
     for (int attempt = 1; true; attempt++) {
       try {
         limiter(node).limitMemory(limiter(node).memoryInUse() + headroomBytes);
         return;
       } catch (IOException e) {
+        // An update can fail because the new limit has already killed the node.
+        if (limiter(node).memoryKills() > kills) {
+          return;
+        }
         if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
