@@ -22,6 +22,7 @@
     <module>bom</module>
     <module>histories</module>
     <module>histories/synthetic</module>
+    <module>histories/record</module>
     <module>checker</module>
     <module>nemesis/toxiproxy</module>
     <module>target-cluster</module>
@@ -84,6 +85,11 @@
       <dependency>
         <groupId>dev.labrys</groupId>
         <artifactId>labrys-synthetic</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-record</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,6 +19,10 @@
       <artifactId>labrys-histories</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-record</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>

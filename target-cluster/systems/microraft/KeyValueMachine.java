@@ -1,4 +1,4 @@
-import dev.labrys.sim.api.Event;
+import dev.labrys.record.node.Event;
 import io.microraft.impl.statemachine.InternalCommitAware;
 import io.microraft.statemachine.StateMachine;
 import java.util.List;

@@ -1,8 +1,8 @@
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Output.Reply;
 import dev.labrys.sim.api.Node;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Output.Reply;
 import dev.labrys.sim.protocol.ProtocolServer;
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;

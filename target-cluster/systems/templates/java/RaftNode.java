@@ -1,13 +1,13 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Event.Role;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Event.Role;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
+import dev.labrys.record.node.Summary.Kind;
 import dev.labrys.sim.api.Node;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
-import dev.labrys.sim.api.Summary.Kind;
 import dev.labrys.sim.protocol.ProtocolServer;
 import java.io.IOException;
 import java.util.ArrayList;

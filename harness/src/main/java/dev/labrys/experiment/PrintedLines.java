@@ -2,8 +2,8 @@ package dev.labrys.experiment;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.sim.Observer;
-import dev.labrys.sim.api.Output;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

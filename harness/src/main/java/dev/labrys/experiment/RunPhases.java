@@ -21,7 +21,7 @@ import dev.labrys.nemesis.Evidence;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
-import dev.labrys.sim.api.Event;
+import dev.labrys.record.node.Event;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;

@@ -1,8 +1,8 @@
 package dev.labrys.lab;
 
-import dev.labrys.sim.Observer;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Output;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
 import java.util.HashMap;
 import java.util.Map;
 

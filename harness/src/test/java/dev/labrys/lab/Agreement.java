@@ -1,6 +1,6 @@
 package dev.labrys.lab;
 
-import dev.labrys.sim.api.Event;
+import dev.labrys.record.node.Event;
 import java.util.Optional;
 
 /// The labs' `one`: the agreement of some servers on a command.

@@ -2,7 +2,7 @@ package dev.labrys.lab;
 
 import static dev.labrys.lab.Network.RELIABLE;
 
-import dev.labrys.sim.api.Event;
+import dev.labrys.record.node.Event;
 import java.util.List;
 import java.util.stream.Stream;
 

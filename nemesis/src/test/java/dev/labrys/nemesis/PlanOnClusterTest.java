@@ -12,7 +12,7 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Incident.Phase;
 import dev.labrys.raft.sim.SimulatedRaft;
-import dev.labrys.sim.Observer;
+import dev.labrys.record.node.Observer;
 import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;

@@ -1,8 +1,8 @@
 package dev.labrys.cluster;
 
-import dev.labrys.sim.api.Feature;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.api.Output;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.sim.Envelope;
-import dev.labrys.sim.Observer;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.ReplicaState;
 import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
 import dev.labrys.sim.invariant.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

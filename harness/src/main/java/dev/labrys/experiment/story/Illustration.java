@@ -2,12 +2,12 @@ package dev.labrys.experiment.story;
 
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
 import dev.labrys.report.Violation;
 import dev.labrys.sim.ReplicaState;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import org.jspecify.annotations.Nullable;
 
 /// A message between two nodes. [Execution] fills it in.

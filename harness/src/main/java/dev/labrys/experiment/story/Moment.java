@@ -1,10 +1,10 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import dev.labrys.sim.ReplicaState;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.CrashTrigger;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 

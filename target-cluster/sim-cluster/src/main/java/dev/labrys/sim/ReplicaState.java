@@ -1,8 +1,8 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.NodeStatus;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

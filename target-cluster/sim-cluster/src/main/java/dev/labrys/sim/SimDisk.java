@@ -1,8 +1,8 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.NodeConditions;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Output;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Output;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.Timeline;
-import dev.labrys.sim.api.AdapterException;
+import dev.labrys.record.node.AdapterException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;

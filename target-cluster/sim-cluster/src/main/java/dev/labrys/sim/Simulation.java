@@ -2,11 +2,12 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.history.Seed;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.api.Output;
 import dev.labrys.sim.time.EventQueue;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,11 @@
 package dev.labrys.sim;
 
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

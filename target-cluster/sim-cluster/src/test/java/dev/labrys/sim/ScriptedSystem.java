@@ -2,10 +2,10 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.history.Seed;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.api.Output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

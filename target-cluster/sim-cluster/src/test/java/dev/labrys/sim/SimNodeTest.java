@@ -8,9 +8,9 @@ import static dev.labrys.sim.ScriptedSystem.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package dev.labrys.sim.api;
 
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import java.util.function.Consumer;
 
 /// A simulated node, from one start to the next stop or crash.

@@ -1,5 +1,7 @@
 package dev.labrys.sim.api;
 
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

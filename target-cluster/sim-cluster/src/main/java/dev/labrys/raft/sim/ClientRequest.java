@@ -9,7 +9,7 @@ import dev.labrys.raft.store.SessionResponse;
 import dev.labrys.raft.store.Step;
 import dev.labrys.raft.store.StepResult;
 import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.sim.api.Output;
+import dev.labrys.record.node.Output;
 import java.nio.charset.StandardCharsets;
 
 /// A client request: either `get`, `put` or `cas`, or a [SessionCommand] of a [SessionClient].

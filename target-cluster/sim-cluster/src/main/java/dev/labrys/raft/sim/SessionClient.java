@@ -14,7 +14,7 @@ import dev.labrys.raft.store.Query;
 import dev.labrys.raft.store.Session;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
-import dev.labrys.sim.api.Output;
+import dev.labrys.record.node.Output;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.labrys.sim.invariant;
 
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

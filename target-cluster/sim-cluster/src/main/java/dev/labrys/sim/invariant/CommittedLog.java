@@ -1,6 +1,6 @@
 package dev.labrys.sim.invariant;
 
-import dev.labrys.sim.api.Event;
+import dev.labrys.record.node.Event;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,13 +1,13 @@
 package dev.labrys.sim.invariant;
 
-import dev.labrys.sim.Envelope;
-import dev.labrys.sim.Observer;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

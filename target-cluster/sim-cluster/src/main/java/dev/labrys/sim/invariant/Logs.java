@@ -1,9 +1,9 @@
 package dev.labrys.sim.invariant;
 
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Summary;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.labrys.sim.protocol;
 
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.api.Output;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;

@@ -1,14 +1,16 @@
 package dev.labrys.sim.protocol;
 
-import dev.labrys.sim.Envelope;
-import dev.labrys.sim.Observer;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.LineReader;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.OutputCodec;
+import dev.labrys.record.node.Summary;
 import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,13 @@
 package dev.labrys.sim.protocol;
 
-import dev.labrys.sim.api.Feature;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.InputCodec;
+import dev.labrys.record.node.LineReader;
+import dev.labrys.record.node.LineWriter;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.OutputCodec;
 import dev.labrys.sim.api.Node;
 import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.api.Output;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;

@@ -1,11 +1,11 @@
 package dev.labrys.sim.invariant;
 
-import dev.labrys.sim.Envelope;
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.host.Await;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.api.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,11 +2,15 @@ package dev.labrys.sim.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.InputCodec;
+import dev.labrys.record.node.LineReader;
+import dev.labrys.record.node.LineWriter;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.OutputCodec;
+import dev.labrys.record.node.Summary;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

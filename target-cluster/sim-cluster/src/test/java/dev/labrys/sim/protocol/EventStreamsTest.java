@@ -3,11 +3,11 @@ package dev.labrys.sim.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.sim.Envelope;
-import dev.labrys.sim.Observer;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.api.AdapterException;
-import dev.labrys.sim.api.Output;
 import dev.labrys.sim.invariant.Invariants;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.labrys.system.file;
 
 import dev.labrys.cluster.SimulatedSystem;
-import dev.labrys.sim.api.Feature;
+import dev.labrys.record.node.Feature;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.protocol.ChildPool;
 import java.io.IOException;

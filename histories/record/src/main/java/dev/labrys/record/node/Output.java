@@ -1,8 +1,8 @@
-package dev.labrys.sim.api;
+package dev.labrys.record.node;
 
 import java.nio.charset.StandardCharsets;
 
-/// An action of a [Node], or an [Event] that it reports.
+/// An action of a node, or an [Event] that it reports.
 ///
 /// The simulator never delays an output until a write is durable, unless the node blocks with
 /// [Fsync]. Replying too early is one of the bugs that the simulator is designed to find.

@@ -1,4 +1,4 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.record.node;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Buffers lines of words, and sends them with a single write.
-final class LineWriter {
+public final class LineWriter {
   private static final int MAX_DIGITS = 19;
 
   private final WritableByteChannel channel;
@@ -18,15 +18,15 @@ final class LineWriter {
   private int size;
   private int flushedSize;
 
-  LineWriter(WritableByteChannel channel) {
+  public LineWriter(WritableByteChannel channel) {
     this.channel = channel;
   }
 
-  LineWriter word(String word) {
+  public LineWriter word(String word) {
     return append(word.getBytes(StandardCharsets.UTF_8));
   }
 
-  LineWriter number(long value) {
+  public LineWriter number(long value) {
     if (value < 0) {
       return word(Long.toString(value));
     }
@@ -43,23 +43,23 @@ final class LineWriter {
     return this;
   }
 
-  LineWriter hash(long value) {
+  public LineWriter hash(long value) {
     return value < 0 ? word(Long.toUnsignedString(value)) : number(value);
   }
 
-  LineWriter list(List<Integer> nodes) {
+  public LineWriter list(List<Integer> nodes) {
     return word(
         nodes.isEmpty()
             ? "-"
             : nodes.stream().map(String::valueOf).collect(Collectors.joining(",")));
   }
 
-  LineWriter data(byte[] data) {
+  public LineWriter data(byte[] data) {
     return data.length == 0 ? word("-") : append(Base64.getEncoder().encode(data));
   }
 
   /// Writes the rest of a line. Line breaks become spaces.
-  LineWriter text(byte[] text) {
+  public LineWriter text(byte[] text) {
     if (text.length > 0) {
       append(text);
       for (int i = size - text.length; i < size; i++) {
@@ -71,7 +71,7 @@ final class LineWriter {
     return this;
   }
 
-  LineWriter text(String text) {
+  public LineWriter text(String text) {
     return text(text.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -92,11 +92,11 @@ final class LineWriter {
     }
   }
 
-  void endLine() {
+  public void endLine() {
     bytes[size++] = '\n';
   }
 
-  void flush() throws IOException {
+  public void flush() throws IOException {
     ByteBuffer buffer = ByteBuffer.wrap(bytes, 0, size);
     flushedSize = size;
     size = 0;
@@ -106,7 +106,7 @@ final class LineWriter {
   }
 
   /// Returns the start of what was last flushed, for error messages.
-  String quote() {
+  public String quote() {
     return LineReader.quote(bytes, 0, flushedSize - 1);
   }
 }

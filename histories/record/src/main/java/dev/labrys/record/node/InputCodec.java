@@ -1,6 +1,5 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.record.node;
 
-import dev.labrys.sim.api.Input;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -10,10 +9,10 @@ import java.util.TreeMap;
 
 /// Writes and reads an [Input], without the `NODE NOW` that precedes it.
 
-final class InputCodec {
+public final class InputCodec {
   private InputCodec() {}
 
-  static LineWriter write(Input input, LineWriter line) {
+  public static LineWriter write(Input input, LineWriter line) {
     return switch (input) {
       case Input.Start start -> writeStart(start, line.word("start"));
       case Input.Stop() -> line.word("stop");
@@ -28,7 +27,7 @@ final class InputCodec {
     };
   }
 
-  static Input read(int node, LineReader line) {
+  public static Input read(int node, LineReader line) {
     return switch (line.word()) {
       case "start" -> readStart(node, line);
       case "stop" -> new Input.Stop();

@@ -1,4 +1,4 @@
-package dev.labrys.sim.api;
+package dev.labrys.record.node;
 
 /// An optional part of the protocol that an adapter implements.
 public enum Feature {

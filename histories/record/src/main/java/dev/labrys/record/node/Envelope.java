@@ -1,6 +1,4 @@
-package dev.labrys.sim;
-
-import dev.labrys.sim.api.Output;
+package dev.labrys.record.node;
 
 /// A message in the network.
 ///

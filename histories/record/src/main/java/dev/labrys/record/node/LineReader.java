@@ -1,4 +1,4 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.record.node;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 ///
 /// Methods throw an [IllegalArgumentException] if the line is malformed.
 
-final class LineReader {
+public final class LineReader {
   private static final int MAX_QUOTED_BYTES = 200;
 
   private final ReadableByteChannel channel;
@@ -25,13 +25,13 @@ final class LineReader {
   private int position;
   private int limit;
 
-  LineReader(ReadableByteChannel channel, int maxLineBytes) {
+  public LineReader(ReadableByteChannel channel, int maxLineBytes) {
     this.channel = channel;
     this.maxLineBytes = maxLineBytes;
   }
 
   /// Advances to the next line. Returns false at the end of the stream.
-  boolean nextLine() throws IOException {
+  public boolean nextLine() throws IOException {
     lineStart = nextLineStart;
     if (lineStart == limit) {
       lineStart = 0;
@@ -73,19 +73,19 @@ final class LineReader {
   }
 
   /// Returns whether anything after the current line has already been received.
-  boolean hasBufferedBytes() {
+  public boolean hasBufferedBytes() {
     return nextLineStart < limit;
   }
 
-  int length() {
+  public int length() {
     return lineEnd - lineStart;
   }
 
-  boolean hasWord() {
+  public boolean hasWord() {
     return position < lineEnd;
   }
 
-  String word() {
+  public String word() {
     int start = position;
     return new String(bytes, start, skipWord() - start, StandardCharsets.UTF_8);
   }
@@ -105,7 +105,7 @@ final class LineReader {
   }
 
   /// Reads a signed or unsigned 64-bit number.
-  long number() {
+  public long number() {
     int start = position;
     int end = skipWord();
     long value = 0;
@@ -124,7 +124,7 @@ final class LineReader {
     }
   }
 
-  int integer() {
+  public int integer() {
     long value = number();
     if (value != (int) value) {
       throw new IllegalArgumentException(value + " is not a 32-bit integer");
@@ -132,46 +132,46 @@ final class LineReader {
     return (int) value;
   }
 
-  List<Integer> list() {
+  public List<Integer> list() {
     String word = word();
     return word.equals("-")
         ? List.of()
         : Stream.of(word.split(",", -1)).map(Integer::valueOf).toList();
   }
 
-  byte[] data() {
+  public byte[] data() {
     int start = position;
     return decode(Arrays.copyOfRange(bytes, start, skipWord()));
   }
 
-  static byte[] decode(byte[] word) {
+  public static byte[] decode(byte[] word) {
     return word.length == 1 && word[0] == '-' ? new byte[0] : Base64.getDecoder().decode(word);
   }
 
   /// Returns the rest of the line.
-  byte[] rest() {
+  public byte[] rest() {
     byte[] rest = Arrays.copyOfRange(bytes, position, lineEnd);
     position = lineEnd;
     return rest;
   }
 
   /// Returns the rest of the line.
-  String text() {
+  public String text() {
     return new String(rest(), StandardCharsets.UTF_8);
   }
 
-  void requireEnd() {
+  public void requireEnd() {
     if (hasWord()) {
       throw new IllegalArgumentException("too many arguments");
     }
   }
 
   /// Returns the start of the current line, for error messages.
-  String quote() {
+  public String quote() {
     return quote(bytes, lineStart, length());
   }
 
-  static String quote(byte[] bytes, int start, int length) {
+  public static String quote(byte[] bytes, int start, int length) {
     String text =
         new String(bytes, start, Math.min(length, MAX_QUOTED_BYTES), StandardCharsets.UTF_8);
     return "'" + text.replaceAll("\\p{Cntrl}", "?") + (length > MAX_QUOTED_BYTES ? "...'" : "'");

@@ -1,20 +1,16 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.record.node;
 
-import dev.labrys.sim.api.Event;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Output;
-import dev.labrys.sim.api.Summary;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /// Writes and reads the lines that a child sends.
-final class OutputCodec {
+public final class OutputCodec {
   /// The line that follows the outputs of a step.
-  static final String DONE = "done";
+  public static final String DONE = "done";
 
-  static final String HELLO = "labrys";
+  public static final String HELLO = "labrys";
 
   private static final int VERSION = 1;
   private static final Keywords<Feature> FEATURES = new Keywords<>(Feature.values());
@@ -23,13 +19,13 @@ final class OutputCodec {
 
   private OutputCodec() {}
 
-  static LineWriter writeHello(Set<Feature> features, LineWriter line) {
+  public static LineWriter writeHello(Set<Feature> features, LineWriter line) {
     line.word(HELLO).number(VERSION);
     features.stream().sorted().map(FEATURES::word).forEach(line::word);
     return line;
   }
 
-  static Set<Feature> readHello(LineReader line) {
+  public static Set<Feature> readHello(LineReader line) {
     if (!line.word().equals(HELLO)) {
       throw badHello();
     }
@@ -42,7 +38,7 @@ final class OutputCodec {
   }
 
   /// Reads the first line after its first word.
-  static Set<Feature> readFeatures(LineReader line) {
+  public static Set<Feature> readFeatures(LineReader line) {
     if (line.number() != VERSION) {
       throw badHello();
     }
@@ -53,7 +49,7 @@ final class OutputCodec {
     return Collections.unmodifiableSet(features);
   }
 
-  static LineWriter write(Output output, LineWriter line) {
+  public static LineWriter write(Output output, LineWriter line) {
     return switch (output) {
       case Output.Send(int to, byte[] data, Summary summary) ->
           writeSummary(summary, line.word("send").number(to).data(data));
@@ -82,7 +78,7 @@ final class OutputCodec {
   }
 
   /// Reads the rest of a line whose first word is `keyword`.
-  static Output read(String keyword, LineReader line) {
+  public static Output read(String keyword, LineReader line) {
     return switch (keyword) {
       case "send" -> new Output.Send(line.integer(), line.data(), readSummary(line));
       case "ok" -> new Output.Reply(line.number(), Output.Result.OK, 0, line.rest());

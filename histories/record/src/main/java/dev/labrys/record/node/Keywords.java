@@ -1,4 +1,4 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.record.node;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;

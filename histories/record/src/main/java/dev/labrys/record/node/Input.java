@@ -1,10 +1,10 @@
-package dev.labrys.sim.api;
+package dev.labrys.record.node;
 
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// An input of a [Node].
+/// An input of a node.
 // Payloads are passed without copying. Neither side modifies or compares them.
 @SuppressWarnings("ArrayRecordComponent")
 public sealed interface Input {

@@ -1,10 +1,5 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.record.node;
 
-import dev.labrys.sim.Envelope;
-import dev.labrys.sim.Observer;
-import dev.labrys.sim.api.Feature;
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.labrys.sim.api;
+package dev.labrys.record.node;
 
 /// Thrown if a simulated node hangs, floods the simulator or violates the protocol. This says
 /// nothing about the safety of its Raft, so the run has no verdict.

@@ -1,10 +1,7 @@
-package dev.labrys.sim;
-
-import dev.labrys.sim.api.Input;
-import dev.labrys.sim.api.Output;
+package dev.labrys.record.node;
 
 /// Receives everything that happens in a simulation, in order. An observer may end the simulation
-/// by throwing a [ViolationException], but must not change it.
+/// by throwing an exception, but must not change it.
 public interface Observer {
   /// A node is about to handle an input.
   default void input(long nanos, int node, Input input) {}

@@ -1,4 +1,4 @@
-package dev.labrys.sim.api;
+package dev.labrys.record.node;
 
 import java.util.List;
 
