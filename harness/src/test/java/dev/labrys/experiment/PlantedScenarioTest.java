@@ -66,7 +66,8 @@ final class PlantedScenarioTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void refusingABetterLogThatIsShorterIsFound(long seed) {
-    ScriptedCluster cluster = cluster(3, Mutant.named("both-must-be-larger").variant(), seed);
+    ScriptedCluster cluster =
+        cluster(3, Mutant.named("up-to-date-check-too-strict").variant(), seed);
     cross(cluster);
 
     assertThatThrownBy(cluster::awaitRecovery)

@@ -63,7 +63,7 @@ final class SimulatedFaultsTest {
   void delayedRequestsOvertakeEachOther() throws IOException {
     String delay = "1s..4s delay-clients:target=all,delay=0s..3s";
 
-    assertThat(run(delay, "mutant=executes-late-copies").violations())
+    assertThat(run(delay, "mutant=reexecutes-evicted-requests").violations())
         .extracting(Violation::property)
         .contains("Exactly Once");
     assertThat(run(delay).violations()).isEmpty();
@@ -72,7 +72,7 @@ final class SimulatedFaultsTest {
   @Test
   void aSnapshotCompactsTheLogThatAFollowerNeeds() throws IOException {
     String lagging = "1s..3s kill:target=n1\n";
-    String[] settings = {"mutant=sends-no-snapshots", "snapshot-entries=0"};
+    String[] settings = {"mutant=never-sends-snapshots", "snapshot-entries=0"};
 
     assertThat(run(lagging + "2900ms.. snapshot:target=all", settings).violations())
         .extracting(Violation::property)
@@ -89,7 +89,7 @@ final class SimulatedFaultsTest {
         """;
 
     Trial correct = run(plan, "snapshot-entries=5");
-    Trial stuck = run(plan, "snapshot-entries=5", "mutant=sends-no-snapshots");
+    Trial stuck = run(plan, "snapshot-entries=5", "mutant=never-sends-snapshots");
 
     assertThat(correct.conclusion().status()).isEqualTo(Status.VALID);
     assertThat(correct.history().operations().getLast().callTime()).isLessThan(5_000_000_000L);

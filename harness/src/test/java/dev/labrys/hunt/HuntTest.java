@@ -54,15 +54,15 @@ final class HuntTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "vote-not-stored",
-        "ignores-later-terms",
-        "restarts-timer-always",
-        "counts-old-copies",
-        "log-not-stored",
+        "vote-not-persisted",
+        "leader-ignores-higher-term",
+        "always-resets-election-timer",
+        "counts-stale-acks",
+        "log-not-persisted",
         "commits-old-terms",
-        "no-first-entry",
+        "omits-leader-no-op",
         "reads-locally",
-        "executes-every-copy"
+        "no-request-deduplication"
       })
   void aMistakeIsFound(String mutant) throws Exception {
     Hunt.State state = hunt(swarm("mutant=" + mutant), 500, 1, true);
@@ -71,7 +71,7 @@ final class HuntTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "sends-twice", "goes-back-by-one"})
+  @ValueSource(strings = {"", "duplicates-messages", "decrements-next-index"})
   void aCorrectRaftIsNotAccused(String mutant) throws Exception {
     Hunt.State state =
         hunt(
@@ -123,7 +123,7 @@ final class HuntTest {
 
   @Test
   void aViolationIsShrunkToAStory() throws Exception {
-    Hunt.Found found = hunt(swarm("mutant=never-syncs"), 500, 1, true).found().getFirst();
+    Hunt.Found found = hunt(swarm("mutant=no-fsync"), 500, 1, true).found().getFirst();
     Trials trials = trials();
 
     Experiment smallest =
@@ -148,7 +148,7 @@ final class HuntTest {
 
   @Test
   void onlyTheFirstRepetitionOfAViolationIsKept() throws Exception {
-    Hunt.Found found = hunt(swarm("mutant=never-syncs"), 500, 1, true).found().getFirst();
+    Hunt.Found found = hunt(swarm("mutant=no-fsync"), 500, 1, true).found().getFirst();
     Trials trials = trials();
 
     assertThat(trials.repeat(fixed(found.experiment()), found.violation().id(), 1)).isZero();

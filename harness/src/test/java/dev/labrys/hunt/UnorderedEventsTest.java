@@ -136,7 +136,7 @@ final class UnorderedEventsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"commits-old-terms", "counts-refusals", "never-syncs"})
+  @ValueSource(strings = {"commits-old-terms", "counts-rejected-votes", "no-fsync"})
   void plantedBugsAreFoundInAnyOrder(String mutant) {
     assertThat(violations(300, "mutant=" + mutant).findFirst()).isPresent();
   }

@@ -136,7 +136,7 @@ final class NightlyComparisonTest {
             time: 3s
             deploy: simulation
             canaries: no
-            systems: [{system: labrys-raft, set: {mutant: term-not-stored}}]
+            systems: [{system: labrys-raft, set: {mutant: term-not-persisted}}]
             workloads: [register]
             faults: [kill]
             """);

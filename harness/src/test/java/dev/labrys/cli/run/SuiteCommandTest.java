@@ -27,7 +27,7 @@ final class SuiteCommandTest {
       canaries: no
       systems:
         - labrys-raft
-        - {system: labrys-raft, set: {mutant: term-not-stored}}
+        - {system: labrys-raft, set: {mutant: term-not-persisted}}
       faults: [hunt]
       """;
 
@@ -51,7 +51,7 @@ final class SuiteCommandTest {
 
     assertThat(first.exitCode()).as(first.err()).isEqualTo(1);
     assertThat(first.out())
-        .startsWith("nightly: labrys-raft mutant=term-not-stored failed: Monotone Term")
+        .startsWith("nightly: labrys-raft mutant=term-not-persisted failed: Monotone Term")
         .contains("This is new.");
     Matcher name = Pattern.compile("monotone-term-[0-9a-f]{4}").matcher(first.out());
     assertThat(name.find()).isTrue();

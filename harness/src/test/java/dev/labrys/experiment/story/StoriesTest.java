@@ -56,11 +56,11 @@ final class StoriesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "counts-refusals | receives a denied vote .* becomes the leader",
+        "counts-rejected-votes | receives a denied vote .* becomes the leader",
         "commits-old-terms | moves its commit index",
-        "never-syncs | restarts with .* Before the crash, it had",
-        "commits-unverified | receives .*AppendEntries .* moves its commit index",
-        "reads-at-once | serves a read",
+        "no-fsync | restarts with .* Before the crash, it had",
+        "commits-unmatched-entries | receives .*AppendEntries .* moves its commit index",
+        "reads-skip-read-index | serves a read",
         "reads-locally | Client \\d+: .* returns"
       })
   void theLastStepShowsTheBug(String mutant, String pattern) throws Exception {
@@ -92,7 +92,7 @@ final class StoriesTest {
 
   @Test
   void aLivelockIsShownAsItsCycleWithTheErrorsOfClients() throws Exception {
-    Story story = story("mutant=same-timeout");
+    Story story = story("mutant=fixed-election-timeout");
 
     assertThat(steps(story))
         .filteredOn(step -> step.kind() == Story.Kind.REPEATED)

@@ -54,7 +54,7 @@ final class ElectionMutations {
   }
 
   /// Rejects entries that do not match its log before it checks their term.
-  static final class AdoptsTermLate implements MutantReplica.Mutation {
+  static final class ChecksLogBeforeTerm implements MutantReplica.Mutation {
     private List<Effect> rejection = List.of();
 
     @Override
@@ -86,7 +86,7 @@ final class ElectionMutations {
 
   /// Returns a factory for replicas that reset their election timer on every message, regardless of
   /// the sender.
-  static ReplicaFactory restartingTimerAlways() {
+  static ReplicaFactory alwaysResetsElectionTimer() {
     return (id, options, stored, random) ->
         new MutantReplica(
             ReplicaFactory.RAFT.open(id, options, stored, random),

@@ -85,7 +85,7 @@ final class HeldOutMutations {
         : List.of(effect);
   }
 
-  static List<Effect> savesLatestMembers(Effect effect, Replica raft) {
+  static List<Effect> snapshotsUncommittedConfig(Effect effect, Replica raft) {
     return List.of(
         effect instanceof Effect.SaveSnapshot(Snapshot original)
             ? new Effect.SaveSnapshot(
@@ -168,7 +168,7 @@ final class HeldOutMutations {
   }
 
   /// Acknowledges a message that adds no entries without waiting for earlier writes.
-  record AcceptsFromMemory() implements MutantReplica.Mutation {
+  record AcksUnsyncedEntries() implements MutantReplica.Mutation {
     @Override
     public List<Effect> rewriteEffects(Input input, List<Effect> effects, Replica raft) {
       List<Effect> rewritten = new ArrayList<>(effects);

@@ -18,8 +18,8 @@ final class HeldOutSessions implements StateMachine {
 
   /// The bug to plant.
   enum Bug {
-    LATE_COPIES,
-    REUSED_NUMBERS
+    REEXECUTES_EVICTED,
+    REUSES_IDS
   }
 
   HeldOutSessions(StateMachine delegate, Bug bug) {
@@ -29,11 +29,11 @@ final class HeldOutSessions implements StateMachine {
 
   @Override
   public Bytes apply(long index, Bytes command) {
-    if (bug == Bug.REUSED_NUMBERS && command.equals(OPEN)) {
+    if (bug == Bug.REUSES_IDS && command.equals(OPEN)) {
       return sessions.apply(++openedCount, command);
     }
     Bytes answer = sessions.apply(index, command);
-    return bug == Bug.LATE_COPIES
+    return bug == Bug.REEXECUTES_EVICTED
             && answer.equals(ANSWERED)
             && MutantSessions.parse(command) instanceof SessionCommand.Request late
         ? sessions.apply(index, new SessionCommand.Unprotected(late.command()).toBytes())

@@ -30,37 +30,38 @@ public record Mutant(
   static {
     // Elections and terms
     tuning("votes-twice", "Votes more than once in a term").add(new MutantRules.VotesTwice());
-    tuning("vote-not-stored", "Does not persist its vote").add(onEffect(Mutations::forgetsVote));
-    tuning("term-not-stored", "Does not persist its term").add(withStored(Mutations::forgetsTerm));
-    tuning("vote-stored-late", "Persists term and vote in separate writes")
+    tuning("vote-not-persisted", "Does not persist its vote").add(onEffect(Mutations::forgetsVote));
+    tuning("term-not-persisted", "Does not persist its term")
+        .add(withStored(Mutations::forgetsTerm));
+    tuning("vote-persisted-late", "Persists term and vote in separate writes")
         .add(withStored(ElectionMutations.StoresVoteLate::new));
-    tuning("answers-first", "Replies before it has persisted its state")
+    tuning("replies-before-persisting", "Replies before it has persisted its state")
         .add(with(Mutations.RepliesBeforePersisting::new));
-    tuning("votes-for-any-log", "Votes for candidates with outdated logs")
+    tuning("no-up-to-date-check", "Votes for candidates with outdated logs")
         .add(new MutantRules.NoUpToDateCheck());
     tuning("longest-log-wins", "Compares logs by length alone")
         .add(new MutantRules.LongestLogWins());
-    tuning("both-must-be-larger", "Rejects a shorter log with a later term")
+    tuning("up-to-date-check-too-strict", "Rejects a shorter log with a later term")
         .add(new MutantRules.RejectsShorterLog());
-    tuning("half-elects", "Treats half of the voters as a majority")
-        .add(new MutantRules.HalfElects());
-    tuning("counts-refusals", "Counts a denied vote as granted")
+    tuning("election-without-majority", "Treats half of the voters as a majority")
+        .add(new MutantRules.ElectionWithoutMajority());
+    tuning("counts-rejected-votes", "Counts a denied vote as granted")
         .add(onInput(Mutations::countsRejectedVotes));
-    tuning("counts-late-votes", "Counts votes from earlier terms")
-        .add(onInput(Mutations::countsLateVotes));
-    tuning("counts-votes-twice", "Counts a duplicate vote twice")
+    tuning("counts-stale-votes", "Counts votes from earlier terms")
+        .add(onInput(Mutations::countsStaleVotes));
+    tuning("counts-duplicate-votes", "Counts a duplicate vote twice")
         .add(with(Mutations.CountsVotesTwice::new));
-    tuning("ignores-later-terms", "Stays leader after seeing a later term")
+    tuning("leader-ignores-higher-term", "Stays leader after seeing a later term")
         .add(onInput(ElectionMutations::ignoresLaterTerms));
-    tuning("adopts-term-late", "Rejects entries before checking their term")
-        .add(with(ElectionMutations.AdoptsTermLate::new));
-    tuning("speaks-in-later-term", "Sends heartbeats with its new term after being deposed")
+    tuning("checks-log-before-term", "Rejects entries before checking their term")
+        .add(with(ElectionMutations.ChecksLogBeforeTerm::new));
+    tuning("heartbeats-after-step-down", "Sends heartbeats with its new term after being deposed")
         .add(with(Mutations.HeartbeatsAfterDeposed::new));
-    tuning("restarts-timer-always", "Resets its election timer on any message")
-        .add(ElectionMutations.restartingTimerAlways());
-    tuning("same-timeout", "Does not randomize its election timeout")
+    tuning("always-resets-election-timer", "Resets its election timer on any message")
+        .add(ElectionMutations.alwaysResetsElectionTimer());
+    tuning("fixed-election-timeout", "Does not randomize its election timeout")
         .add(new MutantRules.FixedTimeout());
-    tuning("asks-one-by-one", "Requests votes sequentially")
+    tuning("sequential-vote-requests", "Requests votes sequentially")
         .add(with(ElectionMutations.RequestsVotesSequentially::new));
     tuning("no-pre-vote", "Deposes leaders that it cannot hear from")
         .options("pre-vote=false", "check-quorum=false", "reads=index")
@@ -70,32 +71,31 @@ public record Mutant(
         .add(RaftVariant.CORRECT);
 
     // Logs
-    tuning("no-previous-check", "Does not check the term of the previous entry")
-        .add(new MutantRules.NoPreviousCheck());
-    tuning("wrong-previous-term", "Sends its current term as the previous entry's term")
+    tuning("no-prev-log-term-check", "Does not check the term of the previous entry")
+        .add(new MutantRules.NoPrevLogTermCheck());
+    tuning("wrong-prev-log-term", "Sends its current term as the previous entry's term")
         .add(onEffect(Mutations::sendsWrongPreviousTerm));
-    tuning("truncates-always", "Truncates its log without a conflict")
-        .add(new MutantRules.TruncatesAlways());
-    tuning("truncates-never", "Keeps conflicting entries").add(new MutantRules.TruncatesNever());
-    tuning("takes-acceptance-for-all", "Assumes that any acceptance covers its whole log")
+    tuning("truncates-without-conflict", "Truncates its log without a conflict")
+        .add(new MutantRules.TruncatesWithoutConflict());
+    tuning("keeps-conflicting-entries", "Keeps conflicting entries")
+        .add(new MutantRules.KeepsConflictingEntries());
+    tuning("overestimates-match-index", "Assumes that any acceptance covers its whole log")
         .add(onInput(Mutations::overestimatesMatchIndex));
-    tuning("counts-old-copies", "Counts acknowledgments from an earlier term")
+    tuning("counts-stale-acks", "Counts acknowledgments from an earlier term")
         .add(with(Mutations.CountsStaleAcks::new));
-    tuning("log-not-stored", "Does not persist its log").add(onEffect(Mutations::forgetsLog));
-    tuning("truncates-memory-only", "Truncates its log in memory, but not on disk")
+    tuning("log-not-persisted", "Does not persist its log").add(onEffect(Mutations::forgetsLog));
+    tuning("truncation-not-persisted", "Truncates its log in memory, but not on disk")
         .add(withStored(Mutations.TruncatesMemoryOnly::new));
-    tuning("never-syncs", "Does not sync its writes")
-        .options("fsync=never")
-        .add(RaftVariant.CORRECT);
+    tuning("no-fsync", "Does not sync its writes").options("fsync=never").add(RaftVariant.CORRECT);
 
     // Commitment
     tuning("commits-old-terms", "Commits entries of earlier terms by counting replicas (Figure 8)")
         .add(new MutantRules.CommitsOldTerms());
-    tuning("minority-commits", "Commits entries stored on a minority")
+    tuning("commit-without-majority", "Commits entries stored on a minority")
         .add(new MutantRules.MinorityCommits());
-    tuning("commits-unverified", "Adopts the leader's commit index without a log match")
-        .add(withStatefulRules(MutantRules.CommitsUnverified::new));
-    tuning("counts-itself-early", "Counts its own replica before it is durable")
+    tuning("commits-unmatched-entries", "Adopts the leader's commit index without a log match")
+        .add(withStatefulRules(MutantRules.CommitsUnmatchedEntries::new));
+    tuning("counts-own-unsynced-entries", "Counts its own replica before it is durable")
         .add(MutantReplica.withEagerPersist());
     tuning("applies-twice", "Applies some entries twice").add(onEffect(Mutations::appliesTwice));
     tuning("skips-entries", "Skips some entries when applying")
@@ -105,105 +105,111 @@ public record Mutant(
     tuning("reads-locally", "Serves reads from local state")
         .options("reads=local")
         .add(RaftVariant.CORRECT);
-    tuning("reads-at-once", "Serves reads without confirming leadership")
+    tuning("reads-skip-read-index", "Serves reads without confirming leadership")
         .add(with(Mutations.ServesReadsLocally::new));
-    tuning("reads-early", "Serves reads before committing an entry of its term")
-        .add(new MutantRules.ReadsEarly());
-    tuning("long-lease", "Uses leases that are too long")
+    tuning("reads-before-own-term-commit", "Serves reads before committing an entry of its term")
+        .add(new MutantRules.ReadsBeforeOwnTermCommit());
+    tuning("lease-too-long", "Uses leases that are too long")
         .options("reads=lease", "check-quorum=true")
         .add(new MutantRules.LongLease());
-    tuning("takes-late-answers-for-new", "Confirms reads with stale replies")
+    tuning("stale-acks-confirm-reads", "Confirms reads with stale replies")
         .add(with(Mutations.TrustsStaleReplies::new));
 
     // Snapshots
-    tuning("starts-without-snapshot", "Starts with an empty state machine")
+    tuning("snapshot-not-restored", "Starts with an empty state machine")
         .add(with(Mutations.ForgetsSnapshot::new));
-    tuning("keeps-any-suffix", "Keeps entries that conflict with a snapshot")
-        .add(new MutantRules.KeepsAnySuffix());
-    tuning("drops-suffix", "Discards entries that follow a snapshot")
-        .add(new MutantRules.DropsSuffix());
-    tuning("takes-old-snapshots", "Installs outdated snapshots")
+    tuning("snapshot-keeps-conflicting-log", "Keeps entries that conflict with a snapshot")
+        .add(new MutantRules.KeepsConflictingSuffix());
+    tuning("snapshot-drops-matching-log", "Discards entries that follow a snapshot")
+        .add(new MutantRules.DropsMatchingSuffix());
+    tuning("installs-stale-snapshots", "Installs outdated snapshots")
         .add(new MutantRules.InstallsStaleSnapshots());
 
     // Membership
-    tuning("new-cluster-elects", "Is elected by the new configuration alone in joint consensus")
+    tuning(
+            "joint-election-new-quorum-only",
+            "Is elected by the new configuration alone in joint consensus")
         .add(new MutantRules.NewQuorumElects());
-    tuning("new-cluster-commits", "Commits with the new configuration alone in joint consensus")
+    tuning(
+            "joint-commit-new-quorum-only",
+            "Commits with the new configuration alone in joint consensus")
         .add(new MutantRules.NewQuorumCommits());
-    tuning("learners-count", "Counts learners toward the commit quorum")
-        .add(new MutantRules.LearnersCount());
+    tuning("counts-learners-in-quorum", "Counts learners toward the commit quorum")
+        .add(new MutantRules.CountsLearners());
 
     // Sessions
-    tuning("executes-every-copy", "Executes retried requests again")
+    tuning("no-request-deduplication", "Executes retried requests again")
         .addSessions(store -> new MutantSessions(store, false));
     tuning("sessions-not-in-snapshots", "Omits sessions from snapshots")
         .addSessions(store -> new MutantSessions(store, true));
-    tuning("waits-for-index", "Matches results to requests by index alone")
+    tuning("matches-results-by-index", "Matches results to requests by index alone")
         .add(with(Mutations.MatchesRequestsByIndex::new));
 
     // Held out
-    heldOut("votes-by-stored-log", "Ignores unsynced entries when voting")
+    heldOut("vote-ignores-unsynced-entries", "Ignores unsynced entries when voting")
         .add(with(HeldOutMutations.VotesByStoredLog::new));
-    heldOut("stands-once", "Never times out as a candidate")
+    heldOut("candidate-never-times-out", "Never times out as a candidate")
         .add(onInput(HeldOutMutations::neverRetriesElection));
-    heldOut("ignores-refused-pre-votes", "Ignores the term of a rejected pre-vote")
+    heldOut("ignores-pre-vote-reply-term", "Ignores the term of a rejected pre-vote")
         .add(onInput(HeldOutMutations::ignoresRejectedPreVotes));
-    heldOut("clears-vote", "Clears its vote when it hears from a leader")
+    heldOut("clears-vote-within-term", "Clears its vote when it hears from a leader")
         .add(withStatefulRules(HeldOutRules.ClearsVote::new));
-    heldOut("follows-old-leaders", "Accepts entries from leaders of earlier terms")
+    heldOut("accepts-stale-leaders", "Accepts entries from leaders of earlier terms")
         .add(onInput(HeldOutMutations::acceptsStaleLeaders));
-    heldOut("looks-up-compacted", "Looks up a previous entry that has been compacted")
+    heldOut("looks-up-compacted-entry", "Looks up a previous entry that has been compacted")
         .add(withStatefulRules(HeldOutRules.LooksUpCompacted::new));
-    heldOut("searches-past-snapshot", "Searches for a conflict beyond the start of its log")
+    heldOut("conflict-search-past-snapshot", "Searches for a conflict beyond the start of its log")
         .add(withStatefulRules(HeldOutRules.SearchesPastSnapshot::new));
-    heldOut("no-first-entry", "Does not append a no-op entry as a new leader")
+    heldOut("omits-leader-no-op", "Does not append a no-op entry as a new leader")
         .options("no-op=false", "reads=log")
         .add(RaftVariant.CORRECT);
-    heldOut("commits-at-start", "Treats its whole log as committed at startup")
+    heldOut("commits-log-on-restart", "Treats its whole log as committed at startup")
         .add(with(HeldOutMutations.CommitsAtStart::new));
-    heldOut("forgets-own-copy", "Does not count its own replica")
+    heldOut("leader-omits-self-from-quorum", "Does not count its own replica")
         .add(onInput(HeldOutMutations::leaderIgnoresOwnPersist));
-    heldOut("loses-vote-with-log", "Loses term and vote if a snapshot empties its log")
+    heldOut("snapshot-loses-term-and-vote", "Loses term and vote if a snapshot empties its log")
         .add(onRecovery(HeldOutMutations::losesVoteWithLog));
     heldOut("drops-last-entry", "Discards its last stored entry as a torn write")
         .add(onRecovery(HeldOutMutations::dropsLastEntry));
-    heldOut("accepts-from-memory", "Acknowledges unsynced entries on a heartbeat")
-        .add(with(HeldOutMutations.AcceptsFromMemory::new));
-    heldOut("leader-reads-alone", "Serves reads as long as it believes it is the leader")
+    heldOut("acks-unsynced-entries", "Acknowledges unsynced entries on a heartbeat")
+        .add(with(HeldOutMutations.AcksUnsyncedEntries::new));
+    heldOut("leader-reads-without-quorum", "Serves reads as long as it believes it is the leader")
         .add(with(HeldOutMutations.LeaderReadsWithoutQuorum::new));
-    heldOut("keeps-lease", "Keeps its lease during a leadership transfer")
+    heldOut("keeps-lease-during-transfer", "Keeps its lease during a leadership transfer")
         .options("reads=lease", "check-quorum=true")
         .add(with(HeldOutMutations.KeepsLease::new));
     heldOut("reads-before-applying", "Serves follower reads before applying the read index")
         .add(onInput(HeldOutMutations::readsBeforeApplying));
-    heldOut("sends-no-snapshots", "Never sends a snapshot to a follower that needs one")
+    heldOut("never-sends-snapshots", "Never sends a snapshot to a follower that needs one")
         .add(onEffect(HeldOutMutations::sendsNoSnapshots));
-    heldOut("mislabels-snapshots", "Labels a snapshot with a later index than its state")
+    heldOut("wrong-snapshot-index", "Labels a snapshot with a later index than its state")
         .add(onInput(HeldOutMutations::snapshotsWithWrongIndex));
     heldOut("loses-snapshot-term", "Starts without the term of its snapshot")
         .add(onRecovery(HeldOutMutations::losesSnapshotTerm));
-    heldOut("saves-latest-members", "Stores an uncommitted configuration in a snapshot")
-        .add(onEffect(HeldOutMutations::savesLatestMembers));
-    heldOut("old-cluster-elects", "Is elected by the old configuration alone in joint consensus")
+    heldOut("snapshots-uncommitted-config", "Stores an uncommitted configuration in a snapshot")
+        .add(onEffect(HeldOutMutations::snapshotsUncommittedConfig));
+    heldOut(
+            "joint-election-old-quorum-only",
+            "Is elected by the old configuration alone in joint consensus")
         .add(withStatefulRules(HeldOutRules.OldQuorumElects::new));
-    heldOut("leaves-early", "Stops campaigning before its removal is committed")
+    heldOut("removed-voter-stops-early", "Stops campaigning before its removal is committed")
         .add(onInput(HeldOutMutations::removedVoterNeverCampaigns));
-    heldOut("denies-open-requests", "Reports pending requests as failed when it is deposed")
+    heldOut("fails-indeterminate-requests", "Reports pending requests as failed when it is deposed")
         .add(onEffect(HeldOutMutations::reportsIndeterminateAsFailed));
-    heldOut("executes-late-copies", "Executes a request again once its response is evicted")
-        .addSessions(store -> new HeldOutSessions(store, HeldOutSessions.Bug.LATE_COPIES));
-    heldOut("reuses-session-numbers", "Reuses session IDs after restoring a snapshot")
-        .addSessions(store -> new HeldOutSessions(store, HeldOutSessions.Bug.REUSED_NUMBERS));
+    heldOut("reexecutes-evicted-requests", "Executes a request again once its response is evicted")
+        .addSessions(store -> new HeldOutSessions(store, HeldOutSessions.Bug.REEXECUTES_EVICTED));
+    heldOut("reuses-session-ids", "Reuses session IDs after restoring a snapshot")
+        .addSessions(store -> new HeldOutSessions(store, HeldOutSessions.Bug.REUSES_IDS));
 
     // Correct variants
-    correct("votes-once", "Does not repeat a vote").add(new MutantRules.VotesOnce());
-    correct("sends-twice", "Sends each message twice").add(onEffect(Mutations::sendsTwice));
-    correct("goes-back-by-one", "Backs up by one entry per rejection")
+    correct("never-resends-vote", "Does not repeat a vote").add(new MutantRules.NeverResendsVote());
+    correct("duplicates-messages", "Sends each message twice").add(onEffect(Mutations::sendsTwice));
+    correct("decrements-next-index", "Backs up by one entry per rejection")
         .add(new MutantRules.DecrementsNextIndex());
-    correct("reads-through-the-log", "Appends an entry for each read")
+    correct("reads-via-log", "Appends an entry for each read")
         .options("reads=log")
         .add(RaftVariant.CORRECT);
-    correct("one-message-at-a-time", "Sends one entry at a time, without pipelining")
+    correct("no-batching-or-pipelining", "Sends one entry at a time, without pipelining")
         .options("batch-entries=1", "pipeline=1")
         .add(RaftVariant.CORRECT);
   }

@@ -62,7 +62,7 @@ final class MutantRules {
   }
 
   /// Treats half of the voters as a majority.
-  record HalfElects() implements Rules {
+  record ElectionWithoutMajority() implements Rules {
     @Override
     public boolean isElected(Configuration configuration, Predicate<ServerId> hasVotedForMe) {
       long votes = configuration.voters().stream().filter(hasVotedForMe).count();
@@ -91,7 +91,7 @@ final class MutantRules {
   }
 
   /// Counts learners toward the commit quorum.
-  record LearnersCount() implements Rules {
+  record CountsLearners() implements Rules {
     @Override
     public long replicated(Configuration configuration, ToLongFunction<ServerId> matchIndex) {
       List<ServerId> all = new ArrayList<>(configuration.voters());
@@ -116,7 +116,7 @@ final class MutantRules {
   }
 
   /// Does not check the term of the previous entry.
-  record NoPreviousCheck() implements Rules {
+  record NoPrevLogTermCheck() implements Rules {
     @Override
     public boolean hasPrevious(LogView log, LogPosition previous) {
       return previous.index() <= log.last().index();
@@ -124,7 +124,7 @@ final class MutantRules {
   }
 
   /// Rewrites every entry that it receives, and so truncates entries from a later message.
-  record TruncatesAlways() implements Rules {
+  record TruncatesWithoutConflict() implements Rules {
     @Override
     public long firstToWrite(LogView log, List<Entry> entries) {
       for (Entry entry : entries) {
@@ -137,7 +137,7 @@ final class MutantRules {
   }
 
   /// Never truncates its log, even on a conflict.
-  record TruncatesNever() implements Rules {
+  record KeepsConflictingEntries() implements Rules {
     @Override
     public long firstToWrite(LogView log, List<Entry> entries) {
       return log.last().index() + 1;
@@ -154,7 +154,7 @@ final class MutantRules {
 
   /// Adopts the leader's commit index without checking that the logs match up to it. The instance
   /// is stateful and serves a single server.
-  static final class CommitsUnverified implements Rules {
+  static final class CommitsUnmatchedEntries implements Rules {
     private Optional<LogView> ownLog = Optional.empty();
 
     @Override
@@ -171,7 +171,7 @@ final class MutantRules {
   }
 
   /// Retains the entries after a snapshot even if they conflict with it.
-  record KeepsAnySuffix() implements Rules {
+  record KeepsConflictingSuffix() implements Rules {
     @Override
     public boolean keepsSuffix(LogView log, LogPosition snapshot) {
       return snapshot.index() <= log.last().index() && snapshot.index() >= log.snapshot().index();
@@ -179,7 +179,7 @@ final class MutantRules {
   }
 
   /// Discards the entries after a snapshot even if they match it.
-  record DropsSuffix() implements Rules {
+  record DropsMatchingSuffix() implements Rules {
     @Override
     public boolean keepsSuffix(LogView log, LogPosition snapshot) {
       return false;
@@ -187,7 +187,7 @@ final class MutantRules {
   }
 
   /// As a new leader, serves reads before its commit index is up to date.
-  record ReadsEarly() implements Rules {
+  record ReadsBeforeOwnTermCommit() implements Rules {
     @Override
     public boolean hasCommittedInCurrentTerm(LogView log, long commitIndex, long term) {
       return true;
@@ -227,7 +227,7 @@ final class MutantRules {
   }
 
   /// Does not repeat a granted vote. This is correct; it only costs the candidate another election.
-  record VotesOnce() implements Rules {
+  record NeverResendsVote() implements Rules {
     @Override
     public boolean grantsVote(
         HardState state, LogPosition myLast, ServerId candidate, LogPosition candidateLast) {

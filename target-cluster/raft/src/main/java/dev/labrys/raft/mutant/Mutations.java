@@ -90,7 +90,7 @@ final class Mutations {
   }
 
   /// Counts votes from earlier terms toward the current election.
-  static Input countsLateVotes(Input input, Replica raft) {
+  static Input countsStaleVotes(Input input, Replica raft) {
     long term = raft.status().term();
     return input instanceof Input.Received(ServerId from, Message.VoteReply reply)
             && reply.campaign() != Message.Campaign.PRE_VOTE
