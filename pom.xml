@@ -26,9 +26,9 @@
     <module>checker</module>
     <module>nemesis/toxiproxy</module>
     <module>target-cluster</module>
-    <module>target-cluster/raft</module>
+    <module>target-cluster/systems/labrys-raft</module>
     <module>target-cluster/keyvalue</module>
-    <module>target-cluster/sim-cluster</module>
+    <module>target-cluster/simulator</module>
     <module>target-cluster/systems</module>
     <module>workload</module>
     <module>nemesis</module>
@@ -139,7 +139,7 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
-        <artifactId>labrys-sim-cluster</artifactId>
+        <artifactId>labrys-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -44,7 +44,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim-cluster</artifactId>
+      <artifactId>labrys-simulator</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -53,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim-cluster</artifactId>
+      <artifactId>labrys-simulator</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
@@ -84,7 +84,17 @@
           <exclude>pom.xml</exclude>
           <exclude>src/**</exclude>
           <exclude>target/**</exclude>
+          <exclude>labrys-raft/**</exclude>
         </excludes>
+      </resource>
+      <!-- The jar mirrors the checkout, so that the same relative paths work in both. -->
+      <resource>
+        <directory>../simulator</directory>
+        <targetPath>simulator</targetPath>
+        <includes>
+          <include>sdk/**</include>
+          <include>goroutines/**</include>
+        </includes>
       </resource>
     </resources>
   </build>

@@ -14,7 +14,7 @@ fail() {
 # The library's import path has changed twice.
 copy_adapter() {
   mkdir -p "$source"
-  for file in "$here"/*.go "$here/../templates/go/labrys.go"; do
+  for file in "$here"/*.go "$here/../../simulator/sdk/go/labrys.go"; do
     sed "s|\"go.etcd.io/etcd/raft|\"$1|" "$file" >"$source/${file##*/}"
   done
   cd "$source"

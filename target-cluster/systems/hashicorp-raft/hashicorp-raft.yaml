@@ -3,7 +3,7 @@ name: hashicorp-raft
 description: HashiCorp's Raft library, behind Consul, Nomad and Vault, in simulation
 needs:
   go: "install Debian's packages golang-go and golang-github-hashicorp-raft-dev"
-build: [sh, "{labrys-systems}/goroutines/build.sh", adapter, "{here}", "github.com/hashicorp/raft={library}"]
+build: [sh, "{labrys-simulator}/goroutines/build.sh", adapter, "{here}", "github.com/hashicorp/raft={library}"]
 simulate: ["{build}/tool", host, "{build}/node"]
 # The library draws its timeouts from 0.5 to 1 s.
 election-timeout: 1s

@@ -26,5 +26,5 @@ else
 fi
 
 # CFLAGS=-fsanitize=address prints the stack of a segmentation fault.
-exec gcc -O1 -g ${CFLAGS:-} -o "$output" -I"$here/../templates/c" \
-  "$here/../templates/c/labrys.c" "$here/node.c" "$here/storage.c" "$here/codec.c" "$@"
+exec gcc -O1 -g ${CFLAGS:-} -o "$output" -I"$here/../../simulator/sdk/c" \
+  "$here/../../simulator/sdk/c/labrys.c" "$here/node.c" "$here/storage.c" "$here/codec.c" "$@"

@@ -127,7 +127,7 @@ public final class NewSystemCommand implements Callable<Integer> {
   }
 
   private Map<String, String> simulatedFiles() throws IOException {
-    String path = "/systems/templates/" + Choice.name(language) + "/system.yaml";
+    String path = "/simulator/sdk/" + Choice.name(language) + "/system.yaml";
     URL resource = NewSystemCommand.class.getResource(path);
     if (resource == null) {
       throw new IOException("missing resource: " + path);

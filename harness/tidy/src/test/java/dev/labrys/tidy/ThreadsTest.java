@@ -22,7 +22,7 @@ final class ThreadsTest {
 
     assertThat(users)
         .containsExactly(
-            "target-cluster/raft/src/main/java/dev/labrys/raft/node/Listener.java",
-            "target-cluster/raft/src/main/java/dev/labrys/raft/node/PeerLink.java");
+            "target-cluster/systems/labrys-raft/src/main/java/dev/labrys/raft/node/Listener.java",
+            "target-cluster/systems/labrys-raft/src/main/java/dev/labrys/raft/node/PeerLink.java");
   }
 }

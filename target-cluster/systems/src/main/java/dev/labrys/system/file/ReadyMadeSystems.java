@@ -22,6 +22,9 @@ final class ReadyMadeSystems {
   /// absolute paths.
   private static final Path FOLDER = Path.of("systems");
 
+  /// The resource directory of the simulator's SDKs and drivers, which the systems build on.
+  private static final Path SIMULATOR = Path.of("simulator");
+
   /// The contents of all bundled files, by paths such as `systems/ratis/ratis.yaml`.
   private static final SortedMap<Path, byte[]> FILES = read();
 
@@ -42,9 +45,11 @@ final class ReadyMadeSystems {
 
   private static SortedMap<Path, byte[]> readFolder(Path classes) throws IOException {
     SortedMap<Path, byte[]> files = new TreeMap<>();
-    try (Stream<Path> found = Files.walk(classes.resolve(FOLDER))) {
-      for (Path file : found.filter(Files::isRegularFile).toList()) {
-        files.put(classes.relativize(file), Files.readAllBytes(file));
+    for (Path folder : List.of(FOLDER, SIMULATOR)) {
+      try (Stream<Path> found = Files.walk(classes.resolve(folder))) {
+        for (Path file : found.filter(Files::isRegularFile).toList()) {
+          files.put(classes.relativize(file), Files.readAllBytes(file));
+        }
       }
     }
     return files;
@@ -55,7 +60,7 @@ final class ReadyMadeSystems {
     try (JarFile jar = new JarFile(file.toFile())) {
       for (JarEntry entry : jar.stream().toList()) {
         Path path = Path.of(entry.getName()).normalize();
-        if (!entry.isDirectory() && path.startsWith(FOLDER)) {
+        if (!entry.isDirectory() && (path.startsWith(FOLDER) || path.startsWith(SIMULATOR))) {
           try (InputStream content = jar.getInputStream(entry)) {
             files.put(path, content.readAllBytes());
           }
@@ -96,8 +101,8 @@ final class ReadyMadeSystems {
     }
   }
 
-  /// Returns the directory that contains the systems after [#copy] has extracted them to `to`.
-  static Path directoryIn(Path to) {
-    return to.resolve(FOLDER);
+  /// Returns the directory of the SDKs and drivers after [#copy] has extracted them to `to`.
+  static Path simulatorIn(Path to) {
+    return to.resolve(SIMULATOR);
   }
 }

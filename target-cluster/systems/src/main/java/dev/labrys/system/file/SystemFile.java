@@ -140,7 +140,7 @@ record SystemFile(
               "java-home",
               "classpath",
               "labrys-classpath",
-              "labrys-systems",
+              "labrys-simulator",
               "build"));
 
   /// Placeholders that describe a cluster member.
@@ -397,8 +397,8 @@ record SystemFile(
       throws IOException {
     Map<String, List<String>> known = new HashMap<>(values);
     Path directory = Objects.requireNonNull(file.getParent());
-    known.put("labrys-systems", List.of(ReadyMadeSystems.directoryIn(folder).toString()));
-    if (ReadyMadeSystems.contains(file) || preparation.uses("labrys-systems")) {
+    known.put("labrys-simulator", List.of(ReadyMadeSystems.simulatorIn(folder).toString()));
+    if (ReadyMadeSystems.contains(file) || preparation.uses("labrys-simulator")) {
       ReadyMadeSystems.copy(folder);
     }
     if (ReadyMadeSystems.contains(file)) {

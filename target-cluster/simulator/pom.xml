@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>labrys-sim-cluster</artifactId>
+  <artifactId>labrys-simulator</artifactId>
   <description>The simulated cluster, with invariants checked after each event.</description>
   <dependencies>
     <dependency>

@@ -5,7 +5,7 @@
     <groupId>dev.labrys</groupId>
     <artifactId>labrys</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-raft</artifactId>
   <description>Labrys's own Raft, a specimen to test: the algorithm, its state machine, its process, and planted mistakes.</description>

@@ -3,6 +3,6 @@
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 mkdir -p tool-source
-cp "$here"/tool/*.go "$here/../templates/go/labrys.go" tool-source
+cp "$here"/tool/*.go "$here/../sdk/go/labrys.go" tool-source
 (cd tool-source && GO111MODULE=off GOFLAGS='' CGO_ENABLED=0 go build -trimpath -o ../tool .)
-LABRYS_SYSTEMS=$here/.. exec ./tool "$@"
+LABRYS_SIMULATOR=$here/.. exec ./tool "$@"

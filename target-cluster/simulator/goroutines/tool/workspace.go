@@ -61,14 +61,14 @@ func minorVersion(version string) int {
 	return must(strconv.Atoi(match[1]))
 }
 
-// systemFile returns the path of a file that comes with Labrys.
-func systemFile(name string) string { return filepath.Join(os.Getenv("LABRYS_SYSTEMS"), name) }
+// bundledFile resolves a path relative to the simulator's directory.
+func bundledFile(name string) string { return filepath.Join(os.Getenv("LABRYS_SIMULATOR"), name) }
 
 // addNode adds an adapter, its driver, and everything that it imports.
 func (w *workspace) addNode(dir string) {
 	w.add(nodePackage, dir, false)
-	w.copy(systemFile("templates/go/labrys.go"), nodePackage+"/labrys.go")
-	w.copy(systemFile("goroutines/driver.go"), nodePackage+"/driver.go")
+	w.copy(bundledFile("sdk/go/labrys.go"), nodePackage+"/labrys.go")
+	w.copy(bundledFile("goroutines/driver.go"), nodePackage+"/driver.go")
 }
 
 // add copies a package and everything that it imports.
@@ -150,7 +150,7 @@ func languageVersion(dir string) int {
 
 // compile runs "go build" or "go test".
 func (w *workspace) compile(verb string, args ...string) {
-	w.copyMatches(systemFile("goroutines/hook"), "*.go", hookPackage)
+	w.copyMatches(bundledFile("goroutines/hook"), "*.go", hookPackage)
 	w.write(hookPackage+"/positions.go", fmt.Sprintf("package hook\n\nvar positions = %#v\n", w.positions))
 	flags := []string{verb, "-trimpath", "-tags=faketime"}
 	if overlay, isExact := w.writeOverlay(); isExact {

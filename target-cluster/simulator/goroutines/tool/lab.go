@@ -79,7 +79,7 @@ func methods(file *source, receiver, pattern string) (found []*ast.FuncDecl) {
 func buildLab(raftDir string) {
 	l := newLab(raftDir)
 	l.require(l.raftPackage())
-	l.addNode(systemFile("lab"))
+	l.addNode(bundledFile("../systems/lab"))
 	l.write(nodePackage+"/tree.go", fmt.Sprintf(`package main
 
 import tree %q
