@@ -11,7 +11,6 @@ import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.nemesis.ByteSize;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.suite.Cell.Expectation;
 import dev.labrys.workload.Workloads;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("It looks for leftovers on the whole machine.")
 final class SoakTest {
   private static final List<FaultKind> FEW =
-      List.of(FaultKind.DISK_STALL, FaultKind.CPU_LIMIT, FaultKind.LOSE_PACKETS);
+      List.of(FaultKind.DISK_STALL, FaultKind.CLOCK_JUMP, FaultKind.LOSE_PACKETS);
 
   @TempDir private Path folder;
 

@@ -219,10 +219,6 @@ public record Fault(FaultKind kind, Map<String, String> options) {
     return Percentage.parse(optionText(option));
   }
 
-  long bytes(String option) {
-    return ByteSize.parse(optionText(option));
-  }
-
   <E extends Enum<E>> E choice(String option, E[] choices) {
     String word = optionText(option);
     return Arrays.stream(choices)

@@ -4,7 +4,6 @@ import static dev.labrys.cluster.NodeConditions.DEFAULT;
 import static dev.labrys.nemesis.FaultOption.oneOf;
 import static dev.labrys.nemesis.FaultOption.percentage;
 import static dev.labrys.nemesis.FaultOption.probability;
-import static dev.labrys.nemesis.FaultOption.size;
 import static dev.labrys.nemesis.FaultOption.target;
 import static dev.labrys.nemesis.FaultOption.time;
 
@@ -16,7 +15,6 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeConditions.Disk;
 import dev.labrys.cluster.NodeConditions.Timers;
 import dev.labrys.cluster.NodeFiles;
-import dev.labrys.cluster.NodeLimits;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.util.Arrays;
@@ -160,23 +158,6 @@ public enum FaultKind {
       conditions(fault -> DEFAULT.withSyncDelay(fault.nanos("delay"))),
       target("leader", "one", "minority"),
       time("delay", FaultKind::requirePositive, "200ms")),
-  CPU_LIMIT(
-      "Limits the target to a share of one processor",
-      Capability.LIMIT_CPU,
-      conditions(fault -> DEFAULT.with(NodeLimits.cpu(fault.millionths("share")))),
-      target("leader", "one", "minority"),
-      percentage("share", NodeLimits::cpu, "5%", "20%")),
-  MEMORY_LIMIT(
-      "Limits the target's memory to its current usage plus room; the kernel kills it above that",
-      Capability.LIMIT_MEMORY,
-      conditions(fault -> DEFAULT.with(NodeLimits.memory(fault.bytes("room")))),
-      target("leader", "one", "minority"),
-      size("room", NodeLimits::memory, "0B", "16MiB")),
-  NO_DESCRIPTORS(
-      "Prevents the target from opening more files and sockets",
-      Capability.LIMIT_DESCRIPTORS,
-      conditions(fault -> DEFAULT.with(NodeLimits.noDescriptors())),
-      target("leader", "one", "minority")),
   DAMAGE(
       "Kills the target and corrupts one of its files with a bit flip, truncation or a torn write",
       Capability.DAMAGE_FILES,
@@ -344,11 +325,11 @@ public enum FaultKind {
     return needs.apply(fault);
   }
 
-  /// Returns the hazards that a system must tolerate to survive `fault`. Disk and resource faults
-  /// include [Hazard#KILL], because they may make a node exit.
+  /// Returns the hazards that a system must tolerate to survive `fault`. Disk faults include
+  /// [Hazard#KILL], because they may make a node exit.
   Set<Hazard> hazards(Fault fault) {
     return switch (this) {
-      case KILL, STOP, MEMORY_LIMIT, NO_DESCRIPTORS -> Set.of(Hazard.KILL);
+      case KILL, STOP -> Set.of(Hazard.KILL);
       case POWER_LOSS -> Set.of(Hazard.KILL, Hazard.POWER_LOSS);
       case CRASH ->
           fault.crashTrigger().loss() == CrashTrigger.Loss.KILL
@@ -361,7 +342,7 @@ public enum FaultKind {
       case PAUSE, STALL_TIMERS -> Set.of(Hazard.PAUSE);
       case TIMER_DRIFT, CLOCK_JUMP, CLOCK_DRIFT, CLOCK_STROBE -> Set.of(Hazard.CLOCK);
       case ISOLATE, SPLIT, CUT, CUT_CLIENTS, DELAY_CLIENTS, LATENCY, LOSE_PACKETS -> Set.of();
-      case CPU_LIMIT, TRANSFER, SNAPSHOT, REMOVE, ADD -> Set.of();
+      case TRANSFER, SNAPSHOT, REMOVE, ADD -> Set.of();
     };
   }
 

@@ -83,10 +83,6 @@ record FaultOption(String name, UnaryOperator<String> reader, List<String> defau
         defaults);
   }
 
-  static FaultOption size(String name, LongConsumer check, String... defaults) {
-    return checked(name, check, ByteSize::parse, ByteSize::print, defaults);
-  }
-
   /// Returns an option for a range of durations, from which one is drawn for each message.
   static FaultOption range(String name, String defaults) {
     return new FaultOption(name, text -> TimeRange.parse(text).toString(), List.of(defaults));

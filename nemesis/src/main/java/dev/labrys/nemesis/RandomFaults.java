@@ -44,16 +44,13 @@ public record RandomFaults(
             FaultKind.DISK_READ_ONLY,
             FaultKind.DISK_ERROR,
             FaultKind.DISK_SLOW));
-    GROUPS.put(
-        "resources",
-        List.of(FaultKind.CPU_LIMIT, FaultKind.MEMORY_LIMIT, FaultKind.NO_DESCRIPTORS));
   }
 
   /// All faults that Raft must tolerate. Loss of stored data is excluded, because Raft assumes
   /// stable storage.
   public static final String ALL =
       "partition,cut-clients,latency,unreliable,lose-packets,kill,stop,pause,stall-timers,"
-          + "timer-drift,clock,power-loss,disk,resources,transfer,remove";
+          + "timer-drift,clock,power-loss,disk,transfer,remove";
 
   private static final int MAX_TEXT_LENGTH = 10_000;
   private static final Duration BASE_ELECTION_TIMEOUT = Duration.ofSeconds(2);

@@ -212,13 +212,13 @@ final class NemesisTest {
 
   @Test
   void aFaultWithoutATargetIsMissed() {
-    play("1ns..1s kill:target=leader", "2s..3s cpu-limit:target=one,share=5%");
+    play("1ns..1s kill:target=leader", "2s..3s lose-packets:target=one,share=5%");
 
     simulation.run(3 * SECOND);
 
     assertThat(phases()).containsExactly(Phase.MISSED, Phase.MISSED);
     assertThat(incidents).extracting(Incident::detail).element(0).isEqualTo("there is no leader");
-    assertThat(incidents.getLast().detail()).contains("unlimited CPU");
+    assertThat(incidents.getLast().detail()).contains("not packets");
     assertThat(Incident.of(recorder.history())).isEqualTo(incidents);
   }
 
@@ -401,7 +401,7 @@ final class NemesisTest {
         "2s..4s kill:target=minority",
         "3s..5s split:layout=halves",
         "4s.. latency:target=majority,delay=20ms,jitter=1ms",
-        "6s..8s cpu-limit:target=one,share=5%");
+        "6s..8s lose-packets:target=one,share=5%");
     simulation.run(10 * SECOND);
     Schedule replay = Schedule.replay(incidents);
 

@@ -83,8 +83,6 @@ final class RandomFaultsTest {
         .contains("split:layout=halves", "isolate:target=leader,direction=both");
     assertThat(texts("clock:period=2s,target=one"))
         .containsExactly("clock-strobe:target=one,offset=5s,period=2s");
-    assertThat(texts("resources:room=8MiB,target=one"))
-        .containsExactly("memory-limit:target=one,room=8MiB");
   }
 
   @Test

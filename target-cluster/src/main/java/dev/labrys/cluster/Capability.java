@@ -26,9 +26,6 @@ public enum Capability {
   PROTECT_DISK("make the disk of a node read-only"),
   FAIL_SYNCS("make syncs of a node's disk fail"),
   DELAY_SYNCS("slow down syncs of a node's disk"),
-  LIMIT_CPU("limit the CPU time of a node"),
-  LIMIT_MEMORY("limit the memory of a node"),
-  LIMIT_DESCRIPTORS("exhaust the file descriptors of a node"),
   DAMAGE_FILES("corrupt files of a stopped node"),
   WIPE_FILES("delete all files of a stopped node"),
   ROLL_BACK_FILES("roll back the files of a node to its last start");

@@ -2,14 +2,13 @@ package dev.labrys.cluster;
 
 import java.util.Optional;
 
-/// The faults that currently apply to a node's clocks, disk, files and resources.
+/// The faults that currently apply to a node's clocks, disk and files.
 ///
 /// @param clock the skew of its wall clock
 /// @param timers the state of its timers
 /// @param disk the state of its disk
 /// @param syncDelayNanos the latency added to each sync
 /// @param files the damage to its files while it is down
-/// @param limits its resource limits
 /// @param crash the action after which it crashes, if any
 public record NodeConditions(
     WallClock clock,
@@ -17,7 +16,6 @@ public record NodeConditions(
     Disk disk,
     long syncDelayNanos,
     NodeFiles files,
-    NodeLimits limits,
     Optional<CrashTrigger> crash) {
 
   /// The conditions without faults.
@@ -28,7 +26,6 @@ public record NodeConditions(
           Disk.HEALTHY,
           0,
           NodeFiles.Whole.INTACT,
-          NodeLimits.NONE,
           Optional.empty());
 
   /// The state of a node's timers.
@@ -90,43 +87,36 @@ public record NodeConditions(
 
   /// Returns a copy with the given clock.
   public NodeConditions with(WallClock other) {
-    return new NodeConditions(other, timers, disk, syncDelayNanos, files, limits, crash);
+    return new NodeConditions(other, timers, disk, syncDelayNanos, files, crash);
   }
 
   /// Returns a copy with the given timers.
   public NodeConditions with(Timers other) {
-    return new NodeConditions(clock, other, disk, syncDelayNanos, files, limits, crash);
+    return new NodeConditions(clock, other, disk, syncDelayNanos, files, crash);
   }
 
   /// Returns a copy with the given disk state.
   public NodeConditions with(Disk other) {
-    return new NodeConditions(clock, timers, other, syncDelayNanos, files, limits, crash);
+    return new NodeConditions(clock, timers, other, syncDelayNanos, files, crash);
   }
 
   /// Returns a copy with the given sync delay.
   public NodeConditions withSyncDelay(long nanos) {
-    return new NodeConditions(clock, timers, disk, nanos, files, limits, crash);
+    return new NodeConditions(clock, timers, disk, nanos, files, crash);
   }
 
   /// Returns a copy with the given file damage.
   public NodeConditions with(NodeFiles others) {
-    return new NodeConditions(clock, timers, disk, syncDelayNanos, others, limits, crash);
-  }
-
-  /// Returns a copy with the given limits.
-  public NodeConditions with(NodeLimits others) {
-    return new NodeConditions(clock, timers, disk, syncDelayNanos, files, others, crash);
+    return new NodeConditions(clock, timers, disk, syncDelayNanos, others, crash);
   }
 
   /// Returns a copy with the given crash trigger.
   public NodeConditions with(CrashTrigger trigger) {
-    return new NodeConditions(
-        clock, timers, disk, syncDelayNanos, files, limits, Optional.of(trigger));
+    return new NodeConditions(clock, timers, disk, syncDelayNanos, files, Optional.of(trigger));
   }
 
-  /// Returns the combined effect of both: clock skews, delays and limits are combined, the worse
-  /// disk state and the first crash trigger win, and files that are already damaged are not damaged
-  /// again.
+  /// Returns the combined effect of both: clock skews and delays are combined, the worse disk state
+  /// and the first crash trigger win, and files that are already damaged are not damaged again.
   public NodeConditions and(NodeConditions other) {
     return new NodeConditions(
         clock.and(other.clock),
@@ -134,7 +124,6 @@ public record NodeConditions(
         disk.compareTo(other.disk) > 0 ? disk : other.disk,
         Math.addExact(syncDelayNanos, other.syncDelayNanos),
         files == NodeFiles.Whole.INTACT ? other.files : files,
-        limits.and(other.limits),
         crash.or(() -> other.crash));
   }
 
@@ -153,7 +142,6 @@ public record NodeConditions(
     }
     disk.need().ifPresent(capabilities::require);
     files.need().ifPresent(capabilities::require);
-    limits.needs().forEach(capabilities::require);
     crash.ifPresent(trigger -> trigger.needs().forEach(capabilities::require));
     if (syncDelayNanos != 0) {
       capabilities.require(Capability.DELAY_SYNCS);

@@ -18,7 +18,6 @@ import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.host.TemporaryFolders;
-import dev.labrys.cluster.machine.ControlGroupLeftovers;
 import dev.labrys.cluster.machine.DiskLeftovers;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.cluster.process.Registry;
@@ -44,7 +43,7 @@ import picocli.CommandLine.Option;
     description = {
       "A run cleans up after itself unless it is killed. This command removes any"
           + " remaining processes, network namespaces, containers, networks, volumes, node"
-          + " disks, cgroups and temporary directories. It only touches resources that"
+          + " disks and temporary directories. It only touches resources that"
           + " Labrys registered or labeled, and it does not delete saved runs.",
       "",
       "Runs in progress are skipped unless --all is given. Containers are skipped"
@@ -128,7 +127,6 @@ public final class CleanCommand implements Callable<Integer> {
     List<Leftovers> sources = new ArrayList<>();
     if (deployment == null || deployment == Deployment.PROCESSES) {
       sources.add(new ProcessLeftovers(registry()));
-      sources.add(new ControlGroupLeftovers());
     }
     if (deployment == null || deployment == Deployment.CONTAINERS) {
       addContainers(sources);

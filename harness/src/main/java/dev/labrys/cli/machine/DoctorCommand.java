@@ -140,16 +140,6 @@ public final class DoctorCommand implements Callable<Integer> {
         "processes can be paused",
         "pause faults are unavailable");
     checkFault(
-        "cgroups",
-        found.unsupportedReason(Capability.LIMIT_CPU),
-        "CPU and memory can be limited",
-        "CPU and memory faults are unavailable, except in containers");
-    checkFault(
-        "limits",
-        found.unsupportedReason(Capability.LIMIT_DESCRIPTORS),
-        "file descriptors can be limited",
-        "file descriptor faults are unavailable");
-    checkFault(
         "faketime",
         found.unsupportedReason(Capability.SHIFT_CLOCK),
         "process clocks can be shifted",

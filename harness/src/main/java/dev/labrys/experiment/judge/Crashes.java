@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Checks node exits that neither the nemesis nor the harness requested.
 ///
-/// Such an exit is expected after a fault that deprives the process of an essential resource:
-/// memory, file descriptors, its disk or its files. Partitions, delays, pauses and restarts do not,
-/// because Raft must tolerate them.
+/// Such an exit is expected after a fault that deprives the process of an essential resource: its
+/// disk or its files. Partitions, delays, pauses and restarts do not, because Raft must tolerate
+/// them.
 public final class Crashes {
   /// The time after healing during which a fault can still cause an exit.
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -48,9 +48,7 @@ public final class Crashes {
           FaultKind.DISK_FULL,
           FaultKind.DISK_STALL,
           FaultKind.DISK_READ_ONLY,
-          FaultKind.DISK_ERROR,
-          FaultKind.MEMORY_LIMIT,
-          FaultKind.NO_DESCRIPTORS);
+          FaultKind.DISK_ERROR);
 
   private final RunEvents events;
 

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Finds nodes that can't restart: after a kill, a stop or a power loss, they fail to start twice
-/// in a row, although their disk and their resources are intact.
+/// in a row, although their disk is intact.
 ///
 /// A startup timeout is not recorded as an exit, so it is never reported here.
 record FailedRestarts(RunEvents events) {

@@ -51,20 +51,13 @@ final class FaultsCommandTest {
   }
 
   @Test
-  void aSimulationHasNoPacketsWallClocksOrResourceLimits() {
+  void aSimulationHasNoPacketsOrWallClocks() {
     Typed typed = Typed.in(HERE, "faults", "--deploy", "simulation");
 
     assertThat(typed.exitCode()).isZero();
     assertThat(typed.out().lines().filter(line -> line.contains(" no  ")))
         .extracting(line -> line.split(" +")[1])
-        .containsExactly(
-            "lose-packets",
-            "clock-jump",
-            "clock-drift",
-            "clock-strobe",
-            "cpu-limit",
-            "memory-limit",
-            "no-descriptors");
+        .containsExactly("lose-packets", "clock-jump", "clock-drift", "clock-strobe");
   }
 
   @Test

@@ -271,13 +271,13 @@ final class RunCommandTest {
 
   @Test
   void whatCannotBeDoneHereIsRefusedOrLeftOut() {
-    Typed refused = run("--faults", "resources");
+    Typed refused = run("--faults", "lose-packets");
     assertThat(refused.exitCode()).isEqualTo(69);
-    assertThat(refused.err()).contains("resources", "--faults auto");
+    assertThat(refused.err()).contains("lose-packets", "--faults auto");
 
     Typed leftOut = run("--faults", "auto", "-o", "auto");
-    assertThat(leftOut.out()).contains("left out: resources");
-    assertThat(leftOut.err()).contains("labrys: left out: resources").doesNotContain("bug");
+    assertThat(leftOut.out()).contains("left out: lose-packets");
+    assertThat(leftOut.err()).contains("labrys: left out: lose-packets").doesNotContain("bug");
   }
 
   /// Packets that are dropped one way only stop TCP both ways, wherever that is.

@@ -78,10 +78,6 @@ final class MachineInspection {
       Path file = Path.of("/sys/block", device, "loop/backing_file");
       found.addAll(marked(Files.exists(file) ? Files.readString(file) : ""));
     }
-    for (String hierarchy : names(Path.of("/sys/fs/cgroup"))) {
-      found.addAll(marked(hierarchy));
-      found.addAll(marked(names(Path.of("/sys/fs/cgroup", hierarchy)).toString()));
-    }
     found.addAll(
         marked(ExternalCommand.run(List.of("/bin/sh", "-c", "nft list tables || true"), "")));
     return found;

@@ -99,12 +99,10 @@ final class CrashesTest {
       delimiter = '|',
       textBlock =
           """
-          memory-limit:target=n1,room=0B  | 7  | 2 | true
-          memory-limit:target=n1,room=0B  | 4  | 2 | false
-          memory-limit:target=n1,room=0B  | 60 | 2 | false
-          memory-limit:target=n2,room=0B  | 7  | 2 | false
-          no-descriptors:target=n1        | 7  | 2 | true
           disk-full:target=n1             | 7  | 2 | true
+          disk-full:target=n1             | 4  | 2 | false
+          disk-full:target=n1             | 60 | 2 | false
+          disk-full:target=n2             | 7  | 2 | false
           power-loss:target=n1            | 6  | 2 | true
           wipe:target=n2                  | 60 | 2 | true
           kill:target=n1                  | 6  | 2 | false

@@ -30,8 +30,6 @@ import java.util.function.Consumer;
 /// A [Simulation] behind the interface of a real cluster. Its methods take no virtual time.
 public final class SimCluster implements Cluster {
   static final String NO_PACKETS = "the simulated network carries messages, not packets";
-  private static final String NO_LIMITS =
-      "simulated nodes have unlimited CPU, memory and file descriptors";
 
   private final Simulation simulation;
   private final Capabilities capabilities;
@@ -67,10 +65,7 @@ public final class SimCluster implements Cluster {
     Capabilities all =
         Capabilities.all()
             .without(Capability.DROP_PACKETS, NO_PACKETS)
-            .without(Capability.SHIFT_CLOCK, "simulated nodes have no wall clock; use timer-drift")
-            .without(Capability.LIMIT_CPU, NO_LIMITS)
-            .without(Capability.LIMIT_MEMORY, NO_LIMITS)
-            .without(Capability.LIMIT_DESCRIPTORS, NO_LIMITS);
+            .without(Capability.SHIFT_CLOCK, "simulated nodes have no wall clock; use timer-drift");
     all = require(all, Capability.CHANGE_MEMBERS, features, Feature.MEMBERS, Feature.STATE);
     all = require(all, Capability.TRANSFER_LEADERSHIP, features, Feature.TRANSFER, Feature.STATE);
     all = require(all, Capability.TAKE_SNAPSHOTS, features, Feature.SNAPSHOT);

@@ -12,14 +12,11 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The capabilities of container clusters, as reported by the engine.
 public final class ContainerCapabilities {
   private static final String REMOTE_ENGINE =
       "the engine is on another machine and can't access local files";
-
-  private static final Path KERNEL = Path.of("/proc/sys/kernel/osrelease");
 
   private static final Set<Capability> FILE_CAPABILITIES =
       EnumSet.of(Capability.DAMAGE_FILES, Capability.WIPE_FILES, Capability.ROLL_BACK_FILES);
@@ -51,14 +48,6 @@ public final class ContainerCapabilities {
                 engine.isLocal()
                     ? Capabilities.none()
                     : MachineConditions.allUnsupported(REMOTE_ENGINE));
-    all =
-        all.probed(Capability.LIMIT_CPU, limitsUnavailableReason(info, info.getCpuCfsQuota()))
-            .probed(Capability.LIMIT_MEMORY, limitsUnavailableReason(info, info.getMemoryLimit()));
-    if (!sharesLocalKernel(info)) {
-      all =
-          all.without(
-              Capability.LIMIT_DESCRIPTORS, "the engine's processes are on another machine");
-    }
     Path volumes = Path.of(String.valueOf(info.getDockerRootDir()), "volumes");
     if (!engine.isLocal() || !Files.isWritable(volumes)) {
       String reason = "this user has no write access to %s".formatted(volumes);
@@ -67,24 +56,7 @@ public final class ContainerCapabilities {
     return all;
   }
 
-  /// Returns whether the engine shares this machine's kernel. An engine in a virtual machine also
-  /// has a local socket.
-  private static boolean sharesLocalKernel(Info info) throws IOException {
-    return Files.exists(KERNEL)
-        && Files.readString(KERNEL).strip().equals(String.valueOf(info.getKernelVersion()));
-  }
-
-  private static Optional<String> limitsUnavailableReason(
-      Info info, @Nullable Boolean isSupported) {
-    return pauseUnavailableReason(info)
-        .or(() ->
-            Boolean.TRUE.equals(isSupported)
-                ? Optional.empty()
-                : Optional.of("the engine reports no kernel support for it"));
-  }
-
-  /// Returns why containers cannot be paused. A rootless engine on cgroups v1 has neither a freezer
-  /// nor limits.
+  /// Returns why containers cannot be paused. A rootless engine on cgroups v1 has no freezer.
   private static Optional<String> pauseUnavailableReason(Info info) {
     return Optional.ofNullable(info.getRawValues().get("CgroupDriver"))
         .filter("none"::equals)

@@ -2,18 +2,14 @@ package dev.labrys.cluster.container;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
-import com.github.dockerjava.api.command.UpdateContainerCmd;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotModifiedException;
-import com.github.dockerjava.api.model.MemoryStatsConfig;
-import com.github.dockerjava.api.model.StatsConfig;
 import dev.labrys.cluster.ExitWatch;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeLog;
 import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.UnexpectedExit;
-import dev.labrys.cluster.machine.Limiter;
 import dev.labrys.cluster.machine.MachineNode;
 import dev.labrys.cluster.machine.Suspension;
 import java.io.ByteArrayInputStream;
@@ -29,21 +25,16 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /// A node in a container, which is created when the node is first started.
-final class NodeContainer implements MachineNode, Limiter {
+final class NodeContainer implements MachineNode {
   private static final int STOP_SECONDS = 10;
   private static final int TIMEOUT_SECONDS = 30;
   private static final long LOG_TIMEOUT_MILLIS = 5_000;
-
-  /// More memory than any machine has. Docker cannot remove a memory limit, or a swap limit on
-  /// cgroups v1.
-  private static final long NO_MEMORY_LIMIT = 1L << 50;
 
   private final Engine engine;
 
@@ -109,47 +100,8 @@ final class NodeContainer implements MachineNode, Limiter {
         "inspect " + slot.node(), () -> client().inspectContainerCmd(container).exec().getState());
   }
 
-  @Override
-  public void limitCpu(long millionths) throws IOException {
-    update(command ->
-        command.withCpuPeriod(PERIOD_MICROS).withCpuQuota(Limiter.quotaMicros(millionths)));
-  }
-
-  @Override
-  public void limitMemory(long bytes) throws IOException {
-    long memory = Math.min(bytes, NO_MEMORY_LIMIT);
-    long withSwap = memory == NO_MEMORY_LIMIT ? 2 * memory : memory;
-    update(command -> command.withMemory(memory).withMemorySwap(withSwap));
-  }
-
-  private void update(UnaryOperator<UpdateContainerCmd> change) throws IOException {
-    if (id != null) {
-      call("limit", () -> change.apply(client().updateContainerCmd(requireId())).exec());
-    }
-  }
-
-  @Override
-  public long memoryInUse() throws IOException {
-    MemoryStatsConfig memory =
-        call("read the memory usage of", () -> MemoryUsage.at(client(), requireId()));
-    StatsConfig stats = memory.getStats();
-    if (stats == null) {
-      throw new IOException("can't read the memory usage of a container that has exited");
-    }
-    Optional<Long> inactive =
-        Optional.ofNullable(stats.getTotalInactiveFile())
-            .or(() -> Optional.ofNullable(stats.getInactiveFile()));
-    return Objects.requireNonNull(memory.getUsage()) - inactive.orElse(0L);
-  }
-
   private String requireId() {
     return Objects.requireNonNull(id, "the container has not been started");
-  }
-
-  /// Returns 1 if the OOM killer has terminated the node since its last start, otherwise 0.
-  @Override
-  public long memoryKills() throws IOException {
-    return inspect().filter(NodeContainer::isMemoryKill).isPresent() ? 1 : 0;
   }
 
   @Override

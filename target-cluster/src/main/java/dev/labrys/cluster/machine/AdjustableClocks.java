@@ -94,11 +94,6 @@ final class AdjustableClocks implements Closeable {
     unverified.add(node);
   }
 
-  /// Returns whether the time of a node has to be checked.
-  boolean needsCheck(NodeId node) {
-    return unverified.contains(node);
-  }
-
   /// Checks the time of a running node, if it has changed since the last check.
   ///
   /// @param readClock reads the node's clock in epoch milliseconds

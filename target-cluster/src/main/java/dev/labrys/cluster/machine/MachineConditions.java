@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Applies faults and resource limits to local nodes, whether processes or containers.
+/// Applies faults to local nodes, whether processes or containers.
 ///
 /// Some faults are injected from outside, others by the nodes themselves. A node may be slow to
 /// notice a fault, or may exit because of it; neither is an error.
@@ -42,7 +42,6 @@ public final class MachineConditions implements Closeable {
   private final Optional<AdjustableClocks> clocks;
   private final Optional<NodeDisks> disks;
   private final NodeArchive archive;
-  private final NodeLimitManager limits;
   private final boolean isBackupEnabled;
   private final BlockingQueue<String> remarks = new LinkedBlockingQueue<>();
   private final Capabilities found;
@@ -62,7 +61,6 @@ public final class MachineConditions implements Closeable {
             ? Optional.of(new AdjustableClocks(folder))
             : Optional.empty();
     this.archive = new NodeArchive(program, nodes, folder);
-    this.limits = new NodeLimitManager(nodes, found.has(Capability.LIMIT_CPU));
     this.isBackupEnabled = provisions.contains(NodeProvision.BACKUPS);
     this.disks =
         found.has(LOSE_UNSYNCED_WRITES) ? Optional.of(new NodeDisks(folder)) : Optional.empty();
@@ -84,10 +82,7 @@ public final class MachineConditions implements Closeable {
   /// Returns the capabilities that need no provision, and those of each provision without a
   /// problem.
   private static Capabilities capabilities(Function<NodeProvision, Optional<String>> problem) {
-    Capabilities all =
-        Capabilities.none()
-            .with(Capability.WIPE_FILES)
-            .probed(Capability.LIMIT_DESCRIPTORS, DescriptorLimit.unavailableReason());
+    Capabilities all = Capabilities.none().with(Capability.WIPE_FILES);
     for (NodeProvision provision : NodeProvision.values()) {
       all = all.probed(provision.enables(), problem.apply(provision));
     }
@@ -106,7 +101,7 @@ public final class MachineConditions implements Closeable {
 
   /// Marks all machine capabilities as unsupported for the given reason.
   public static Capabilities allUnsupported(String reason) {
-    Set<Capability> all = EnumSet.of(Capability.WIPE_FILES, Capability.LIMIT_DESCRIPTORS);
+    Set<Capability> all = EnumSet.of(Capability.WIPE_FILES);
     Stream.of(NodeProvision.values()).map(NodeProvision::enables).forEach(all::addAll);
     return Capabilities.none().probed(all, Optional.of(reason));
   }
@@ -134,13 +129,12 @@ public final class MachineConditions implements Closeable {
     if (isBackupEnabled) {
       archive.backUp(node);
     }
-    Launch limited = limits.prepare(node, launch);
     if (clocks.isEmpty()) {
-      return limited;
+      return launch;
     }
-    SortedMap<String, String> environment = new TreeMap<>(limited.environment());
+    SortedMap<String, String> environment = new TreeMap<>(launch.environment());
     environment.putAll(clocks.get().environment(node, toNodePath));
-    return new Launch(limited.command(), environment, limited.ready());
+    return new Launch(launch.command(), environment, launch.ready());
   }
 
   /// Checks that the disk of a node is mounted: without it, the node would have lost its data.
@@ -158,11 +152,6 @@ public final class MachineConditions implements Closeable {
         node, isExternal ? conditions.with(NodeConditions.Disk.HEALTHY) : conditions);
     requireDisk(node);
     archive.set(node, conditions.files());
-    limits.setDesired(node, conditions.limits());
-    if (limits.wasOomKilled(node)) {
-      remarks.add("the kernel killed %s for exceeding its memory limit".formatted(node));
-      awaitExit(node);
-    }
     if (clocks.isPresent()) {
       clocks.get().set(node, conditions.clock());
     }
@@ -171,8 +160,6 @@ public final class MachineConditions implements Closeable {
     }
     if (nodes.isRunning(node)) {
       applyPending(node);
-    } else {
-      limits.apply(node);
     }
   }
 
@@ -210,12 +197,7 @@ public final class MachineConditions implements Closeable {
     if (!nodes.isRunning(node)) {
       return;
     }
-    boolean wasExhausted = limits.areDescriptorsExhausted(node);
     try {
-      if (selfInjected.hasPendingChanges(node)
-          || clocks.filter(nodeClocks -> nodeClocks.needsCheck(node)).isPresent()) {
-        limits.lift(node);
-      }
       selfInjected.apply(node);
       if (disks.isPresent()) {
         disks.get().begin(node);
@@ -223,22 +205,11 @@ public final class MachineConditions implements Closeable {
       if (clocks.isPresent()) {
         clocks.get().check(node, () -> program.clockMillis(nodes.ports(node)));
       }
-      limits.apply(node);
-      if (wasExhausted && !limits.areDescriptorsExhausted(node)) {
-        awaitResponse(node);
-      }
     } catch (IOException e) {
       if (!awaitExit(node)) {
         throw e;
       }
     }
-  }
-
-  /// Waits until a node responds or exits. A node that failed to open a file may be about to exit.
-  private void awaitResponse(NodeId node) {
-    Await.untilUninterruptibly(
-        EXIT_TIMEOUT,
-        () -> !nodes.isRunning(node) || program.status(node, nodes.ports(node)).isPresent());
   }
 
   /// Thaws the disk of a node that is about to be terminated or paused, which is impossible while
@@ -270,7 +241,7 @@ public final class MachineConditions implements Closeable {
     }
   }
 
-  /// Waits briefly for an unresponsive or OOM-killed node to exit, and returns whether it did.
+  /// Waits briefly for an unresponsive node to exit, and returns whether it did.
   private boolean awaitExit(NodeId node) {
     return Await.untilUninterruptibly(EXIT_TIMEOUT, () -> nodes.state(node) == NodeState.STOPPED);
   }
@@ -280,7 +251,6 @@ public final class MachineConditions implements Closeable {
   public void close() throws IOException {
     List<Closeable> parts = new ArrayList<>();
     disks.ifPresent(parts::add);
-    parts.add(limits);
     parts.add(archive);
     clocks.ifPresent(parts::add);
     BestEffort.forEach(parts, Closeable::close);

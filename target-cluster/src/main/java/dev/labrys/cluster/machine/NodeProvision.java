@@ -14,9 +14,7 @@ public enum NodeProvision {
   /// Each node has its own file system. Requires root.
   OWN_DISKS,
   /// The files of each node are backed up before each start.
-  BACKUPS,
-  /// Each node has its own cgroup, which can limit its resources. Requires root.
-  LIMITS;
+  BACKUPS;
 
   /// Returns why this machine cannot provide it; empty if a probe succeeded.
   Optional<String> unavailableReason() {
@@ -24,7 +22,6 @@ public enum NodeProvision {
       case ADJUSTABLE_CLOCKS -> Faketime.unavailableReason();
       case OWN_DISKS -> LoopDisk.unavailableReason();
       case BACKUPS -> Optional.empty();
-      case LIMITS -> ControlGroup.unavailableReason();
     };
   }
 
@@ -34,7 +31,6 @@ public enum NodeProvision {
       case ADJUSTABLE_CLOCKS -> "with the machine's clock";
       case OWN_DISKS -> "without their own disks";
       case BACKUPS -> "without backups";
-      case LIMITS -> "without their own control groups";
     };
   }
 
@@ -44,7 +40,6 @@ public enum NodeProvision {
       case OWN_DISKS ->
           EnumSet.of(Capability.LOSE_UNSYNCED_WRITES, Capability.FILL_DISK, Capability.STALL_DISK);
       case BACKUPS -> EnumSet.of(Capability.ROLL_BACK_FILES);
-      case LIMITS -> EnumSet.of(Capability.LIMIT_CPU, Capability.LIMIT_MEMORY);
     };
   }
 

@@ -62,16 +62,6 @@ final class NodeTable<N extends MachineNode> implements RunningNodes {
   }
 
   @Override
-  public List<ProcessHandle> processes(NodeId node) throws IOException {
-    return get(node).node().processes();
-  }
-
-  @Override
-  public Optional<Limiter> limiter(NodeId node) {
-    return get(node).node() instanceof Limiter own ? Optional.of(own) : Optional.empty();
-  }
-
-  @Override
   public Path data(NodeId node) throws IOException {
     Optional<Path> data = get(node).node().localData();
     return data.orElseThrow(

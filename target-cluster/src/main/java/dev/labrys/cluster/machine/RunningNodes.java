@@ -5,8 +5,6 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeState;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// Access to the running nodes of a cluster.
@@ -23,14 +21,6 @@ public interface RunningNodes {
   /// Returns whether a node is running and not paused.
   default boolean isRunning(NodeId node) {
     return state(node) == NodeState.RUNNING;
-  }
-
-  /// Returns the local processes of a running node.
-  List<ProcessHandle> processes(NodeId node) throws IOException;
-
-  /// Returns the limiter of a node that needs no cgroup from Labrys.
-  default Optional<Limiter> limiter(NodeId node) {
-    return Optional.empty();
   }
 
   /// Returns the addresses of a node by port name, as a [dev.labrys.cluster.Program] expects them.

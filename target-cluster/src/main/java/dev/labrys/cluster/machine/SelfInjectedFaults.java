@@ -33,13 +33,6 @@ final class SelfInjectedFaults {
     applied.remove(node);
   }
 
-  /// Returns whether a node has changes that have not been sent yet.
-  boolean hasPendingChanges(NodeId node) {
-    NodeConditions target = desired.getOrDefault(node, NodeConditions.DEFAULT);
-    NodeConditions current = applied.getOrDefault(node, NodeConditions.DEFAULT);
-    return !target.timers().equals(current.timers()) || diskDiffers(target, current);
-  }
-
   private static boolean diskDiffers(NodeConditions target, NodeConditions current) {
     return target.disk() != current.disk() || target.syncDelayNanos() != current.syncDelayNanos();
   }

@@ -1,5 +1,5 @@
-/// What process and container clusters share: the lifecycle of their nodes, and clock, disk, file,
-/// resource and network faults. Start reading at [dev.labrys.cluster.machine.MachineCluster].
+/// What process and container clusters share: the lifecycle of their nodes, and clock, disk, file
+/// and network faults. Start reading at [dev.labrys.cluster.machine.MachineCluster].
 @NullMarked
 package dev.labrys.cluster.machine;
 

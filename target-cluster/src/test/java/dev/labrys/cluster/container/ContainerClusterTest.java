@@ -104,10 +104,7 @@ final class ContainerClusterTest {
 
   @Test
   void theProcessesOfANodeAreFoundOnThisMachine() throws IOException {
-    cluster
-        .capabilities()
-        .unsupportedReason(Capability.LIMIT_DESCRIPTORS)
-        .ifPresent(Assumptions::abort);
+    cluster.capabilities().unsupportedReason(Capability.WIPE_FILES).ifPresent(Assumptions::abort);
 
     assertThat(cluster.node(KILLED).processes()).isNotEmpty().allMatch(ProcessHandle::isAlive);
   }

@@ -58,11 +58,6 @@ final class NodeArchiveTest {
     }
 
     @Override
-    public List<ProcessHandle> processes(NodeId node) {
-      return List.of();
-    }
-
-    @Override
     public Path data(NodeId node) {
       return data;
     }

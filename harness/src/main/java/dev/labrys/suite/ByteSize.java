@@ -1,32 +1,22 @@
-package dev.labrys.nemesis;
+package dev.labrys.suite;
 
 import dev.labrys.cluster.config.InvalidInputException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses and formats sizes such as `16MiB` or `0B`.
-public final class ByteSize {
+/// Parses sizes such as `16MiB` or `0B`.
+final class ByteSize {
   private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB");
   private static final int STEP_BITS = 10;
   private static final Pattern SYNTAX = Pattern.compile("(\\d{1,15})(B|KiB|MiB|GiB)");
 
   private ByteSize() {}
 
-  static String print(long bytes) {
-    int unit = 0;
-    long count = bytes;
-    while (count > 0 && unit < UNITS.size() - 1 && count % (1 << STEP_BITS) == 0) {
-      count >>= STEP_BITS;
-      unit++;
-    }
-    return count + UNITS.get(unit);
-  }
-
   /// Returns the bytes in `text`.
   ///
   /// @throws InvalidInputException if `text` is not a valid size
-  public static long parse(String text) {
+  static long parse(String text) {
     Matcher matcher = SYNTAX.matcher(text);
     if (!matcher.matches()) {
       throw new InvalidInputException(
