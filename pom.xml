@@ -64,6 +64,8 @@
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- Test classes that run at the same time. Those that need the machine for themselves are @Isolated. -->
     <test.classes-at-once>2</test.classes-at-once>
+    <!-- The JUnit tag of the second tier of tests, which only run with -Pfull. -->
+    <test.excluded-tags>full</test.excluded-tags>
     <version.jackson>2.22.3</version.jackson>
     <version.jackson-annotations>2.22</version.jackson-annotations>
     <version.picocli>4.7.7</version.picocli>
@@ -359,6 +361,7 @@
           <configuration>
             <!-- Functions of the C library are called, and a library loaded by Testcontainers. -->
             <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
+            <excludedGroups>${test.excluded-tags}</excludedGroups>
             <!-- Tests download nothing: Testcontainers would fetch an image to clean up with, which we do ourselves, and one to find out where it runs. -->
             <environmentVariables>
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
@@ -454,6 +457,13 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- Adds the second tier of tests. They need the tools that .ci/run installs. -->
+      <id>full</id>
+      <properties>
+        <test.excluded-tags/>
+      </properties>
+    </profile>
     <profile>
       <!-- With Maven on an older Java, the exec plugin finds programs through the toolchain. -->
       <id>another-jdk</id>

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sabotaged systems whose histories are linearizable, but that must not pass: their faults test
 /// nothing.
+@Tag("full")
 @Timeout(300)
 final class FalsePassTest {
   private static final String FILE = "mystore/mystore.yaml";

@@ -23,12 +23,6 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
 
   /// Starts hosts whose services run the given commands.
   static Hosts start(Path folder, Service service) throws IOException {
-    for (String program : List.of("sshd", "ip", "nft")) {
-      boolean isThere =
-          Stream.of("/usr/sbin", "/sbin", "/usr/bin")
-              .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
-      Assumptions.assumeTrue(isThere, "there is no " + program);
-    }
     Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "this needs root");
     int hash = Objects.hash(RunTag.next());
     List<Subnet> taken = Subnet.ofThisMachine();

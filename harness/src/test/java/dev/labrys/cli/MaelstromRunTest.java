@@ -6,12 +6,13 @@ import dev.labrys.cli.terminal.Typed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `labrys run` with nodes written for Maelstrom.
+@Tag("full")
 @Timeout(300)
 final class MaelstromRunTest {
   @TempDir private Path folder;
@@ -20,24 +21,21 @@ final class MaelstromRunTest {
     Files.writeString(
         folder.resolve("faults"),
         "500ms..5s unreliable:target=all,duplicate=0%\n1s..2s isolate:target=n2\n");
-    Typed typed =
-        Typed.in(
-            folder,
-            "run",
-            "--system",
-            "maelstrom",
-            "--bin",
-            command,
-            "--schedule",
-            "faults",
-            "--nodes",
-            "3",
-            "--time",
-            "6s",
-            "--rate",
-            "100");
-    Assumptions.assumeFalse(typed.err().contains("needs the program 'python3'"), typed::err);
-    return typed;
+    return Typed.in(
+        folder,
+        "run",
+        "--system",
+        "maelstrom",
+        "--bin",
+        command,
+        "--schedule",
+        "faults",
+        "--nodes",
+        "3",
+        "--time",
+        "6s",
+        "--rate",
+        "100");
   }
 
   @Test

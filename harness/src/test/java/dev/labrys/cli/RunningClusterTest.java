@@ -18,13 +18,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs against clusters that somebody else started, at hosts reached by SSH. Skipped, saying why,
-/// where such hosts can't be made. `-Dkills=100` kills a hundred runners and not two.
+/// Runs against clusters that somebody else started, at hosts reached by SSH. They need root.
+/// `-Dkills=100` kills a hundred runners and not two.
+@Tag("full")
 @Timeout(1800)
 final class RunningClusterTest {
   private static final int KILLS = Integer.getInteger("kills", 2);
@@ -58,8 +59,6 @@ final class RunningClusterTest {
 
   @Test
   void aClusterIsTestedAndLeftAsItWas() throws IOException {
-    boolean isInstalled = Files.isExecutable(Path.of("/usr/bin/etcd"));
-    Assumptions.assumeTrue(isInstalled, "there is no etcd");
     try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
       Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\nallow-majority-loss: yes\n");
       Address first = new Address(hosts.address(1), 2379);

@@ -29,8 +29,8 @@ import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests a real etcd that requires TLS, client certificates and passwords.
+@Tag("full")
 @Timeout(300)
 final class SecuredClusterTest {
   private static final String TLS = "tls: {ca: ca.pem, cert: client.pem, key: client.key}\n";
@@ -52,9 +53,6 @@ final class SecuredClusterTest {
 
   @BeforeAll
   static void startEtcd() throws IOException {
-    for (String program : List.of("/usr/bin/etcd", "/usr/bin/openssl")) {
-      Assumptions.assumeTrue(Files.isExecutable(Path.of(program)), program + " is not installed");
-    }
     Certificates.generate(secrets);
     Files.writeString(secrets.resolve("wrong"), "incorrect");
     STARTED.add(new SecuredEtcd(secrets, 3));

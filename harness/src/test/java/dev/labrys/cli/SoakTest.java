@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -20,8 +21,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Runs with a fault each, half of them killed: nothing of them is left once `labrys clean` is
 /// done, and the file system that they are on is intact.
 ///
-/// Three runs are part of each build. `-Dsoak=400` makes so many, with all faults in turn, which
-/// takes an hour.
+/// Three runs are part of the full build. `-Dsoak=400` makes so many, with all faults in turn,
+/// which takes an hour.
+@Tag("full")
 @Isolated("It looks for leftovers on the whole machine.")
 final class SoakTest {
   private static final List<FaultKind> FEW =

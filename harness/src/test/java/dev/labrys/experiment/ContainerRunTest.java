@@ -6,9 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.container.ContainerLeftovers;
-import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.ImageBuild;
 import dev.labrys.cluster.host.CleanupScope;
@@ -24,7 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -32,30 +30,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
-/// A whole run in containers. Without an engine it is skipped, saying why, or fails with
-/// `-Dcontainers=required`.
+/// A whole run in containers.
+@Tag("full")
 @Timeout(600)
 @ResourceLock("container engine")
 final class ContainerRunTest {
   @TempDir private Path folder;
 
-  static Engine engine() throws IOException {
-    try {
-      Engine.probe();
-    } catch (ContainersUnavailable reason) {
-      if ("required".equals(System.getProperty("containers"))) {
-        throw reason;
-      }
-      return Assumptions.abort(String.valueOf(reason.getMessage()));
-    }
-    return Engine.find();
-  }
-
   /// Ours, as the real one can't be had everywhere; it takes the same options.
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
   void proxiesMayBeInAContainerAsWell() throws IOException {
-    Engine engine = engine();
+    Engine engine = Engine.find();
     String base = "localhost/labrys-toxiproxy-classes:test";
     new ImageBuild(engine)
         .ensure(
@@ -108,11 +94,10 @@ final class ContainerRunTest {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().getPath());
   }
 
-  /// Of the etcd of this machine; skipped, saying why, where there is none.
+  /// Of the etcd of this machine.
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
   void etcdRunsInContainersAsWell() throws IOException {
-    engine();
     Experiment experiment =
         new Experiment(
             "register",
@@ -128,11 +113,7 @@ final class ContainerRunTest {
             new Experiment.NemesisPlan(
                 Faults.parse("500ms..2s isolate:target=n1,direction=both", Duration.ZERO),
                 Duration.ofSeconds(20)));
-    try {
-      Run.check(experiment);
-    } catch (SystemMissingException missing) {
-      Assumptions.abort(String.valueOf(missing.getMessage()));
-    }
+    Run.check(experiment);
     RunFolder made = RunFolder.create(folder, experiment.name(), Instant.now());
 
     RunReport report = Run.of(experiment, made, folder.resolve("registry")).perform();
@@ -148,7 +129,7 @@ final class ContainerRunTest {
 
   @Test
   void aGoodRaftIsValidAndLeavesNothingBehind() throws IOException {
-    Engine engine = engine();
+    Engine engine = Engine.find();
     Experiment experiment =
         new Experiment(
             "mixed",

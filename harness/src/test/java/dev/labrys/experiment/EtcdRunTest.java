@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.experiment.spec.Experiment;
@@ -18,12 +17,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whole runs on the etcd of this machine. Skipped, saying why, where there is none.
+/// Whole runs on the etcd of this machine.
+@Tag("full")
 @Timeout(300)
 final class EtcdRunTest {
   private static final String SCHEDULE =
@@ -50,11 +50,7 @@ final class EtcdRunTest {
   }
 
   private Run run(Experiment experiment) throws IOException {
-    try {
-      Run.check(experiment);
-    } catch (SystemMissingException missing) {
-      Assumptions.abort(String.valueOf(missing.getMessage()));
-    }
+    Run.check(experiment);
     RunFolder made = RunFolder.create(folder.resolve("runs"), experiment.name(), Instant.now());
     return Run.of(experiment, made, registry());
   }

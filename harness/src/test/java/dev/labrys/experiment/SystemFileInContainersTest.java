@@ -9,7 +9,6 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.container.Engine;
@@ -28,12 +27,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Systems that are described in a file, with their nodes in containers.
+@Tag("full")
 @Timeout(300)
 @ResourceLock("container engine")
 final class SystemFileInContainersTest {
@@ -122,7 +123,7 @@ final class SystemFileInContainersTest {
 
   @Test
   void aVendorImageIsTestedThroughAnAdapterOutsideOfIt() throws IOException {
-    Image etcd = installedEtcd(ContainerRunTest.engine());
+    Image etcd = installedEtcd(Engine.find());
     Path image = Files.createDirectory(folder.resolve("image"));
     Files.writeString(image.resolve("Dockerfile"), DOCKERFILE.formatted(etcd.name()));
     Files.writeString(folder.resolve("adapter.py"), ADAPTER);
@@ -161,7 +162,6 @@ final class SystemFileInContainersTest {
 
   @Test
   void withoutAnImageANodeRunsTheProgramsOfThisMachine() throws IOException {
-    ContainerRunTest.engine();
     Files.writeString(
         folder.resolve("node.py"),
         """
@@ -191,7 +191,6 @@ final class SystemFileInContainersTest {
 
   @Test
   void aPowerLossDiscardsExactlyTheUnsyncedWrites() throws IOException {
-    ContainerRunTest.engine();
     Files.writeString(
         folder.resolve("node.py"),
         """
@@ -232,11 +231,7 @@ final class SystemFileInContainersTest {
   }
 
   private static Image installedEtcd(Engine engine) throws IOException {
-    try {
-      return new ImageBuild(engine)
-          .ensure(SystemUnderTest.named("etcd").image(SystemSettings.of(Deployment.CONTAINERS)));
-    } catch (SystemMissingException missing) {
-      return Assumptions.abort(String.valueOf(missing.getMessage()));
-    }
+    return new ImageBuild(engine)
+        .ensure(SystemUnderTest.named("etcd").image(SystemSettings.of(Deployment.CONTAINERS)));
   }
 }

@@ -1,7 +1,6 @@
 package dev.labrys.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Run;
@@ -9,22 +8,17 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.sim.Trace;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the adapter for hashicorp/raft, and with it the Go driver's build of a library.
+@Tag("full")
 final class HashicorpRaftTest {
   @Test
   void aRunWithSnapshotsPassesAndReplaysExactly() throws IOException {
-    assumeTrue(
-        "required".equals(System.getProperty("containers"))
-            || (Files.isExecutable(Path.of("/usr/bin/go"))
-                && Files.isDirectory(Path.of("/usr/share/gocode/src/github.com/hashicorp/raft"))),
-        "golang-go or golang-github-hashicorp-raft-dev is not installed");
     // These settings make the known bugs of the library unlikely.
     List<String> settings =
         List.of(

@@ -2,7 +2,6 @@ package dev.labrys.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -14,7 +13,6 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
 import dev.labrys.report.Story;
 import dev.labrys.sim.Trace;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +23,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the Go driver and the lab adapter with a small Raft that has the interface of the MIT
 /// labs.
+@Tag("full")
 final class LabTest {
   @TempDir private Path tree;
 
@@ -50,10 +49,6 @@ final class LabTest {
   }
 
   private static Experiment draw(Experiment.ClusterPlan cluster) throws IOException {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "go"))),
-        "Go is not installed");
     return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster)).draw(1);
   }
 

@@ -13,19 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the C template and the adapter against the installed libraft.
+@Tag("full")
 final class LibraftTest {
   private static final Path HEADER = Path.of("/usr/include/raft.h");
   private static final int MAX_RUNS = 200;
-
-  @BeforeAll
-  static void requireLibrary() {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/gcc")), "gcc is not installed");
-    assumeTrue(Files.exists(HEADER), "libraft-dev is not installed");
-  }
 
   private static Swarm swarm() throws IOException {
     Experiment.ClusterPlan cluster =

@@ -11,9 +11,11 @@ import dev.labrys.sim.invariant.Invariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the adapter for MicroRaft, which runs as a Java child process.
+@Tag("full")
 final class MicroRaftTest {
   private static Experiment draw(long seed, String reads) throws IOException {
     Experiment.ClusterPlan cluster =

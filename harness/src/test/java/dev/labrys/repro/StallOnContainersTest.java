@@ -3,12 +3,10 @@ package dev.labrys.repro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.container.ContainersUnavailable;
-import dev.labrys.cluster.container.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// The sleep stall in containers: once with each kind of stall, and with the cure that cures it.
-/// Without an engine it is skipped, saying why, or fails with `-Dcontainers=required`.
+@Tag("full")
 @EnabledIfSystemProperty(named = "nightly", matches = "containers")
 @Timeout(600)
 @ResourceLock("container engine")
@@ -25,7 +23,6 @@ final class StallOnContainersTest {
 
   @Test
   void theCommandIsNeverCommittedWithoutANoOp() throws IOException, InterruptedException {
-    requireEngine();
     StallSeries series =
         new StallSeries(Deployment.CONTAINERS, folder, folder.resolve("registry"), _ -> {});
     StallPlan plan = new StallPlan(2);
@@ -45,16 +42,5 @@ final class StallOnContainersTest {
                     + " no-op)"));
     assertThat(cured.getFirst().recoveryNanos()).as(cured.getFirst().text()).isPresent();
     assertThat(folder.resolve("cluster-1/nodes/n1.log")).isNotEmptyFile();
-  }
-
-  private static void requireEngine() throws IOException {
-    try {
-      Engine.find();
-    } catch (ContainersUnavailable reason) {
-      if ("required".equals(System.getProperty("containers"))) {
-        throw reason;
-      }
-      Assumptions.abort(String.valueOf(reason.getMessage()));
-    }
   }
 }

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the pages with axe, in both light and dark mode.
+@Tag("full")
 final class AccessibilityTest {
   private static final String FAULTS =
       "axe.run(document, {resultTypes: ['violations']}).then(found => found.violations.map(each =>"

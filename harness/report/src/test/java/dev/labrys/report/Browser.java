@@ -1,7 +1,5 @@
 package dev.labrys.report;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,12 +39,13 @@ final class Browser implements AutoCloseable {
     this.listener = Thread.ofPlatform().name("browser-listener").daemon().start(this::listen);
   }
 
-  /// Starts a browser with its profile in `folder`. Skips the test if no browser is installed.
+  /// Starts a browser with its profile in `folder`.
   static Browser open(Path folder) throws IOException {
-    Path program = candidates().filter(Files::isExecutable).findFirst().orElse(Path.of(""));
-    assumeTrue(
-        Files.isExecutable(program) && !program.toString().isEmpty(),
-        "skipped: no chromium at /usr/bin/chromium or on the PATH");
+    Path program =
+        candidates()
+            .filter(Files::isExecutable)
+            .findFirst()
+            .orElseThrow(() -> new IOException("Chromium is not installed"));
     String flags =
         "--headless --no-sandbox --disable-gpu --disable-quic --no-first-run"
             + " --disable-background-networking --disable-component-update --disable-sync"

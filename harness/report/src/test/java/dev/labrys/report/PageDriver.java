@@ -17,7 +17,7 @@ final class PageDriver implements AutoCloseable {
     this.browser = browser;
   }
 
-  /// Starts a browser with its files in `folder`. Skips the test if no browser is installed.
+  /// Starts a browser with its files in `folder`.
   static PageDriver in(Path folder) throws IOException {
     return new PageDriver(folder, Browser.open(folder));
   }

@@ -10,11 +10,13 @@ import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.xml.sax.InputSource;
 
 /// Tests the story of a violation in a real browser, with keyboard and mouse input.
+@Tag("full")
 final class StoryInBrowserTest {
   private static final String SELECTED = ".story li[aria-selected=true]";
 

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +83,7 @@ final class CleanCommandTest {
   }
 
   @Test
+  @Tag("full")
   void allEndsALivingRunBeforeAnythingOfItIsRemoved() throws IOException {
     Process cleaning = CleanedRun.start(folder);
     try {
@@ -100,6 +102,7 @@ final class CleanCommandTest {
 
   /// Deleting a file on a disk that stands still would take for ever.
   @Test
+  @Tag("full")
   void aKilledRunIsPrunedWithItsDisks() throws IOException {
     Path run = Files.createDirectories(folder.resolve("runs/killed"));
     Files.writeString(run.resolve("experiment.json"), "{}");

@@ -1,7 +1,6 @@
 package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.labrys.cli.terminal.Typed;
 import dev.labrys.cluster.Capability;
@@ -9,10 +8,10 @@ import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.nemesis.FaultKind;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -74,9 +73,8 @@ final class FaultsCommandTest {
   }
 
   @Test
+  @Tag("full")
   void aFaultThatASystemRefusesIsNotListedAsPossibleForIt() {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/etcd")), "etcd is not installed");
-
     Typed listed = Typed.in(HERE, "faults", "--system", "etcd", "--deploy", "processes");
 
     assertThat(listed.exitCode()).as(listed.err()).isZero();

@@ -1,10 +1,8 @@
 package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.labrys.cli.terminal.Typed;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,23 +10,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// All tests share one tree, so that it is built only once.
+@Tag("full")
 final class LabCommandTest {
   @TempDir private static Path tree;
 
   @BeforeAll
   static void copyTree() throws IOException {
-    assumeTrue(
-        Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "go"))),
-        "Go is not installed");
     for (String name :
         List.of("raft/raft.go", "raft/raft_test.go", "raft/persister.go", "labrpc/labrpc.go")) {
       try (InputStream source = LabCommandTest.class.getResourceAsStream("/lab/" + name)) {

@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +148,7 @@ final class ProcessRunTest {
 
   /// Skipped where nodes can't have disks that lose power.
   @Test
+  @Tag("full")
   void whatSimulationFindsHappensOnProcessesAndBack() throws IOException {
     Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
     String schedule =
@@ -224,6 +226,7 @@ final class ProcessRunTest {
   }
 
   @Test
+  @Tag("full")
   void aRunOnTheKernelsLinksHealsAndLeavesNothing() throws IOException {
     KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS).ifPresent(Assumptions::abort);
     LinkPlan links = LinkPlan.parse("kernel");

@@ -20,12 +20,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One cluster for all tests, of which each has a node of its own to be rough with.
-@Containers
+@Tag("full")
 @Timeout(120)
 final class ContainerClusterTest {
   private static final NodeId KILLED = NodeId.numbered(1);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the kernel does to packets, as containers and their clients feel it. Skipped, with the
 /// reason, where it can't.
-@Containers
+@Tag("full")
 @Timeout(300)
 final class KernelLinksTest {
   private static final NodeId N1 = NodeId.numbered(1);

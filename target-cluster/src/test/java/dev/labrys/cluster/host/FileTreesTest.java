@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ final class FileTreesTest {
 
   /// In a mount namespace of its own, which is gone with the process.
   @Test
+  @Tag("full")
   void whatIsMountedInAFolderStays() throws Exception {
     Path place = Files.createDirectory(tree.resolve("a place"));
     String mount = "mount --bind \"$1\" \"$2\" || { echo SKIP; exit; }; shift 2; exec \"$@\"";

@@ -9,11 +9,13 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The packet filter of a runner in another process, in a network namespace that is there for
 /// nothing else. Skipped, with the reason, where there can be none.
+@Tag("full")
 @Timeout(120)
 final class PacketFilterTest {
   private Process keeper;

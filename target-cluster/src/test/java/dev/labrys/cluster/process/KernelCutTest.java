@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Cuts by the kernel, as nodes feel them. Skipped, with the reason, where there can be none.
+@Tag("full")
 @Timeout(300)
 final class KernelCutTest {
   private static final NodeId N1 = NodeId.numbered(1);

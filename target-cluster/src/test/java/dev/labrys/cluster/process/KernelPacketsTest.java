@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Packets that the kernel loses, as nodes feel it. Skipped, with the reason, where it can't.
+@Tag("full")
 @Timeout(300)
 final class KernelPacketsTest {
   private static final NodeId N1 = NodeId.numbered(1);

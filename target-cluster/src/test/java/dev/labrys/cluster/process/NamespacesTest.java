@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Skipped, with the reason, where nobody may make network namespaces.
+@Tag("full")
 @Timeout(120)
 final class NamespacesTest {
   private static final NodeId N1 = NodeId.numbered(1);

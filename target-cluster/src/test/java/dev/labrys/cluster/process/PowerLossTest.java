@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Any program on a disk of its own. Skipped, saying why, where there can be none.
+@Tag("full")
 @Timeout(120)
 final class PowerLossTest {
   private static final NodeId N1 = NodeId.numbered(1);

@@ -11,7 +11,6 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.container.ContainerCluster;
 import dev.labrys.cluster.container.ContainerLeftovers;
-import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
@@ -28,34 +27,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three servers of the etcd of this machine in containers, with proxies between them. Skipped,
-/// saying why, where there is no etcd or no engine; without an engine it fails with
-/// `-Dcontainers=required`.
+/// Three servers of the etcd of this machine in containers, with proxies between them.
+@Tag("full")
 @Timeout(600)
 final class EtcdInContainersTest {
   @TempDir private Path folder;
 
-  private static Engine engine() throws IOException {
-    try {
-      Engine.probe();
-    } catch (ContainersUnavailable reason) {
-      if ("required".equals(System.getProperty("containers"))) {
-        throw reason;
-      }
-      return Assumptions.abort(String.valueOf(reason.getMessage()));
-    }
-    return Engine.find();
-  }
-
   @Test
   void aLeaderThatIsKilledOrCutOffIsReplacedAndComesBack() throws IOException {
     ImageRecipe recipe = InstalledEtcd.image();
-    Engine engine = engine();
+    Engine engine = Engine.find();
     Image image = new ImageBuild(engine).ensure(recipe);
     String run;
     try (Toxiproxy proxies = Toxiproxy.start(new Seed(1)::stream);

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three real servers of etcd, with proxies between them. Skipped, saying why, where there is none.
+/// Three real servers of etcd, with proxies between them.
+@Tag("full")
 @Timeout(600)
 final class EtcdInProcessesTest {
 

@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Lists that are read by watching etcd. Skipped, saying why, where there is none.
+/// Lists that are read by watching etcd.
+@Tag("full")
 @Timeout(600)
 final class EtcdWatchTest {
   private static final NodeId NODE = NodeId.numbered(1);

@@ -2,7 +2,6 @@ package dev.labrys.system.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -25,8 +25,8 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Wall clocks of real servers that are wrong, as the servers themselves tell. Skipped, saying why,
-/// where the library for it is not installed.
+/// Wall clocks of real servers that are wrong, as the servers themselves tell.
+@Tag("full")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -85,7 +85,6 @@ final class ClockFaultsTest {
 
   @Test
   void aClockThatJumpsIsSeenByItsNodeAlone() throws IOException {
-    three.assume(Capability.SHIFT_CLOCK);
     assertThatAllAreRight();
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-jump:target=n2,offset=-1h", "0s.. clock-jump:target=n3,offset=2h");
@@ -105,7 +104,6 @@ final class ClockFaultsTest {
   /// paused, have the wrong time as well.
   @Test
   void aClockStaysWrongWhateverItsNodeDoes() throws IOException {
-    three.assume(Capability.SHIFT_CLOCK);
     NodeId n3 = nodes.getLast();
     three.cluster().act(NodeAction.PAUSE, n3);
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
@@ -122,7 +120,6 @@ final class ClockFaultsTest {
 
   @Test
   void aClockThatDriftsIsFurtherAndFurtherAheadUntilItIsHealed() throws IOException {
-    three.assume(Capability.SHIFT_CLOCK);
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-drift:target=n2,rate=99%");
       ordeal.await(Incident.Phase.IN_FORCE, 1);
@@ -136,7 +133,6 @@ final class ClockFaultsTest {
 
   @Test
   void aClockThatStrobesJumpsToAndFro() throws IOException {
-    three.assume(Capability.SHIFT_CLOCK);
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-strobe:target=n2,offset=1h,period=400ms");
       ordeal.await(Incident.Phase.IN_FORCE, 1);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Disks of real servers that fail, by the server's own doing on any machine, and really where
 /// there is root. What takes root is skipped without, saying why.
+@Tag("full")
 @ParameterizedClass
 @MethodSource("places")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -77,9 +77,6 @@ final class NemesisOnRealClustersTest {
   void start() throws IOException {
     isStarted = false;
     folder = parent.resolve(deployment.name());
-    if (deployment == RealCluster.Deployment.CONTAINERS) {
-      RaftContainers.engine();
-    }
     proxies = Ordeal.proxies();
     three = RealCluster.start(deployment, folder, Ordeal.links(proxies), Set.of());
     isStarted = true;

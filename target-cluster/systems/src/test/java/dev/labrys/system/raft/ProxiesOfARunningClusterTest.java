@@ -23,12 +23,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster whose nodes reach each other through a Toxiproxy, which somebody else set up: its
 /// links are cut and delayed there, and pass everything afterwards.
+@Tag("full")
 @Timeout(300)
 final class ProxiesOfARunningClusterTest {
   private static final Pattern PROXY =

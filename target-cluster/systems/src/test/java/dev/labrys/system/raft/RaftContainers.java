@@ -2,7 +2,6 @@ package dev.labrys.system.raft;
 
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.container.ContainerCluster;
-import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
@@ -12,26 +11,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Assumptions;
 
 /// Clusters of three of our servers in containers, with a fourth to spare.
 final class RaftContainers {
 
   private RaftContainers() {}
-
-  /// The engine; without one the test is skipped, saying why, or fails with
-  /// `-Dcontainers=required`.
-  static Engine engine() throws IOException {
-    try {
-      Engine.probe();
-    } catch (ContainersUnavailable reason) {
-      if ("required".equals(System.getProperty("containers"))) {
-        throw reason;
-      }
-      return Assumptions.abort(String.valueOf(reason.getMessage()));
-    }
-    return Engine.find();
-  }
 
   /// Starts one, and returns when all three serve.
   ///

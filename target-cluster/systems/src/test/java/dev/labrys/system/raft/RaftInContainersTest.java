@@ -20,9 +20,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our own server in real containers.
-///
-/// Without an engine the tests are skipped, saying why; with `-Dcontainers=required` they fail.
-@Tag("containers")
+@Tag("full")
 @Timeout(600)
 final class RaftInContainersTest {
   private static final NodeId SPARE = NodeId.numbered(4);
@@ -31,7 +29,7 @@ final class RaftInContainersTest {
 
   @Test
   void aClusterSurvivesTheDeathOfItsLeader() throws IOException {
-    try (ContainerCluster cluster = RaftContainers.start(RaftContainers.engine(), folder)) {
+    try (ContainerCluster cluster = RaftContainers.start(Engine.find(), folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
       List<NodeId> members = without(cluster.nodes(), SPARE);
       NodeId first = raft.leader(members);
@@ -66,7 +64,7 @@ final class RaftInContainersTest {
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
   void whoWasAwayForLongComesBackByASnapshot() throws IOException {
-    try (ContainerCluster cluster = RaftContainers.start(RaftContainers.engine(), folder)) {
+    try (ContainerCluster cluster = RaftContainers.start(Engine.find(), folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
       List<NodeId> members = without(cluster.nodes(), SPARE);
       raft.write(members, 1);
@@ -92,7 +90,7 @@ final class RaftInContainersTest {
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
   void oneServerTakesThePlaceOfAnotherAndNothingIsLeftBehind() throws IOException {
-    Engine engine = RaftContainers.engine();
+    Engine engine = Engine.find();
     String run;
     try (ContainerCluster cluster = RaftContainers.start(engine, folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
@@ -121,7 +119,7 @@ final class RaftInContainersTest {
 
   @Test
   void leftoversOfAKilledRunnerAreRemoved() throws IOException {
-    Engine engine = RaftContainers.engine();
+    Engine engine = Engine.find();
     Process runner = LonelyContainerRunner.start(folder);
     ContainerLeftovers leftovers = new ContainerLeftovers(engine);
     try {

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our own server in network namespaces. Skipped, saying why, where nobody may make any.
+@Tag("full")
 @Timeout(300)
 final class RaftInNamespacesTest {
   @TempDir private Path folder;

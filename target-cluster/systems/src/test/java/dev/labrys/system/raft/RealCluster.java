@@ -34,7 +34,7 @@ record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
     return "containers".equals(System.getProperty("nightly"));
   }
 
-  /// Starts them; where there is no engine, the test is skipped, saying why.
+  /// Starts the cluster.
   ///
   /// @param folder of the test
   static RealCluster start(
@@ -64,7 +64,7 @@ record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
             new RaftNodes(node -> processes.directAddress(node, RaftProgram.CLIENT_PORT)));
       }
       case CONTAINERS -> {
-        Engine engine = RaftContainers.engine();
+        Engine engine = Engine.find();
         ContainerCluster containers =
             RaftContainers.start(engine, folder.resolve("run"), links, provisions, options);
         yield new RealCluster(containers, RaftContainers.over(containers));

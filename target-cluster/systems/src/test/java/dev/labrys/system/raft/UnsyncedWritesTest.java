@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Losses of power of real servers, which take root.
+@Tag("full")
 @Timeout(600)
 // Each test starts its own cluster first.
 @SuppressWarnings("NullAway.Init")
