@@ -40,6 +40,27 @@ final class Checkout {
     return files().stream().filter(file -> file.toString().endsWith(ending)).toList();
   }
 
+  /// Applies a rule to files in parallel, and returns all violations, prefixed with their files.
+  static List<String> violations(List<Path> files, Rule rule) {
+    return files.parallelStream()
+        .flatMap(file -> violations(file, rule).stream().map(text -> name(file) + ": " + text))
+        .toList();
+  }
+
+  private static List<String> violations(Path file, Rule rule) {
+    try {
+      return rule.violations(file);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /// A rule that applies to each file separately.
+  @FunctionalInterface
+  interface Rule {
+    List<String> violations(Path file) throws IOException;
+  }
+
   static String name(Path file) {
     return ROOT.relativize(file).toString();
   }

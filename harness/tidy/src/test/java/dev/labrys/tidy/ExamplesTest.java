@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 
 /// Java that a document shows is part of a test, word for word: every ` ```java ` block stands, as
 /// a whole, in some file of a folder `example` among the tests. Bug reports are exempt: they show
@@ -16,20 +14,21 @@ import org.junit.jupiter.api.TestFactory;
 final class ExamplesTest {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
 
-  @TestFactory
-  Stream<DynamicTest> everyExampleIsRun() {
+  @Test
+  void everyExampleIsRun() {
     List<String> tested =
         Checkout.files(".java").stream()
             .filter(file -> Checkout.name(file).matches(".*/src/test/java/(.*/)?example/[^/]+"))
             .map(ExamplesTest::text)
             .toList();
 
-    return Checkout.files(".md").stream()
-        .filter(document -> !Checkout.name(document).startsWith("docs/findings/"))
-        .map(document ->
-            DynamicTest.dynamicTest(
-                Checkout.name(document),
-                () -> assertThat(untested(text(document), tested)).isEmpty()));
+    List<Path> documents =
+        Checkout.files(".md").stream()
+            .filter(document -> !Checkout.name(document).startsWith("docs/findings/"))
+            .toList();
+
+    assertThat(Checkout.violations(documents, document -> untested(text(document), tested)))
+        .isEmpty();
   }
 
   @Test

@@ -1,39 +1,54 @@
 package dev.labrys.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.googlejavaformat.java.Formatter;
 import com.google.googlejavaformat.java.FormatterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Every Java file is exactly what google-java-format prints. `-Dtidy.fix=true` rewrites those that
 /// are not.
 final class FormatTest {
   private static final boolean FIX = Boolean.getBoolean("tidy.fix");
 
-  @TestFactory
-  @Execution(ExecutionMode.CONCURRENT)
-  Stream<DynamicTest> everyFileIsFormatted() {
-    return Checkout.files(".java").stream()
-        .map(file -> DynamicTest.dynamicTest(Checkout.name(file), () -> check(file)));
+  @Test
+  void everyFileIsFormatted() {
+    assertThat(Checkout.violations(Checkout.files(".java"), FormatTest::check)).isEmpty();
   }
 
-  private static void check(Path file) throws IOException, FormatterException {
+  private static List<String> check(Path file) throws IOException {
     String actual = Files.readString(file);
-    String formatted = formatted(actual);
-    if (FIX && !formatted.equals(actual)) {
-      Files.writeString(file, formatted);
-      return;
+    String formatted;
+    try {
+      formatted = formatted(actual);
+    } catch (FormatterException malformed) {
+      return List.of(String.valueOf(malformed.getMessage()));
     }
-    assertThat(actual).as(Checkout.name(file)).isEqualTo(formatted);
+    int difference = Arrays.mismatch(actual.toCharArray(), formatted.toCharArray());
+    if (difference < 0) {
+      return List.of();
+    }
+    if (FIX) {
+      Files.writeString(file, formatted);
+      return List.of();
+    }
+    long line = 1 + actual.chars().limit(difference).filter(each -> each == '\n').count();
+    return List.of("line %d is not formatted; run with -Dtidy.fix=true".formatted(line));
+  }
+
+  @Test
+  void reportsTheFirstMisformattedLine(@TempDir Path folder) throws IOException {
+    assumeFalse(FIX, "the file would be rewritten");
+    Path file = Files.writeString(folder.resolve("A.java"), "class A {\n  int  a;\n}\n");
+
+    assertThat(check(file)).singleElement().asString().startsWith("line 2 ");
   }
 
   @Test

@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Links between documents, to headings in them, and to pictures lead somewhere.
@@ -25,13 +22,9 @@ final class LinksTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.*?) *$");
   private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
 
-  @TestFactory
-  Stream<DynamicTest> everyLinkLeadsSomewhere() {
-    return Checkout.files(".md").stream()
-        .map(file ->
-            DynamicTest.dynamicTest(
-                Checkout.name(file),
-                () -> assertThat(broken(file)).as(Checkout.name(file)).isEmpty()));
+  @Test
+  void everyLinkLeadsSomewhere() {
+    assertThat(Checkout.violations(Checkout.files(".md"), LinksTest::broken)).isEmpty();
   }
 
   @Test

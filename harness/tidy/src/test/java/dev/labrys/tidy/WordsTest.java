@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,14 +48,12 @@ final class WordsTest {
   private static final List<String> SOURCES =
       List.of(".java", ".xml", ".sh", ".html", ".css", ".js", "/labrys", "/.ci/run");
 
-  @TestFactory
-  Stream<DynamicTest> noFileContainsForbiddenText() {
-    return Checkout.files().stream()
-        .filter(file -> !file.endsWith("WordsTest.java"))
-        .map(file ->
-            DynamicTest.dynamicTest(
-                Checkout.name(file),
-                () -> assertThat(found(file)).as(Checkout.name(file)).isEmpty()));
+  @Test
+  void noFileContainsForbiddenText() {
+    List<Path> files =
+        Checkout.files().stream().filter(file -> !file.endsWith("WordsTest.java")).toList();
+
+    assertThat(Checkout.violations(files, WordsTest::found)).isEmpty();
   }
 
   @ParameterizedTest
