@@ -81,9 +81,8 @@ final class RealRun {
       }
       progress.step("preparing");
       // Creating a client starts the adapters, through which nodes report their status.
-      try (Client client = started.client(0, Client.Routing.LEADER)) {
+      try (Client _ = started.client(0, Client.Routing.LEADER)) {
         awaitLeader(started.cluster());
-        RunPhases.prepare(context, action -> client.invoke(action, PREPARATION_TIMEOUT));
       }
       record(started, plan);
     } catch (InterruptedException e) {

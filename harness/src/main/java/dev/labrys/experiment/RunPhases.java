@@ -14,7 +14,6 @@ import dev.labrys.experiment.host.HostMonitor;
 import dev.labrys.experiment.judge.HostStalls;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
-import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Evidence;
@@ -32,7 +31,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// The phases of a real or simulated run: load with faults, load without faults to test recovery,
@@ -97,21 +95,6 @@ final class RunPhases implements ClientPool.Listener {
             ? LoadDeadline.withShortQuietPeriod(experiment)
             : new LoadDeadline(experiment);
     this.monitor = new ClusterMonitor(context, cluster, timeline, recorder);
-  }
-
-  /// Initializes the workload's objects to the initial states of their models.
-  ///
-  /// @param client performs an action and waits for the reply
-  /// @throws IOException if an action does not succeed
-  static void prepare(RunContext context, Function<Action, Reply> client) throws IOException {
-    for (Action action : context.workload().preparation()) {
-      Reply reply = client.apply(action);
-      if (!(reply.outcome() instanceof Outcome.Ok)) {
-        throw new IOException(
-            "the cluster could not be prepared: %s of %s: %s"
-                .formatted(action.function(), action.model(), reply.remark()));
-      }
-    }
   }
 
   /// Returns the recorder for the operations of the clients.

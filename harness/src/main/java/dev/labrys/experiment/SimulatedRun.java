@@ -1,10 +1,7 @@
 package dev.labrys.experiment;
 
-import dev.labrys.cluster.Action;
-import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.spec.Experiment;
@@ -24,8 +21,6 @@ import dev.labrys.sim.invariant.Invariants;
 import dev.labrys.workload.ClientPool;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -34,14 +29,10 @@ import java.util.stream.IntStream;
 /// A run in the simulator. In addition to the history, it checks every invariant that the system's
 /// events allow.
 final class SimulatedRun {
-  private static final long PREPARATION_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final RunContext context;
   private final Experiment experiment;
   private final SimulatedSystem system;
-
-  /// The virtual time at which the workload was prepared, and the history starts.
-  private long originNanos;
 
   private BiConsumer<NodeId, Event.State> onStateChange = (_, _) -> {};
 
@@ -73,11 +64,11 @@ final class SimulatedRun {
   /// Performs the run.
   ///
   /// @param setup receives the simulation before its nodes start
-  /// @throws IOException if the adapter can't be started, or the workload can't be prepared
+  /// @throws IOException if the adapter can't be started
   void perform(Recording recording, Consumer<Simulation> setup) throws IOException {
     int nodes = experiment.cluster().nodes();
     try (Simulation simulation = new Simulation(system, nodes, nodes, new Seed(experiment.seed()));
-        Recorder recorder = recording.open(() -> simulation.nowNanos() - originNanos)) {
+        Recorder recorder = recording.open(simulation::nowNanos)) {
       setup.accept(simulation);
       // This comes first, so that a state is recorded even if it violates an invariant.
       simulation.observe(new StateObserver());
@@ -108,14 +99,7 @@ final class SimulatedRun {
     SimCluster cluster = new SimCluster(simulation);
     FaultPlan plan = FaultPlan.of(context, cluster);
     simulation.start();
-    context.progress().step("preparing");
-    AsyncClient first = new SimClient(simulation, system, 1, false, PREPARATION_TIMEOUT_NANOS);
-    RunPhases.prepare(context, action -> invoke(simulation, first, action));
-    originNanos = simulation.nowNanos();
-    if (originNanos > 0) {
-      Notes.origin(recorder, new Notes.Note.Origin(originNanos, 0));
-    }
-    SimTimeline timeline = new SimTimeline(simulation, originNanos);
+    SimTimeline timeline = new SimTimeline(simulation, 0);
     RunPhases course =
         new RunPhases(
             context,
@@ -131,13 +115,6 @@ final class SimulatedRun {
         ClientPool.simulated(clients(simulation), timeline, course.operations(), course)) {
       course.run(plan, clients);
     }
-  }
-
-  private static Reply invoke(Simulation simulation, AsyncClient client, Action action) {
-    CompletableFuture<Reply> reply = new CompletableFuture<>();
-    client.invoke(action, reply::complete);
-    simulation.runUntil(reply::isDone, simulation.nowNanos() + PREPARATION_TIMEOUT_NANOS);
-    return reply.getNow(Reply.unknown("no reply"));
   }
 
   private List<SimClient> clients(Simulation simulation) {

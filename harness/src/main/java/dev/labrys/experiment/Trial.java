@@ -63,7 +63,7 @@ public record Trial(
 
   /// Performs a run of `experiment` and judges it.
   ///
-  /// @throws IOException if the cluster could not be prepared for the workload
+  /// @throws IOException if the adapter could not be started
   public static Trial of(Experiment experiment) throws IOException {
     return observed(experiment, _ -> {});
   }

@@ -60,7 +60,7 @@ public final class Trials {
 
   /// Executes a run and judges it.
   ///
-  /// @throws IOException if the cluster can't be started or prepared for the workload
+  /// @throws IOException if the cluster can't be started
   /// @throws CancellationException if the trials are stopped during a simulated run
   public Trial perform(Experiment experiment) throws IOException {
     return perform(experiment, _ -> false);

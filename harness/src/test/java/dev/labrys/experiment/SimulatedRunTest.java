@@ -85,7 +85,7 @@ final class SimulatedRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"register", "kv", "list-append", "set", "monotonic", "append", "mixed"})
+  @ValueSource(strings = {"register", "kv", "list-append", "set", "counter", "append", "mixed"})
   void aRaftThatReadsWhatItHappensToKnowIsInvalid(String workload) throws IOException {
     RunReport report = run(Samples.simulated(workload, FAULTS, 31, "reads=local"));
 

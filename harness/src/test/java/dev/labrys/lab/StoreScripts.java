@@ -34,7 +34,7 @@ final class StoreScripts {
     /// Returns the test of speed. The course expects three operations per heartbeat of 100 ms,
     /// which a leader that replicates or commits only with heartbeats does not reach.
     LabTest speed() {
-      LabRun.Load load = new LabRun.Load("unique-ids", 1, "", snapshotEntries, RELIABLE);
+      LabRun.Load load = new LabRun.Load("register:reads=1", 1, "", snapshotEntries, RELIABLE);
       return new LabTest(
           "Speed",
           part,

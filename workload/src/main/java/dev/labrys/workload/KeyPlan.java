@@ -10,41 +10,31 @@ package dev.labrys.workload;
 /// @param actionsPerKey the number of actions after which a key is replaced
 /// @param lifetimeNanos the time after which a key is replaced, which limits the unknown outcomes
 ///   per key while requests are timing out
-/// @param max the total number of keys, after which keys are reused
 /// @param skew the distribution from which keys are chosen
 public record KeyPlan(
-    int keys, int clientsPerKey, int actionsPerKey, long lifetimeNanos, int max, Skew skew) {
+    int keys, int clientsPerKey, int actionsPerKey, long lifetimeNanos, Skew skew) {
 
-  /// As [#clientsPerKey], means that all clients share the keys. As [#max], means no limit.
+  /// As [#clientsPerKey], means that all clients share the keys.
   public static final int ALL = Integer.MAX_VALUE;
 
   public KeyPlan {
-    if (keys < 1 || clientsPerKey < 1 || actionsPerKey < 1 || lifetimeNanos < 1 || max < 1) {
+    if (keys < 1 || clientsPerKey < 1 || actionsPerKey < 1 || lifetimeNanos < 1) {
       throw new IllegalArgumentException(
-          "keys %d, clients per key %d, actions per key %d, life %d and max %d must be at least 1"
-              .formatted(keys, clientsPerKey, actionsPerKey, lifetimeNanos, max));
+          "keys %d, clients per key %d, actions per key %d and lifetime %d must be at least 1"
+              .formatted(keys, clientsPerKey, actionsPerKey, lifetimeNanos));
     }
   }
 
   /// Returns a plan that chooses keys uniformly and replaces each after `actionsPerKey` actions.
   public static KeyPlan of(int keys, int clientsPerKey, int actionsPerKey) {
-    return new KeyPlan(keys, clientsPerKey, actionsPerKey, Long.MAX_VALUE, ALL, Skew.NONE);
-  }
-
-  /// Returns a plan in which all clients share a single key.
-  public static KeyPlan one() {
-    return of(1, ALL, ALL);
+    return new KeyPlan(keys, clientsPerKey, actionsPerKey, Long.MAX_VALUE, Skew.NONE);
   }
 
   public KeyPlan withSkew(Skew value) {
-    return new KeyPlan(keys, clientsPerKey, actionsPerKey, lifetimeNanos, max, value);
+    return new KeyPlan(keys, clientsPerKey, actionsPerKey, lifetimeNanos, value);
   }
 
   public KeyPlan withLifetime(long nanos) {
-    return new KeyPlan(keys, clientsPerKey, actionsPerKey, nanos, max, skew);
-  }
-
-  public KeyPlan withMax(int value) {
-    return new KeyPlan(keys, clientsPerKey, actionsPerKey, lifetimeNanos, value, skew);
+    return new KeyPlan(keys, clientsPerKey, actionsPerKey, nanos, skew);
   }
 }

@@ -27,7 +27,6 @@ final class Rotation implements Generator {
   /// The time at which each key became active.
   private final long[] activatedNanos;
 
-  /// The next key, before it is reduced modulo [KeyPlan#max].
   private final long nextKey;
 
   private final long uniqueValue;
@@ -66,7 +65,7 @@ final class Rotation implements Generator {
     if (newKeys[slot] < 0
         || newRounds[slot] == plan.actionsPerKey()
         || context.timeNanos() - newActivatedNanos[slot] >= plan.lifetimeNanos()) {
-      newKeys[slot] = newNext % plan.max();
+      newKeys[slot] = newNext;
       newRounds[slot] = 0;
       newActivatedNanos[slot] = context.timeNanos();
       newNext++;
@@ -90,9 +89,8 @@ final class Rotation implements Generator {
         keysToRead.add(key);
       }
     }
-    long all = Math.min(nextKey, plan.max());
-    long step = Math.max(1, all / RETIRED_SAMPLE_SIZE);
-    for (long key = 0; key < all; key += step) {
+    long step = Math.max(1, nextKey / RETIRED_SAMPLE_SIZE);
+    for (long key = 0; key < nextKey; key += step) {
       keysToRead.add(key);
     }
     List<Action> actions = new ArrayList<>();

@@ -101,13 +101,6 @@ final class Scripts {
             chance(50, random) ? action("read") : action("add", Value.of(random.nextInt(1, 10))));
   }
 
-  static KeyedScript monotonicCounter() {
-    return simple(
-        "counter",
-        "read",
-        (context, random) -> chance(70, random) ? action("read") : action("increment"));
-  }
-
   static KeyedScript set() {
     return simple(
         "set",
@@ -121,10 +114,6 @@ final class Scripts {
         "read",
         (context, random) ->
             chance(percentReads, random) ? action("read") : action("append", unique(context)));
-  }
-
-  static KeyedScript uniqueId() {
-    return simple("unique-id", "generate", (_, _) -> action("generate"));
   }
 
   /// Returns the script for a log. Some reads are slightly past the end.
@@ -148,9 +137,9 @@ final class Scripts {
     };
   }
 
-  /// Returns the script for a queue or another container. It keeps the container mostly non-empty,
-  /// because empty results are expensive to check when removals have unknown outcomes.
-  static KeyedScript container(String model, String put, String take) {
+  /// Returns the script for a queue. It keeps the queue mostly non-empty, because empty results are
+  /// expensive to check when dequeues have unknown outcomes.
+  static KeyedScript queue() {
     return new KeyedScript() {
       private static final int FINAL_TAKES = 4;
       private static final int INITIAL_PUTS = 4;
@@ -158,13 +147,13 @@ final class Scripts {
       @Override
       public Action next(KeyContext context, RandomGenerator random) {
         return context.round() < INITIAL_PUTS || chance(55, random)
-            ? new Action(model, put, Value.of(context.key()), unique(context))
-            : new Action(model, take, Value.of(context.key()), Value.nil());
+            ? new Action("queue", "enqueue", Value.of(context.key()), unique(context))
+            : new Action("queue", "dequeue", Value.of(context.key()), Value.nil());
       }
 
       @Override
       public List<Action> finalReads(long key) {
-        Action removal = new Action(model, take, Value.of(key), Value.nil());
+        Action removal = new Action("queue", "dequeue", Value.of(key), Value.nil());
         return Collections.nCopies(FINAL_TAKES, removal);
       }
     };
@@ -172,13 +161,16 @@ final class Scripts {
 
   /// Returns the script for a lock. Owners are clients rather than processes, so that a client can
   /// still release a lock after an acquisition with an unknown outcome.
-  static KeyedScript lock(String model) {
+  static KeyedScript fencedLock() {
     return new KeyedScript() {
       @Override
       public Action next(KeyContext context, RandomGenerator random) {
         Value owner = Value.of("c" + context.clientContext().client());
         return new Action(
-            model, chance(50, random) ? "acquire" : "release", Value.of(context.key()), owner);
+            "fenced-mutex",
+            chance(50, random) ? "acquire" : "release",
+            Value.of(context.key()),
+            owner);
       }
 
       @Override

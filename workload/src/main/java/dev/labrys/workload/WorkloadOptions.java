@@ -112,7 +112,6 @@ public record WorkloadOptions(
         clientsPerKey.orElse(defaults.clientsPerKey()),
         actionsPerKey.orElse(defaults.actionsPerKey()),
         defaults.lifetimeNanos(),
-        defaults.max(),
         skew.isPresent() ? Skew.zipf(skew.getAsDouble()) : defaults.skew());
   }
 }

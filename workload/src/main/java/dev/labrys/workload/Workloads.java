@@ -2,10 +2,7 @@ package dev.labrys.workload;
 
 import static dev.labrys.workload.Workload.LINEARIZABLE;
 import static dev.labrys.workload.Workload.LINEARIZABLE_BY_KEY;
-import static dev.labrys.workload.Workload.MONOTONIC;
-import static dev.labrys.workload.Workload.ONE_HOLDER;
 
-import dev.labrys.cluster.Action;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.workload.Workload.CheckerSpec;
 import java.util.LinkedHashMap;
@@ -25,7 +22,6 @@ public final class Workloads {
 
   private static final int VALUES = 5;
   private static final int DEFAULT_READS = 50;
-  private static final int BANKS = 400;
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   /// The key plan for models that are checked in linear time.
@@ -43,18 +39,15 @@ public final class Workloads {
       String name,
       String summary,
       List<CheckerSpec> checkers,
-      List<Action> preparation,
       Function<WorkloadOptions, Generator> load) {
     Workload with(WorkloadOptions options) {
-      return new Workload(name, summary, checkers, preparation, load.apply(options));
+      return new Workload(name, summary, checkers, load.apply(options));
     }
   }
 
   static {
     registers();
-    collections();
-    locks();
-    transactions();
+    objects();
     mixed();
   }
 
@@ -98,7 +91,6 @@ public final class Workloads {
         "register",
         "reads and writes of unique values",
         new CheckerSpec("register", LINEARIZABLE),
-        List.of(),
         options ->
             Generator.keyed(
                 options.applyTo(KeyPlan.of(5, KeyPlan.ALL, 1_000).withSkew(Skew.zipf(1))),
@@ -107,7 +99,6 @@ public final class Workloads {
         "cas-register",
         "reads, writes and compare-and-sets over a few values",
         new CheckerSpec("cas-register", LINEARIZABLE),
-        List.of(),
         options ->
             Generator.keyed(
                 options.applyTo(SMALL), Scripts.casRegister(options.values().orElse(VALUES))));
@@ -123,21 +114,9 @@ public final class Workloads {
         new CheckerSpec("counter", LINEARIZABLE),
         SMALL,
         Scripts.counter());
-    keyed(
-        "monotonic",
-        "increments and reads counters, which must never decrease",
-        new CheckerSpec("counter", MONOTONIC),
-        KeyPlan.of(2, KeyPlan.ALL, 500),
-        Scripts.monotonicCounter());
-    keyed(
-        "unique-ids",
-        "generates ids, which must be unique",
-        new CheckerSpec("unique-id", LINEARIZABLE),
-        KeyPlan.one(),
-        Scripts.uniqueId());
   }
 
-  private static void collections() {
+  private static void objects() {
     keyed(
         "set",
         "adds to sets and reads whole sets",
@@ -154,7 +133,6 @@ public final class Workloads {
         "single-shot",
         "appends to a list, one command at a time, each sent once",
         new CheckerSpec("append", LINEARIZABLE),
-        List.of(),
         options -> Generator.keyed(options.applyTo(SHARED), Scripts.list("append", 20)).atMost(1));
     keyed(
         "log",
@@ -167,55 +145,19 @@ public final class Workloads {
         "enqueues and dequeues values in FIFO order",
         new CheckerSpec("queue", LINEARIZABLE),
         TINY,
-        Scripts.container("queue", "enqueue", "dequeue"));
-    keyed(
-        "stack",
-        "pushes and pops values in LIFO order",
-        new CheckerSpec("stack", LINEARIZABLE),
-        TINY,
-        Scripts.container("stack", "push", "pop"));
-  }
-
-  private static void locks() {
-    keyed(
-        "lock",
-        "acquires and releases locks without owners",
-        new CheckerSpec("mutex", LINEARIZABLE),
-        TINY,
-        Scripts.lock("mutex"));
+        Scripts.queue());
     keyed(
         "fencing",
         "acquires and releases locks with fencing tokens, which must increase",
         new CheckerSpec("fenced-mutex", LINEARIZABLE),
         TINY,
-        Scripts.lock("fenced-mutex"));
-    keyed(
-        "election",
-        "elects leaders: at most one at a time, each with a higher term",
-        new CheckerSpec("fenced-mutex", ONE_HOLDER),
-        KeyPlan.of(1, 5, 200),
-        Scripts.lock("fenced-mutex"));
-  }
-
-  private static void transactions() {
+        Scripts.fencedLock());
     keyed(
         "list-append",
         "transactions that append to and read lists",
         new CheckerSpec("list-append", LINEARIZABLE_BY_KEY),
         SHARED,
-        Transactions.script("list-append", "append"));
-    keyed(
-        "multi-register",
-        "transactions that read and write registers",
-        new CheckerSpec("multi-register", LINEARIZABLE_BY_KEY),
-        SMALL,
-        Transactions.script("multi-register", "w"));
-    add(
-        "bank",
-        "transfers money between accounts, none of which may be overdrawn",
-        new CheckerSpec("bank", LINEARIZABLE_BY_KEY),
-        Transactions.deposits(BANKS),
-        options -> Generator.keyed(options.applyTo(SMALL.withMax(BANKS)), Transactions.bank()));
+        new ListAppend());
   }
 
   /// Adds the workload that combines several others, each with its own model.
@@ -238,7 +180,6 @@ public final class Workloads {
             DEFAULT,
             "several workloads at once, each on its own keys",
             checkers,
-            List.of(),
             options -> mix(parts, options)));
   }
 
@@ -252,20 +193,11 @@ public final class Workloads {
 
   private static void keyed(
       String name, String summary, CheckerSpec checker, KeyPlan defaults, KeyedScript script) {
-    add(
-        name,
-        summary,
-        checker,
-        List.of(),
-        options -> Generator.keyed(options.applyTo(defaults), script));
+    add(name, summary, checker, options -> Generator.keyed(options.applyTo(defaults), script));
   }
 
   private static void add(
-      String name,
-      String summary,
-      CheckerSpec checker,
-      List<Action> preparation,
-      Function<WorkloadOptions, Generator> load) {
-    BY_NAME.put(name, new Entry(name, summary, List.of(checker), preparation, load));
+      String name, String summary, CheckerSpec checker, Function<WorkloadOptions, Generator> load) {
+    BY_NAME.put(name, new Entry(name, summary, List.of(checker), load));
   }
 }

@@ -54,22 +54,6 @@ final class RotationTest {
   }
 
   @Test
-  void theNumberOfKeysIsBounded() {
-    List<GeneratorDriver.Given> given = given(KeyPlan.of(1, 2, 5).withMax(7), 6, 1_000);
-
-    assertThat(given)
-        .extracting(each -> each.action().key())
-        .containsOnly(
-            Value.of(0),
-            Value.of(1),
-            Value.of(2),
-            Value.of(3),
-            Value.of(4),
-            Value.of(5),
-            Value.of(6));
-  }
-
-  @Test
   void writtenValuesAreUnique() {
     List<GeneratorDriver.Given> given = given(KeyPlan.of(3, 2, 50), 6, 2_000);
 

@@ -84,7 +84,7 @@ final class WorkloadsTest {
         .extracting(given -> given.action().key())
         .doesNotContainNull()
         .hasSizeGreaterThan(9);
-    assertThat(options.applyTo(KeyPlan.one()))
+    assertThat(options.applyTo(KeyPlan.of(1, 1, 1)))
         .extracting(KeyPlan::keys, KeyPlan::clientsPerKey, KeyPlan::actionsPerKey)
         .containsExactly(2, 9, 5);
   }

@@ -11,8 +11,7 @@ import java.util.stream.Stream;
 
 /// Classifies the operations of the built-in workloads as reads and writes.
 public final class OperationEffects {
-  private static final Set<String> READS = Set.of("read", "get", "contains");
-  private static final Set<String> REMOVALS = Set.of("dequeue", "pop");
+  private static final Set<String> READS = Set.of("read", "get");
   private static final Set<String> LOCKING = Set.of("acquire", "release");
   private static final String TRANSACTION = "txn";
   private static final Value READ_STEP = Value.keyword("r");
@@ -44,7 +43,7 @@ public final class OperationEffects {
   /// Returns whether a write with this result changed the state. A compare-and-set that does not
   /// match and a removal from an empty container do not.
   public static boolean isChange(String function, Value output) {
-    return !output.equals(Value.of(false)) && !(REMOVALS.contains(function) && output.isNil());
+    return !output.equals(Value.of(false)) && !(function.equals("dequeue") && output.isNil());
   }
 
   /// Returns whether an operation certainly changed the state.

@@ -22,7 +22,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
 
   /// The models in which each value is written at most once per run.
   private static final Set<String> MODELS =
-      Set.of("register", "set", "append", "kv-append", "list-append", "multi-register");
+      Set.of("register", "set", "append", "kv-append", "list-append");
 
   /// Returns the failed writes in the history of one model, or none if its values are not unique.
   static FailedWrites of(String model, History partition) {

@@ -77,7 +77,7 @@ record LostWrite(Operation write, Operation read) {
             .filter(write -> write.precedes(reads.getFirst()))
             .toList();
     return switch (model) {
-      case "register", "cas-register", "kv", "multi-register" ->
+      case "register", "cas-register", "kv" ->
           findWriteAfterFinalValue(acknowledged, writes, reads);
       case "set", "append", "kv-append", "list-append" -> findMissingElement(acknowledged, reads);
       case "counter" -> findLostIncrement(acknowledged, reads);

@@ -23,15 +23,13 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
   public static StoreCall of(Action action) {
     Translator translator = new Translator(action);
     return switch (action.model()) {
-      case "register", "cas-register", "kv", "kv-string" -> register(action, translator);
-      case "counter", "unique-id" -> counter(action, translator);
+      case "register", "cas-register", "kv" -> register(action, translator);
+      case "counter" -> counter(action, translator);
       case "append", "kv-append", "log" -> list(action, translator);
-      case "queue", "unordered-queue", "stack" -> queue(action, translator);
+      case "queue" -> queue(action, translator);
       case "set" -> set(action, translator);
-      case "mutex", "reentrant-mutex", "fenced-mutex" -> lock(action, translator);
-      case "multi-register" -> transaction(action, Transaction.Kind.REGISTERS);
-      case "list-append" -> transaction(action, Transaction.Kind.LISTS);
-      case "bank" -> BankCalls.of(action);
+      case "fenced-mutex" -> lock(action, translator);
+      case "list-append" -> transaction(action);
       default ->
           throw new UnsupportedOperationException(
               "the store does not support the model " + action.model());
@@ -53,11 +51,7 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
   private static StoreCall register(Action action, Translator translator) {
     String name = translator.name();
     return switch (action.function()) {
-      case "read" -> simple(new Query.Get(name));
-      case "get" ->
-          action.model().equals("kv-string")
-              ? new StoreCall(new Query.Get(name), StoreCall::textOrEmpty)
-              : simple(new Query.Get(name));
+      case "read", "get" -> simple(new Query.Get(name));
       case "write", "put" -> simple(new Command.Put(name, translator.datum()));
       case "append" -> simple(new Command.Append(name, translator.text()));
       case "delete" -> simple(new Command.Delete(name));
@@ -67,15 +61,10 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
     };
   }
 
-  /// Maps a missing `kv-string` key to the empty string.
-  private static Optional<Value> textOrEmpty(StepResult answer) {
-    return Translator.toValue(answer).map(value -> value.isNil() ? Value.of("") : value);
-  }
-
   private static StoreCall counter(Action action, Translator translator) {
     String name = translator.name();
     return switch (action.function()) {
-      case "generate", "increment" -> simple(new Command.Add(name, 1));
+      case "increment" -> simple(new Command.Add(name, 1));
       case "add" -> simple(new Command.Add(name, translator.integer()));
       case "read" -> simple(new Query.ReadCounter(name));
       default -> throw translator.unknown();
@@ -97,9 +86,8 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
   private static StoreCall queue(Action action, Translator translator) {
     String name = translator.name();
     return switch (action.function()) {
-      case "enqueue", "push" -> simple(new Command.Enqueue(name, translator.datum()));
-      case "dequeue" -> simple(new Command.Dequeue(name, Command.End.OLDEST));
-      case "pop" -> simple(new Command.Dequeue(name, Command.End.NEWEST));
+      case "enqueue" -> simple(new Command.Enqueue(name, translator.datum()));
+      case "dequeue" -> simple(new Command.Dequeue(name));
       default -> throw translator.unknown();
     };
   }
@@ -108,33 +96,17 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
     String name = translator.name();
     return switch (action.function()) {
       case "add" -> simple(new Command.Insert(name, translator.datum()));
-      case "remove" -> simple(new Command.Remove(name, translator.datum()));
-      case "contains" -> simple(new Query.Contains(name, translator.datum()));
       case "read" -> simple(new Query.Elements(name));
       default -> throw translator.unknown();
     };
   }
 
-  /// A mutex has no owners: any client may release it.
   private static StoreCall lock(Action action, Translator translator) {
     String name = translator.name();
-    boolean isOwned = !action.model().equals("mutex");
-    String owner = isOwned ? translator.text().text() : "";
-    Command.Reentrancy reentrancy =
-        action.model().equals("reentrant-mutex")
-            ? Command.Reentrancy.REENTRANT
-            : Command.Reentrancy.NON_REENTRANT;
+    String owner = translator.text().text();
     return switch (action.function()) {
-      case "acquire" ->
-          new StoreCall(
-              new Command.Acquire(name, owner, reentrancy),
-              isOwned
-                  ? StoreCall::ifSuccessful
-                  : answer -> Translator.toValue(answer).map(token -> Value.of(!token.isNil())));
-      case "release" ->
-          new StoreCall(
-              new Command.Release(name, owner),
-              isOwned ? StoreCall::ifSuccessful : Translator::toValue);
+      case "acquire" -> new StoreCall(new Command.Acquire(name, owner), StoreCall::ifSuccessful);
+      case "release" -> new StoreCall(new Command.Release(name, owner), StoreCall::ifSuccessful);
       default -> throw translator.unknown();
     };
   }
@@ -144,8 +116,8 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
         .filter(value -> !value.isNil() && !value.equals(Value.of(false)));
   }
 
-  private static StoreCall transaction(Action action, Transaction.Kind kind) {
-    Transaction transaction = Transaction.of(action, kind);
+  private static StoreCall transaction(Action action) {
+    Transaction transaction = Transaction.of(action);
     return new StoreCall(transaction.step(), transaction::read);
   }
 }

@@ -10,24 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A transaction of reads and writes: `[[:r key nil] [:w key value] …]`.
+/// A transaction of reads and appends: `[[:r key nil] [:append key value] …]`.
 ///
 /// @param operations the micro-operations as recorded in the history
 /// @param steps the corresponding steps of the store
 record Transaction(List<Value.Sequence> operations, List<Step> steps) {
   private static final Value READ = Value.keyword("r");
+  private static final Value APPEND = Value.keyword("append");
 
-  /// The kind of objects that a transaction accesses.
-  enum Kind {
-    REGISTERS,
-    LISTS;
-
-    Value write() {
-      return Value.keyword(this == REGISTERS ? "w" : "append");
-    }
-  }
-
-  static Transaction of(Action action, Kind kind) {
+  static Transaction of(Action action) {
     if (!action.function().equals("txn")) {
       throw new Translator(action).unknown();
     }
@@ -37,7 +28,7 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
       for (Value item : input) {
         if (item instanceof Value.Sequence operation && operation.size() == 3) {
           operations.add(operation);
-          steps.add(step(action.model(), operation, kind));
+          steps.add(step(action.model(), operation));
         }
       }
       if (operations.size() == input.size()) {
@@ -45,26 +36,19 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
       }
     }
     throw new IllegalArgumentException(
-        "expected a transaction [[:r key nil] [%s key value] …], got %s"
-            .formatted(kind.write(), action.input()));
+        "expected a transaction [[:r key nil] [:append key value] …], got " + action.input());
   }
 
-  private static Step step(String model, Value.Sequence operation, Kind kind) {
+  private static Step step(String model, Value.Sequence operation) {
     String name = Translator.name(model, operation.item(1));
     if (operation.item(0).equals(READ)) {
-      return switch (kind) {
-        case REGISTERS -> new Query.Get(name);
-        case LISTS -> new Query.ReadList(name);
-      };
+      return new Query.ReadList(name);
     }
-    if (!operation.item(0).equals(kind.write())) {
+    if (!operation.item(0).equals(APPEND)) {
       throw new IllegalArgumentException(
-          "expected a :r or %s micro-operation, got %s".formatted(kind.write(), operation));
+          "expected a :r or :append micro-operation, got " + operation);
     }
-    return switch (kind) {
-      case REGISTERS -> new Command.Put(name, Translator.datum(operation.item(2)));
-      case LISTS -> new Command.AppendItem(name, Translator.datum(operation.item(2)));
-    };
+    return new Command.AppendItem(name, Translator.datum(operation.item(2)));
   }
 
   /// Returns the step for the whole transaction. A read-only transaction is a query, which need not

@@ -46,11 +46,6 @@ final class LossyStore implements KeyValueStore {
     for (int process = 0; process < CLIENTS; process++) {
       idle.add(process);
     }
-    workload
-        .preparation()
-        .forEach(action ->
-            assertThat(client.invoke(action, Duration.ofMinutes(1)).outcome())
-                .isInstanceOf(Outcome.Ok.class));
   }
 
   /// One that loses nothing, as long as there is no work.

@@ -28,49 +28,18 @@ public sealed interface Command extends Step {
   /// Adds to a 64-bit counter, which wraps on overflow. Returns the new total.
   record Add(String counter, long delta) implements Command {}
 
-  /// Moves an amount from one counter to another if the first has enough. Returns whether it was
-  /// moved.
-  ///
-  /// @param amount a non-negative amount
-  record Transfer(String from, String to, long amount) implements Command {
-    public Transfer {
-      if (amount < 0) {
-        throw new IllegalArgumentException("amount must not be negative: " + amount);
-      }
-    }
-  }
-
   /// Adds to a set. Returns whether the element is new.
   record Insert(String set, Datum element) implements Command {}
-
-  /// Removes from a set. Returns whether the element was present.
-  record Remove(String set, Datum element) implements Command {}
 
   /// Adds to the end of a queue. Returns [StepResult.Done].
   record Enqueue(String queue, Datum element) implements Command {}
 
-  /// Removes an element from a queue. Returns the element, or nothing if the queue is empty.
-  record Dequeue(String queue, End end) implements Command {}
-
-  /// An end of a queue.
-  enum End {
-    /// The oldest element: first in, first out.
-    OLDEST,
-    /// The newest element: the queue is a stack.
-    NEWEST
-  }
+  /// Removes the oldest element of a queue. Returns it, or nothing if the queue is empty.
+  record Dequeue(String queue) implements Command {}
 
   /// Acquires a lock. Returns a fencing token, larger than all previous tokens of this lock, or
   /// nothing if the lock is held.
-  record Acquire(String lock, String owner, Reentrancy reentrancy) implements Command {}
-
-  /// What happens when the owner of a lock acquires it again.
-  enum Reentrancy {
-    /// The attempt fails, as it does for other owners.
-    NON_REENTRANT,
-    /// The attempt succeeds with the same token, and one more release is needed.
-    REENTRANT
-  }
+  record Acquire(String lock, String owner) implements Command {}
 
   /// Releases a lock. Returns whether `owner` held it.
   record Release(String lock, String owner) implements Command {}

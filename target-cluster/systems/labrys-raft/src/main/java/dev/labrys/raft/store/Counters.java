@@ -25,15 +25,6 @@ final class Counters {
     return new StepResult.Found(Datum.of(total));
   }
 
-  StepResult transfer(String from, String to, long amount) {
-    if (total(from) < amount) {
-      return new StepResult.Bool(false);
-    }
-    add(from, -amount);
-    add(to, amount);
-    return new StepResult.Bool(true);
-  }
-
   void write(WireWriter writer) {
     writer.number(totals.size());
     totals.forEach((counter, total) -> writer.text(counter).signed(total));

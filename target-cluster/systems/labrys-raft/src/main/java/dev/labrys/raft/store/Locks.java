@@ -16,43 +16,29 @@ final class Locks {
   /// A lock that has been acquired before.
   ///
   /// @param owner the current or last owner
-  /// @param holds the number of releases needed; 0 if the lock is free
   /// @param token the last token
-  private record Lock(String owner, long holds, long token) {
-    static final Lock NEW = new Lock("", 0, 0);
+  private record Lock(String owner, boolean isHeld, long token) {
+    static final Lock NEW = new Lock("", false, 0);
 
     boolean isHeldBy(String candidate) {
-      return holds > 0 && owner.equals(candidate);
+      return isHeld && owner.equals(candidate);
     }
   }
 
-  Datum holder(String name) {
+  StepResult acquire(String name, String owner) {
     Lock lock = locks.getOrDefault(name, Lock.NEW);
-    return lock.holds() > 0 ? Datum.of(lock.owner()) : Datum.nothing();
-  }
-
-  StepResult acquire(Command.Acquire acquire) {
-    Lock lock = locks.getOrDefault(acquire.lock(), Lock.NEW);
-    if (lock.holds() == 0) {
-
-      return grant(acquire.lock(), new Lock(acquire.owner(), 1, lock.token() + 1));
+    if (lock.isHeld()) {
+      return new StepResult.Found(Datum.nothing());
     }
-    if (lock.isHeldBy(acquire.owner()) && acquire.reentrancy() == Command.Reentrancy.REENTRANT) {
-      return grant(acquire.lock(), new Lock(lock.owner(), lock.holds() + 1, lock.token()));
-    }
-    return new StepResult.Found(Datum.nothing());
-  }
-
-  private StepResult grant(String name, Lock held) {
-    locks.put(name, held);
-    return new StepResult.Found(Datum.of(held.token()));
+    locks.put(name, new Lock(owner, true, lock.token() + 1));
+    return new StepResult.Found(Datum.of(lock.token() + 1));
   }
 
   StepResult release(String name, String owner) {
     Lock lock = locks.getOrDefault(name, Lock.NEW);
     boolean isHeld = lock.isHeldBy(owner);
     if (isHeld) {
-      locks.put(name, new Lock(owner, lock.holds() - 1, lock.token()));
+      locks.put(name, new Lock(owner, false, lock.token()));
     }
     return new StepResult.Bool(isHeld);
   }
@@ -60,7 +46,7 @@ final class Locks {
   void write(WireWriter writer) {
     writer.number(locks.size());
     locks.forEach((name, lock) ->
-        writer.text(name).text(lock.owner()).number(lock.holds()).number(lock.token()));
+        writer.text(name).text(lock.owner()).number(lock.isHeld() ? 1 : 0).number(lock.token()));
   }
 
   void read(WireReader reader) throws WireFormatException {
@@ -69,7 +55,7 @@ final class Locks {
           reader.text(),
           new Lock(
               reader.text(),
-              reader.numberWithin(0, Long.MAX_VALUE),
+              reader.numberWithin(0, 1) == 1,
               reader.numberWithin(1, Long.MAX_VALUE)));
     }
   }

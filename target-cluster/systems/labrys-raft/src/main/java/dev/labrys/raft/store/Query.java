@@ -17,14 +17,8 @@ public sealed interface Query extends Step {
   /// Reads a counter.
   record ReadCounter(String counter) implements Query {}
 
-  /// Returns whether a set contains the element.
-  record Contains(String set, Datum element) implements Query {}
-
   /// Reads a set. Returns [StepResult.Items], in insertion order.
   record Elements(String set) implements Query {}
-
-  /// Reads the owner of a lock, or nothing if it is free.
-  record Holder(String lock) implements Query {}
 
   /// Runs several queries atomically. Returns [StepResult.Batch].
   ///

@@ -16,14 +16,10 @@ final class StepCodec {
   private static final int COMPARE_AND_SET = 4;
   private static final int APPEND_ITEM = 5;
   private static final int ADD = 6;
-  private static final int TRANSFER = 7;
   private static final int INSERT = 8;
-  private static final int REMOVE = 9;
   private static final int ENQUEUE = 10;
-  private static final int DEQUEUE_OLDEST = 11;
-  private static final int DEQUEUE_NEWEST = 12;
+  private static final int DEQUEUE = 11;
   private static final int ACQUIRE = 13;
-  private static final int ACQUIRE_REENTRANT = 14;
   private static final int RELEASE = 15;
   private static final int ALL_STEPS = 16;
 
@@ -31,9 +27,7 @@ final class StepCodec {
   private static final int READ_LIST = 65;
   private static final int ITEM_AT = 66;
   private static final int TOTAL = 67;
-  private static final int CONTAINS = 68;
   private static final int ELEMENTS = 69;
-  private static final int HOLDER = 70;
   private static final int ALL_QUERIES = 71;
 
   private StepCodec() {}
@@ -63,18 +57,11 @@ final class StepCodec {
       }
       case Command.AppendItem(String list, Datum item) -> write(APPEND_ITEM, list, item, writer);
       case Command.Add(String counter, long delta) -> writer.octet(ADD).text(counter).signed(delta);
-      case Command.Transfer(String from, String to, long amount) ->
-          writer.octet(TRANSFER).text(from).text(to).number(amount);
       case Command.Insert(String set, Datum element) -> write(INSERT, set, element, writer);
-      case Command.Remove(String set, Datum element) -> write(REMOVE, set, element, writer);
       case Command.Enqueue(String queue, Datum element) -> write(ENQUEUE, queue, element, writer);
-      case Command.Dequeue(String queue, Command.End end) ->
-          writer.octet(end == Command.End.OLDEST ? DEQUEUE_OLDEST : DEQUEUE_NEWEST).text(queue);
-      case Command.Acquire(String lock, String owner, Command.Reentrancy reentrancy) ->
-          writer
-              .octet(reentrancy == Command.Reentrancy.REENTRANT ? ACQUIRE_REENTRANT : ACQUIRE)
-              .text(lock)
-              .text(owner);
+      case Command.Dequeue(String queue) -> writer.octet(DEQUEUE).text(queue);
+      case Command.Acquire(String lock, String owner) ->
+          writer.octet(ACQUIRE).text(lock).text(owner);
       case Command.Release(String lock, String owner) ->
           writer.octet(RELEASE).text(lock).text(owner);
       case Command.All(List<Step> steps) -> {
@@ -90,9 +77,7 @@ final class StepCodec {
       case Query.ReadList(String list) -> writer.octet(READ_LIST).text(list);
       case Query.ItemAt(String list, long index) -> writer.octet(ITEM_AT).text(list).signed(index);
       case Query.ReadCounter(String counter) -> writer.octet(TOTAL).text(counter);
-      case Query.Contains(String set, Datum element) -> write(CONTAINS, set, element, writer);
       case Query.Elements(String set) -> writer.octet(ELEMENTS).text(set);
-      case Query.Holder(String lock) -> writer.octet(HOLDER).text(lock);
       case Query.All(List<Query> queries) -> {
         writer.octet(ALL_QUERIES).number(queries.size());
         queries.forEach(part -> write(part, writer));
@@ -148,26 +133,16 @@ final class StepCodec {
           new Command.CompareAndSet(reader.text(), Datum.read(reader), Datum.read(reader));
       case APPEND_ITEM -> new Command.AppendItem(reader.text(), Datum.read(reader));
       case ADD -> new Command.Add(reader.text(), reader.signed());
-      case TRANSFER ->
-          new Command.Transfer(
-              reader.text(), reader.text(), reader.numberWithin(0, Long.MAX_VALUE));
       case INSERT -> new Command.Insert(reader.text(), Datum.read(reader));
-      case REMOVE -> new Command.Remove(reader.text(), Datum.read(reader));
       case ENQUEUE -> new Command.Enqueue(reader.text(), Datum.read(reader));
-      case DEQUEUE_OLDEST -> new Command.Dequeue(reader.text(), Command.End.OLDEST);
-      case DEQUEUE_NEWEST -> new Command.Dequeue(reader.text(), Command.End.NEWEST);
-      case ACQUIRE ->
-          new Command.Acquire(reader.text(), reader.text(), Command.Reentrancy.NON_REENTRANT);
-      case ACQUIRE_REENTRANT ->
-          new Command.Acquire(reader.text(), reader.text(), Command.Reentrancy.REENTRANT);
+      case DEQUEUE -> new Command.Dequeue(reader.text());
+      case ACQUIRE -> new Command.Acquire(reader.text(), reader.text());
       case RELEASE -> new Command.Release(reader.text(), reader.text());
       case GET -> new Query.Get(reader.text());
       case READ_LIST -> new Query.ReadList(reader.text());
       case ITEM_AT -> new Query.ItemAt(reader.text(), reader.signed());
       case TOTAL -> new Query.ReadCounter(reader.text());
-      case CONTAINS -> new Query.Contains(reader.text(), Datum.read(reader));
       case ELEMENTS -> new Query.Elements(reader.text());
-      case HOLDER -> new Query.Holder(reader.text());
       default -> throw reader.malformedAt(position, "unknown step type");
     };
   }

@@ -65,13 +65,10 @@ public final class Store implements StateMachine {
           registers.compareAndSet(cas.register(), cas.expected(), cas.replacement());
       case Command.AppendItem(String list, Datum item) -> appendItem(list, item);
       case Command.Add(String counter, long delta) -> counters.add(counter, delta);
-      case Command.Transfer(String from, String to, long amount) ->
-          counters.transfer(from, to, amount);
       case Command.Insert(String set, Datum element) -> new StepResult.Bool(sets.add(set, element));
-      case Command.Remove(String set, Datum element) -> remove(set, element);
       case Command.Enqueue(String queue, Datum element) -> enqueue(queue, element);
-      case Command.Dequeue(String queue, Command.End end) -> dequeue(queue, end);
-      case Command.Acquire acquire -> locks.acquire(acquire);
+      case Command.Dequeue(String queue) -> dequeue(queue);
+      case Command.Acquire(String lock, String owner) -> locks.acquire(lock, owner);
       case Command.Release(String lock, String owner) -> locks.release(lock, owner);
       case Command.All(List<Step> steps) ->
           new StepResult.Batch(steps.stream().map(this::perform).toList());
@@ -79,27 +76,18 @@ public final class Store implements StateMachine {
   }
 
   private StepResult appendItem(String list, Datum item) {
-
     int index = lists.named(list).size();
     lists.add(list, item);
     return new StepResult.Found(Datum.of(index));
   }
 
-  private StepResult remove(String set, Datum element) {
-    boolean wasPresent = sets.named(set).remove(element);
-    sets.removed(set);
-    return new StepResult.Bool(wasPresent);
-  }
-
   private StepResult enqueue(String queue, Datum element) {
-
     queues.add(queue, element);
     return new StepResult.Done();
   }
 
-  private StepResult dequeue(String queue, Command.End end) {
-    ArrayDeque<Datum> elements = queues.named(queue);
-    Datum dequeued = end == Command.End.OLDEST ? elements.pollFirst() : elements.pollLast();
+  private StepResult dequeue(String queue) {
+    Datum dequeued = queues.named(queue).pollFirst();
     queues.removed(queue);
     return new StepResult.Found(dequeued == null ? Datum.nothing() : dequeued);
   }
@@ -111,10 +99,7 @@ public final class Store implements StateMachine {
       case Query.ItemAt(String list, long index) -> itemAt(lists.named(list), index);
       case Query.ReadCounter(String counter) ->
           new StepResult.Found(Datum.of(counters.total(counter)));
-      case Query.Contains(String set, Datum element) ->
-          new StepResult.Bool(sets.named(set).contains(element));
       case Query.Elements(String set) -> new StepResult.Items(List.copyOf(sets.named(set)));
-      case Query.Holder(String lock) -> new StepResult.Found(locks.holder(lock));
       case Query.All(List<Query> queries) ->
           new StepResult.Batch(queries.stream().map(this::evaluate).toList());
     };

@@ -33,16 +33,10 @@ final class CodecTest {
             "01 04 0178 00 02 0161"),
         Arguments.of(new Command.AppendItem("x", Datum.of(1)), "01 05 0178 01 02"),
         Arguments.of(new Command.Add("x", 300), "01 06 0178 d804"),
-        Arguments.of(new Command.Transfer("x", "y", 300), "01 07 0178 0179 ac02"),
         Arguments.of(new Command.Insert("x", Datum.of(1)), "01 08 0178 01 02"),
-        Arguments.of(new Command.Remove("x", Datum.of(1)), "01 09 0178 01 02"),
         Arguments.of(new Command.Enqueue("x", Datum.of(1)), "01 0a 0178 01 02"),
-        Arguments.of(new Command.Dequeue("x", Command.End.OLDEST), "01 0b 0178"),
-        Arguments.of(new Command.Dequeue("x", Command.End.NEWEST), "01 0c 0178"),
-        Arguments.of(
-            new Command.Acquire("x", "y", Command.Reentrancy.NON_REENTRANT), "01 0d 0178 0179"),
-        Arguments.of(
-            new Command.Acquire("x", "y", Command.Reentrancy.REENTRANT), "01 0e 0178 0179"),
+        Arguments.of(new Command.Dequeue("x"), "01 0b 0178"),
+        Arguments.of(new Command.Acquire("x", "y"), "01 0d 0178 0179"),
         Arguments.of(new Command.Release("x", "y"), "01 0f 0178 0179"),
         Arguments.of(
             new Command.All(List.of(new Command.Delete("x"), new Query.Get("y"))),
@@ -51,9 +45,7 @@ final class CodecTest {
         Arguments.of(new Query.ReadList("x"), "01 41 0178"),
         Arguments.of(new Query.ItemAt("x", 1), "01 42 0178 02"),
         Arguments.of(new Query.ReadCounter("x"), "01 43 0178"),
-        Arguments.of(new Query.Contains("x", Datum.of(1)), "01 44 0178 01 02"),
         Arguments.of(new Query.Elements("x"), "01 45 0178"),
-        Arguments.of(new Query.Holder("x"), "01 46 0178"),
         Arguments.of(new Query.All(List.of(new Query.Get("x"))), "01 47 01 40 0178"));
   }
 
@@ -130,7 +122,7 @@ final class CodecTest {
         List.of(
             new Command.Put("x", Datum.of("a")),
             new Command.Add("x", 1),
-            new Command.Acquire("x", "y", Command.Reentrancy.NON_REENTRANT),
+            new Command.Acquire("x", "y"),
             new Command.AppendItem("x", Datum.of(2)),
             new Command.Insert("x", Datum.of(3)),
             new Command.Enqueue("x", Datum.of(4)));

@@ -13,7 +13,7 @@ final class PlainStore {
   private final Map<String, List<Datum>> sets = new HashMap<>();
   private final Map<String, List<Datum>> queues = new HashMap<>();
 
-  /// Whoever holds a lock, as often as they do.
+  /// The holder of each lock, if any.
   private final Map<String, List<String>> holders = new HashMap<>();
 
   private final Map<String, Long> tokens = new HashMap<>();
@@ -39,16 +39,13 @@ final class PlainStore {
         yield number(in(lists, name).size() - 1);
       }
       case Command.Add(String name, long delta) -> number(counters.merge(name, delta, Long::sum));
-      case Command.Transfer transfer -> transfer(transfer);
       case Command.Insert(String name, Datum element) ->
           new StepResult.Bool(!in(sets, name).contains(element) && in(sets, name).add(element));
-      case Command.Remove(String name, Datum element) ->
-          new StepResult.Bool(in(sets, name).remove(element));
       case Command.Enqueue(String name, Datum element) -> {
         in(queues, name).add(element);
         yield new StepResult.Done();
       }
-      case Command.Dequeue(String name, Command.End end) -> dequeue(in(queues, name), end);
+      case Command.Dequeue(String name) -> dequeue(in(queues, name));
       case Command.Acquire wish -> acquire(wish);
       case Command.Release(String name, String owner) ->
           new StepResult.Bool(in(holders, name).remove(owner));
@@ -70,14 +67,7 @@ final class PlainStore {
                   .filter(_ -> place >= 0)
                   .orElse(Datum.nothing()));
       case Query.ReadCounter(String name) -> number(counters.getOrDefault(name, 0L));
-      case Query.Contains(String name, Datum element) ->
-          new StepResult.Bool(in(sets, name).contains(element));
       case Query.Elements(String name) -> new StepResult.Items(in(sets, name));
-      case Query.Holder(String name) ->
-          new StepResult.Found(
-              in(holders, name).isEmpty()
-                  ? Datum.nothing()
-                  : Datum.of(in(holders, name).getFirst()));
       case Query.All(List<Query> queries) ->
           new StepResult.Batch(queries.stream().map(this::tell).toList());
     };
@@ -106,36 +96,19 @@ final class PlainStore {
     return new StepResult.Done();
   }
 
-  private StepResult transfer(Command.Transfer transfer) {
-    boolean isCovered = counters.getOrDefault(transfer.from(), 0L) >= transfer.amount();
-    if (isCovered) {
-      counters.merge(transfer.from(), -transfer.amount(), Long::sum);
-      counters.merge(transfer.to(), transfer.amount(), Long::sum);
-    }
-    return new StepResult.Bool(isCovered);
-  }
-
-  private static StepResult dequeue(List<Datum> queue, Command.End end) {
+  private static StepResult dequeue(List<Datum> queue) {
     if (queue.isEmpty()) {
       return new StepResult.Found(Datum.nothing());
     }
-    return new StepResult.Found(
-        switch (end) {
-          case OLDEST -> queue.removeFirst();
-          case NEWEST -> queue.removeLast();
-        });
+    return new StepResult.Found(queue.removeFirst());
   }
 
   private StepResult acquire(Command.Acquire wish) {
     List<String> held = in(holders, wish.lock());
-    boolean isAgain =
-        wish.reentrancy() == Command.Reentrancy.REENTRANT && held.contains(wish.owner());
-    if (!held.isEmpty() && !isAgain) {
+    if (!held.isEmpty()) {
       return new StepResult.Found(Datum.nothing());
     }
-    if (held.isEmpty()) {
-      tokens.merge(wish.lock(), 1L, Long::sum);
-    }
+    tokens.merge(wish.lock(), 1L, Long::sum);
     held.add(wish.owner());
     return number(tokens.getOrDefault(wish.lock(), 0L));
   }

@@ -39,26 +39,22 @@ final class StepSamples {
       case 5 -> new Command.CompareAndSet(name(), datum(), datum());
       case 6 -> new Command.AppendItem(name(), datum());
       case 7 -> new Command.Add(name(), random.nextInt(-3, 6));
-      case 8 -> new Command.Transfer(name(), name(), random.nextInt(6));
-      case 9 -> new Command.Insert(name(), datum());
-      case 10 -> new Command.Remove(name(), datum());
-      case 11 -> new Command.Enqueue(name(), datum());
-      case 12 -> new Command.Dequeue(name(), pick(List.of(Command.End.values())));
-      case 13 -> new Command.Acquire(name(), name(), pick(List.of(Command.Reentrancy.values())));
+      case 8, 9 -> new Command.Insert(name(), datum());
+      case 10, 11 -> new Command.Enqueue(name(), datum());
+      case 12 -> new Command.Dequeue(name());
+      case 13 -> new Command.Acquire(name(), name());
       case 14 -> new Command.Release(name(), name());
       default -> simpleQuery();
     };
   }
 
   private Query simpleQuery() {
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(5)) {
       case 0 -> new Query.Get(name());
       case 1 -> new Query.ReadList(name());
       case 2 -> new Query.ItemAt(name(), random.nextInt(-1, 20));
       case 3 -> new Query.ReadCounter(name());
-      case 4 -> new Query.Contains(name(), datum());
-      case 5 -> new Query.Elements(name());
-      default -> new Query.Holder(name());
+      default -> new Query.Elements(name());
     };
   }
 

@@ -122,75 +122,36 @@ final class StoreTest {
   }
 
   @Test
-  void aTransferNeedsCover() {
-    apply(new Command.Add("a", 10));
-
-    assertThat(apply(new Command.Transfer("a", "b", 4))).isEqualTo(YES);
-    assertThat(apply(new Command.Transfer("a", "b", 7))).isEqualTo(NO);
-    assertThat(apply(new Command.Transfer("a", "a", 6))).isEqualTo(YES);
-    assertThat(ask(new Query.All(List.of(new Query.ReadCounter("a"), new Query.ReadCounter("b")))))
-        .isEqualTo(new StepResult.Batch(List.of(found(6), found(4))));
-  }
-
-  @Test
   void aSetHasEachElementOnce() {
     assertThat(apply(new Command.Insert("s", Datum.of(2)))).isEqualTo(YES);
     assertThat(apply(new Command.Insert("s", Datum.of(1)))).isEqualTo(YES);
     assertThat(apply(new Command.Insert("s", Datum.of(2)))).isEqualTo(NO);
     assertThat(ask(new Query.Elements("s")))
         .isEqualTo(new StepResult.Items(List.of(Datum.of(2), Datum.of(1))));
-    assertThat(apply(new Command.Remove("s", Datum.of(2)))).isEqualTo(YES);
-    assertThat(apply(new Command.Remove("s", Datum.of(2)))).isEqualTo(NO);
-    assertThat(ask(new Query.Contains("s", Datum.of(2)))).isEqualTo(NO);
-    assertThat(ask(new Query.Contains("s", Datum.of(1)))).isEqualTo(YES);
   }
 
   @Test
-  void aQueueGivesOutAtEitherEnd() {
-    for (int i = 1; i <= 4; i++) {
+  void dequeuesInFifoOrder() {
+    for (int i = 1; i <= 3; i++) {
       assertThat(apply(new Command.Enqueue("q", Datum.of(i)))).isEqualTo(DONE);
     }
 
-    assertThat(apply(new Command.Dequeue("q", Command.End.OLDEST))).isEqualTo(found(1));
-    assertThat(apply(new Command.Dequeue("q", Command.End.NEWEST))).isEqualTo(found(4));
-    assertThat(apply(new Command.Dequeue("q", Command.End.OLDEST))).isEqualTo(found(2));
-    assertThat(apply(new Command.Dequeue("q", Command.End.OLDEST))).isEqualTo(found(3));
-    assertThat(apply(new Command.Dequeue("q", Command.End.OLDEST))).isEqualTo(NOTHING);
+    assertThat(apply(new Command.Dequeue("q"))).isEqualTo(found(1));
+    assertThat(apply(new Command.Dequeue("q"))).isEqualTo(found(2));
+    assertThat(apply(new Command.Dequeue("q"))).isEqualTo(found(3));
+    assertThat(apply(new Command.Dequeue("q"))).isEqualTo(NOTHING);
   }
 
   @Test
   void aLockIsHeldByOneOwner() {
-    assertThat(ask(new Query.Holder("k"))).isEqualTo(NOTHING);
-    assertThat(apply(new Command.Acquire("k", "ann", Command.Reentrancy.NON_REENTRANT)))
-        .isEqualTo(found(1));
-    assertThat(apply(new Command.Acquire("k", "bob", Command.Reentrancy.NON_REENTRANT)))
-        .isEqualTo(NOTHING);
-    assertThat(apply(new Command.Acquire("k", "ann", Command.Reentrancy.NON_REENTRANT)))
-        .isEqualTo(NOTHING);
-    assertThat(ask(new Query.Holder("k"))).isEqualTo(found("ann"));
+    assertThat(apply(new Command.Acquire("k", "ann"))).isEqualTo(found(1));
+    assertThat(apply(new Command.Acquire("k", "bob"))).isEqualTo(NOTHING);
+    assertThat(apply(new Command.Acquire("k", "ann"))).isEqualTo(NOTHING);
     assertThat(apply(new Command.Release("k", "bob"))).isEqualTo(NO);
     assertThat(apply(new Command.Release("k", "ann"))).isEqualTo(YES);
     assertThat(apply(new Command.Release("k", "ann"))).isEqualTo(NO);
-    assertThat(apply(new Command.Acquire("k", "bob", Command.Reentrancy.NON_REENTRANT)))
-        .isEqualTo(found(2));
-    assertThat(apply(new Command.Acquire("j", "bob", Command.Reentrancy.NON_REENTRANT)))
-        .isEqualTo(found(1));
-  }
-
-  @Test
-  void aLockCanBeHeldSeveralTimes() {
-    assertThat(apply(new Command.Acquire("k", "ann", Command.Reentrancy.REENTRANT)))
-        .isEqualTo(found(1));
-    assertThat(apply(new Command.Acquire("k", "ann", Command.Reentrancy.REENTRANT)))
-        .isEqualTo(found(1));
-    assertThat(apply(new Command.Acquire("k", "bob", Command.Reentrancy.REENTRANT)))
-        .isEqualTo(NOTHING);
-    assertThat(apply(new Command.Release("k", "ann"))).isEqualTo(YES);
-    assertThat(apply(new Command.Acquire("k", "bob", Command.Reentrancy.REENTRANT)))
-        .isEqualTo(NOTHING);
-    assertThat(apply(new Command.Release("k", "ann"))).isEqualTo(YES);
-    assertThat(apply(new Command.Acquire("k", "bob", Command.Reentrancy.REENTRANT)))
-        .isEqualTo(found(2));
+    assertThat(apply(new Command.Acquire("k", "bob"))).isEqualTo(found(2));
+    assertThat(apply(new Command.Acquire("j", "bob"))).isEqualTo(found(1));
   }
 
   @Test
@@ -205,7 +166,7 @@ final class StoreTest {
     assertThat(ask(new Query.ItemAt("x", 0))).isEqualTo(found(2));
     assertThat(ask(new Query.ReadCounter("x"))).isEqualTo(found(3));
     assertThat(ask(new Query.Elements("x"))).isEqualTo(new StepResult.Items(List.of(Datum.of(4))));
-    assertThat(apply(new Command.Dequeue("x", Command.End.OLDEST))).isEqualTo(found(5));
+    assertThat(apply(new Command.Dequeue("x"))).isEqualTo(found(5));
   }
 
   @Test
@@ -244,8 +205,6 @@ final class StoreTest {
     assertThatThrownBy(() -> new Command.All(List.of(steps)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new StepResult.Batch(List.of(new StepResult.Batch(List.of()))))
-        .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new Command.Transfer("a", "b", -1))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
