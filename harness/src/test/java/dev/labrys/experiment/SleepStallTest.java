@@ -1,0 +1,64 @@
+package dev.labrys.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.Status;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.Experiment.NemesisPlan;
+import dev.labrys.experiment.spec.Faults;
+import dev.labrys.nemesis.SleepStall;
+import dev.labrys.report.Violation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Runs the plan of the sleep stall in simulation, with the ordinary checks.
+final class SleepStallTest {
+  private static final int SEEDS = 10;
+
+  @ParameterizedTest
+  @EnumSource(SleepStall.Cause.class)
+  void passesWithNoOpEntries(SleepStall.Cause cause) throws IOException {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Trial trial = run(cause, seed);
+
+      assertThat(trial.conclusion().status())
+          .as("seed %d: %s", seed, trial.conclusion())
+          .isEqualTo(Status.VALID);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(SleepStall.Cause.class)
+  void findsAStuckReplicaWithoutNoOpEntries(SleepStall.Cause cause) throws IOException {
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Trial trial = run(cause, seed, "no-op=false", "reads=log");
+
+      assertThat(trial.violations())
+          .as("seed %d: %s", seed, trial.conclusion())
+          .extracting(Violation::kind)
+          .containsExactly(Violation.Kind.STUCK_REPLICA);
+    }
+  }
+
+  private static Trial run(SleepStall.Cause cause, int seed, String... settings)
+      throws IOException {
+    ClusterPlan cluster =
+        new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of(settings));
+    Duration recovery = cluster.defaultRecovery();
+    SleepStall stall =
+        new SleepStall(cause, SleepStall.ORIGINAL_LENGTH, cluster.electionTimeout(), recovery);
+    return Trial.of(
+        Experiment.builder(cluster)
+            .seed(seed)
+            .workload("register")
+            .lightLoad()
+            .time(stall.runTime())
+            .nemesis(new NemesisPlan(new Faults.Planned(stall.plan()), recovery))
+            .build());
+  }
+}
