@@ -24,6 +24,7 @@
     <module>histories/synthetic</module>
     <module>histories/record</module>
     <module>checker</module>
+    <module>checker/runs</module>
     <module>nemesis/toxiproxy</module>
     <module>target-cluster</module>
     <module>target-cluster/systems/labrys-raft</module>
@@ -97,6 +98,11 @@
       <dependency>
         <groupId>dev.labrys</groupId>
         <artifactId>labrys-checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-run-checker</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

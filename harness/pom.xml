@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-run-checker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-report</artifactId>
     </dependency>
     <dependency>

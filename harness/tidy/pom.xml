@@ -40,6 +40,11 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-run-checker</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-report</artifactId>
       <scope>test</scope>
     </dependency>

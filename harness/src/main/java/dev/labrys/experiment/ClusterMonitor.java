@@ -1,10 +1,9 @@
 package dev.labrys.experiment;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.experiment.events.ClusterSnapshot;
 import dev.labrys.experiment.events.Liveness;
@@ -18,9 +17,10 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Incident;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Event;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
+import dev.labrys.record.node.ViolationException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;

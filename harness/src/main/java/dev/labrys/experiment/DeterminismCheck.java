@@ -1,10 +1,10 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
-import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
 import java.io.IOException;
 import java.time.Duration;
@@ -88,7 +88,7 @@ public final class DeterminismCheck {
           describeDifference(first, isRepeatedSame ? fresh : repeated)
               + likelyCause(isRepeatedSame, isFreshSame));
     }
-    RunReport.Conclusion conclusion = first.trial().conclusion();
+    Conclusion conclusion = first.trial().conclusion();
     String same = "%,d events were identical in three runs".formatted(first.trace().size());
     boolean hasWorked =
         conclusion.status() != Status.INVALID

@@ -2,11 +2,11 @@ package dev.labrys.experiment;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
-import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.judge.AvailabilityAnalysis;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.record.OperationEffects;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,6 @@
 package dev.labrys.experiment;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.store.RunFolder;
@@ -7,8 +8,7 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.record.node.EventFile;
 import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Observer;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.protocol.EventStreams;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.labrys.experiment;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.events.Notes;
@@ -14,8 +14,8 @@ import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Event;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.report.Violation;
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.NodeStatus;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.workload.ClientPool;
 import java.io.Closeable;
 import java.io.IOException;

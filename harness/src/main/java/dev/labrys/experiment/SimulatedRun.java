@@ -1,5 +1,6 @@
 package dev.labrys.experiment;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
@@ -12,12 +13,11 @@ import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
 import dev.labrys.workload.ClientPool;
 import java.io.IOException;
 import java.util.List;

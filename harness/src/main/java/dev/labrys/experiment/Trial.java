@@ -2,6 +2,9 @@ package dev.labrys.experiment;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.events.Coverage;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.judge.Findings;
@@ -12,8 +15,6 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.History;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.record.node.Observer;
-import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import dev.labrys.sim.Simulation;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,10 +33,7 @@ import java.util.function.Consumer;
 /// @param history the operations, faults and notes
 
 public record Trial(
-    RunReport.Conclusion conclusion,
-    List<RunReport.Finding> findings,
-    History history,
-    Coverage coverage) {
+    Conclusion conclusion, List<Finding> findings, History history, Coverage coverage) {
   /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
   /// other runs.
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
@@ -46,7 +44,7 @@ public record Trial(
 
   /// Returns all violations, data loss first.
   public List<Violation> violations() {
-    return RunReport.violations(findings);
+    return Finding.violations(findings);
   }
 
   /// Returns this run's violation with the given identity, if it has one.
@@ -110,7 +108,7 @@ public record Trial(
 
   private static Trial of(Experiment experiment, RunHistory read) {
     RunEvents events = RunEvents.of(read.whole());
-    List<RunReport.Finding> findings =
+    List<Finding> findings =
         RunChecker.findings(read, BUDGET, new Findings(experiment, read.whole(), events));
     return new Trial(
         RunChecker.conclusion(findings), findings, read.whole(), Coverage.of(read.whole(), events));

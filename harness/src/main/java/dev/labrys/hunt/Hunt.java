@@ -2,6 +2,8 @@ package dev.labrys.hunt;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Await;
@@ -10,8 +12,6 @@ import dev.labrys.experiment.events.Coverage;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.history.Seed;
-import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -86,7 +86,7 @@ public final class Hunt {
   /// @param sample that run, if it was kept; vacuous runs are not kept
   /// @param times the number of such runs
   public record InconclusiveGroup(Id id, String reason, Optional<Experiment> sample, long times) {
-    /// The verdict of the runs, and their [cause][RunReport.Finding#cause].
+    /// The verdict of the runs, and their [cause][Finding#cause].
     public record Id(Status status, String cause) {}
   }
 
@@ -302,7 +302,7 @@ public final class Hunt {
     if (status == Status.VALID || status == Status.INVALID) {
       return false;
     }
-    RunReport.Finding worst =
+    Finding worst =
         trial.findings().stream()
             .filter(finding -> finding.status() == status)
             .findFirst()

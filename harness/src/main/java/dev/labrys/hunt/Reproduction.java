@@ -1,5 +1,6 @@
 package dev.labrys.hunt;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.Replay;
@@ -7,7 +8,6 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

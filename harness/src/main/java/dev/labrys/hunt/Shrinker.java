@@ -1,5 +1,6 @@
 package dev.labrys.hunt;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.experiment.Run;
@@ -11,7 +12,6 @@ import dev.labrys.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Schedule;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

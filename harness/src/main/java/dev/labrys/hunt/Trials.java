@@ -1,6 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Run;
@@ -10,7 +11,6 @@ import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,8 +1,8 @@
 package dev.labrys.repro;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.experiment.events.ClusterSnapshot;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.report.Html;
 import java.util.Locale;
 import java.util.Optional;

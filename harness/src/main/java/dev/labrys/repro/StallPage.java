@@ -1,7 +1,7 @@
 package dev.labrys.repro;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.report.Html;
 import dev.labrys.report.StaticPage;
 import java.util.List;

@@ -2,8 +2,6 @@ package dev.labrys.repro;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.experiment.events.ClusterSnapshot;
 import dev.labrys.experiment.events.Liveness;
@@ -14,6 +12,8 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

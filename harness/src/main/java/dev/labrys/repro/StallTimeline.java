@@ -1,8 +1,8 @@
 package dev.labrys.repro;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.experiment.events.ClusterSnapshot;
+import dev.labrys.record.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.labrys.suite;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
@@ -16,7 +17,6 @@ import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,9 +2,9 @@ package dev.labrys.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.labrys.raft.RaftOptions;
 import dev.labrys.raft.mutant.Mutant;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.store.RaftVariant;
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.node.ViolationException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

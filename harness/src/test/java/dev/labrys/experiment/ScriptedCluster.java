@@ -2,13 +2,14 @@ package dev.labrys.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.history.Seed;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
@@ -16,7 +17,6 @@ import dev.labrys.record.node.Output;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimNode;
 import dev.labrys.sim.Simulation;
-import dev.labrys.sim.invariant.Invariants;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
@@ -116,7 +117,7 @@ final class SimulatedMachinesTest {
 
     // Whether a follower times out within the lease is a matter of chance, so try several seeds.
     int seeds = status == Status.INVALID ? 20 : 3;
-    RunReport.Conclusion conclusion;
+    Conclusion conclusion;
     do {
       conclusion =
           Trial.of(Samples.simulated("register", nemesis, seeds, "reads=" + reads)).conclusion();

@@ -3,13 +3,13 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.nemesis.SleepStall;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.labrys.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
-import dev.labrys.sim.invariant.Invariant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

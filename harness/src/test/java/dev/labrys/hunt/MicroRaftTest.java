@@ -2,12 +2,12 @@ package dev.labrys.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
-import dev.labrys.sim.invariant.Invariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;

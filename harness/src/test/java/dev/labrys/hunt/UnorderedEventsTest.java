@@ -2,6 +2,7 @@ package dev.labrys.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
@@ -12,8 +13,7 @@ import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
+import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;

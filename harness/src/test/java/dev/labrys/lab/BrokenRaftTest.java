@@ -2,7 +2,7 @@ package dev.labrys.lab;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.node.ViolationException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.NightReport;
 import dev.labrys.report.NightReport.Novelty;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.cluster.Timeline;
+import dev.labrys.record.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;

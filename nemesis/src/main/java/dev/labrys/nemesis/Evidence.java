@@ -1,10 +1,10 @@
 package dev.labrys.nemesis;
 
-import dev.labrys.cluster.NodeState;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
+import dev.labrys.record.NodeState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,8 +3,6 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.history.Event;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
@@ -12,6 +10,8 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Incident.Phase;
 import dev.labrys.raft.sim.SimulatedRaft;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Observer;
 import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;

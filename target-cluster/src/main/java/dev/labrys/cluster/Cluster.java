@@ -1,5 +1,8 @@
 package dev.labrys.cluster;
 
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
+import dev.labrys.record.UnexpectedExit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.labrys.cluster;
 
+import dev.labrys.record.UnexpectedExit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import dev.labrys.record.NodeState;
+
 /// A lifecycle action on a node.
 ///
 /// Actions are idempotent, and an action that does not apply has no effect. Faults can therefore be

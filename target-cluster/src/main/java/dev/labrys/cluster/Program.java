@@ -1,5 +1,6 @@
 package dev.labrys.cluster;
 
+import dev.labrys.record.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,11 @@
 package dev.labrys.cluster;
 
-import static dev.labrys.cluster.NodeState.PAUSED;
-import static dev.labrys.cluster.NodeState.RUNNING;
-import static dev.labrys.cluster.NodeState.STOPPED;
+import static dev.labrys.record.NodeState.PAUSED;
+import static dev.labrys.record.NodeState.RUNNING;
+import static dev.labrys.record.NodeState.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.record.NodeState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

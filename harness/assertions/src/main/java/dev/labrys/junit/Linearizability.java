@@ -2,10 +2,10 @@ package dev.labrys.junit;
 
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.checker.model.Model;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
-import dev.labrys.report.CheckResult;
 import dev.labrys.report.VerdictPage;
 import dev.labrys.report.VerdictText;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package dev.labrys.report;
 
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import java.util.ArrayList;

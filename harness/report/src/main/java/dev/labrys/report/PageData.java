@@ -2,6 +2,7 @@ package dev.labrys.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.history.Event;
 import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Operation;

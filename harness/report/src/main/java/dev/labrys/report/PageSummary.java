@@ -3,6 +3,7 @@ package dev.labrys.report;
 import static dev.labrys.report.Html.fact;
 
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.history.Operation;
 import java.util.List;
 import java.util.Locale;

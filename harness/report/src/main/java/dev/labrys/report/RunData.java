@@ -2,10 +2,10 @@ package dev.labrys.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.report.RunReport.Fault;
-import dev.labrys.report.RunReport.Finding;
-import dev.labrys.report.RunReport.Interval;
 import dev.labrys.report.RunReport.LeaderTerm;
 import dev.labrys.report.RunReport.Level;
 import dev.labrys.report.RunReport.Node;

@@ -1,7 +1,8 @@
 package dev.labrys.report;
 
 import dev.labrys.checker.Status;
-import dev.labrys.report.RunReport.Finding;
+import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.finding.Finding;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;

@@ -1,15 +1,15 @@
 package dev.labrys.report;
 
-import dev.labrys.checker.Status;
-import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.history.History;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Everything that a run's report shows: its parameters, events and verdicts.
 ///
@@ -78,17 +78,7 @@ public record RunReport(
 
   /// Returns all violations, data loss first.
   public List<Violation> violations() {
-    return violations(findings);
-  }
-
-  /// Returns the violations in `findings`, deduplicated by [Violation#id], data loss first.
-  public static List<Violation> violations(List<Finding> findings) {
-    Set<Violation.Id> seen = new HashSet<>();
-    return findings.stream()
-        .flatMap(finding -> finding.violation().stream())
-        .sorted(Violation.BY_SEVERITY)
-        .filter(violation -> seen.add(violation.id()))
-        .toList();
+    return Finding.violations(findings);
   }
 
   /// The parameters of a run.
@@ -121,135 +111,6 @@ public record RunReport(
       String replay,
       String replayFaults,
       String shrink) {}
-
-  /// The overall verdict of a run.
-  ///
-  /// @param status the worst status of all findings
-  /// @param reasons at least one sentence, the most important first
-  public record Conclusion(Status status, List<String> reasons) {
-    public Conclusion {
-      reasons = List.copyOf(reasons);
-      if (reasons.isEmpty()) {
-        throw new IllegalArgumentException("a run that is " + status + " needs a reason");
-      }
-    }
-  }
-
-  /// The verdict of one checker.
-  public sealed interface Finding {
-    /// Returns the display name of the checker.
-    String checker();
-
-    Status status();
-
-    /// Returns a one-sentence reason for the status.
-    String reason();
-
-    /// Returns the violation, which is present exactly when the status is invalid.
-    Optional<Violation> violation();
-
-    /// Returns the client operations that prove the violation, if there are any.
-    default List<Operation> operations() {
-      return List.of();
-    }
-
-    /// Returns a label for grouping findings that have the same cause.
-    default String cause() {
-      return checker();
-    }
-
-    /// Returns the duration of the check, or 0 if it was not measured.
-    default long nanos() {
-      return 0;
-    }
-
-    /// A verdict with a certificate or counterexample that the page can show. The checked history
-    /// may be a subset of the run's, or have different keys; its operations keep their indices.
-    record Checked(CheckResult checkResult, Optional<Violation> violation) implements Finding {
-      public Checked {
-        if (violation.isPresent() != checkResult.verdict() instanceof Verdict.Invalid) {
-          throw new IllegalArgumentException(
-              "the verdict is %s, but the violation is %s"
-                  .formatted(checkResult.word(), violation));
-        }
-      }
-
-      @Override
-      public String reason() {
-        return switch (checkResult.verdict()) {
-          case Verdict.Valid valid ->
-              "%s in %s, each with a verified linearization"
-                  .formatted(
-                      DisplayText.count(valid.effort().operations(), "operation"),
-                      DisplayText.count(valid.effort().partitions(), "partition"));
-          case Verdict.Invalid invalid -> violation.orElseThrow().describe();
-          case Verdict.Undecided undecided -> undecided.reason();
-        };
-      }
-
-      @Override
-      public String checker() {
-        return checkResult.checker();
-      }
-
-      @Override
-      public Status status() {
-        return checkResult.status();
-      }
-
-      @Override
-      public List<Operation> operations() {
-        return checkResult.verdict() instanceof Verdict.Invalid invalid
-            ? invalid.counterexample().minimal().stream()
-                .map(Verdict.Contribution::operation)
-                .toList()
-            : List.of();
-      }
-
-      @Override
-      public long nanos() {
-        return checkResult.verdict().effort().nanos();
-      }
-    }
-
-    /// A violation that was found without a search.
-    record Violated(String checker, Violation proven, List<Operation> operations)
-        implements Finding {
-      public Violated(String checker, Violation proven) {
-        this(checker, proven, List.of());
-      }
-
-      @Override
-      public Status status() {
-        return Status.INVALID;
-      }
-
-      @Override
-      public String reason() {
-        return proven.describe();
-      }
-
-      @Override
-      public Optional<Violation> violation() {
-        return Optional.of(proven);
-      }
-    }
-
-    /// A verdict other than invalid that has only a reason, and no certificate.
-    record StatusOnly(String checker, Status status, String cause, String reason)
-        implements Finding {
-      public StatusOnly {
-        if (status == Status.INVALID) {
-          throw new IllegalArgumentException("an invalid finding needs a Violation: " + reason);
-        }
-      }
-
-      @Override
-      public Optional<Violation> violation() {
-        return Optional.empty();
-      }
-    }
-  }
 
   /// What happened to a scheduled fault.
   public enum FaultOutcome {
@@ -320,21 +181,6 @@ public record RunReport(
     WARNING,
     INFO,
     DEBUG
-  }
-
-  /// An interval of the run.
-  public record Interval(long fromNanos, long toNanos) {
-    public Interval {
-      if (toNanos < fromNanos) {
-        throw new IllegalArgumentException(
-            "interval ends at %d ns, before its start at %d ns".formatted(toNanos, fromNanos));
-      }
-    }
-
-    /// Returns the length.
-    public long nanos() {
-      return toNanos - fromNanos;
-    }
   }
 
   /// An interval during which `node` was observed to be the leader of `term`.

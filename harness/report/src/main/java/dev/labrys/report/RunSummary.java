@@ -2,6 +2,8 @@ package dev.labrys.report;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.report.RunReport.Run;
 import dev.labrys.report.RunReport.Setting;
 import java.io.IOException;

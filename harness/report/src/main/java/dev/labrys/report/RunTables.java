@@ -5,12 +5,12 @@ import static dev.labrys.report.Html.fact;
 
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Effort;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.history.Interval;
 import dev.labrys.report.Latencies.FunctionStats;
 import dev.labrys.report.RunReport.Availability;
 import dev.labrys.report.RunReport.Fault;
 import dev.labrys.report.RunReport.FaultOutcome;
-import dev.labrys.report.RunReport.Finding;
-import dev.labrys.report.RunReport.Interval;
 import dev.labrys.report.RunReport.Recovery;
 import java.util.Comparator;
 import java.util.List;

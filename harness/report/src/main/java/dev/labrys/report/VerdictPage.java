@@ -1,5 +1,6 @@
 package dev.labrys.report;
 
+import dev.labrys.checker.finding.CheckResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

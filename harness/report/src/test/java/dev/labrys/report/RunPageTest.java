@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.Status;
-import dev.labrys.report.RunReport.Conclusion;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.history.Interval;
 import dev.labrys.report.RunReport.Fault;
-import dev.labrys.report.RunReport.Finding;
-import dev.labrys.report.RunReport.Interval;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

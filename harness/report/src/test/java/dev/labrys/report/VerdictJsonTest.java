@@ -6,6 +6,7 @@ import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Attempt;
 import dev.labrys.checker.Verdict.Counterexample;
 import dev.labrys.checker.Verdict.Effort;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;

@@ -2,6 +2,7 @@ package dev.labrys.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.CheckResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

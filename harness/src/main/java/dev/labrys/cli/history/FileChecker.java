@@ -2,6 +2,7 @@ package dev.labrys.cli.history;
 
 import dev.labrys.checker.Checker;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
 import dev.labrys.cli.output.FileVerdict;
@@ -10,7 +11,6 @@ import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
-import dev.labrys.report.CheckResult;
 import java.io.IOException;
 import java.util.function.Function;
 

@@ -2,6 +2,9 @@ package dev.labrys.cli.history;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.output.TextOutput;
 import dev.labrys.cli.terminal.Diagnosis;
@@ -11,7 +14,6 @@ import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunStore;
-import dev.labrys.report.CheckResult;
 import dev.labrys.report.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,9 +101,9 @@ public final class SavedRunChecker {
   }
 
   private void explain(RunReport report) {
-    for (RunReport.Finding finding : report.findings()) {
+    for (Finding finding : report.findings()) {
       if (finding.status() == Status.INVALID
-          && finding instanceof RunReport.Finding.Checked(CheckResult judgement, _)) {
+          && finding instanceof Finding.Checked(CheckResult judgement, _)) {
         terminal.print("\n");
         TextOutput.print(terminal, judgement);
       }
@@ -109,7 +111,7 @@ public final class SavedRunChecker {
   }
 
   private static String line(Path run, RunReport report) {
-    RunReport.Conclusion conclusion = report.conclusion();
+    Conclusion conclusion = report.conclusion();
     return "%-12s  %s  %s%n"
         .formatted(conclusion.status(), run, String.join("; ", conclusion.reasons()));
   }

@@ -1,8 +1,8 @@
 package dev.labrys.cli.output;
 
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
-import dev.labrys.report.CheckResult;
 
 /// The result of `labrys check` for one history.
 public sealed interface FileVerdict {

@@ -1,11 +1,11 @@
 package dev.labrys.cli.output;
 
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.HistoryFiles;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.report.CheckResult;
 import dev.labrys.report.VerdictPage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.labrys.cli.output;
 
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
@@ -64,10 +65,10 @@ public final class RunText {
   private void addFindings() {
     int width =
         report.findings().stream().mapToInt(finding -> finding.checker().length()).max().orElse(0);
-    List<RunReport.Finding> worstFirst = new ArrayList<>(report.findings());
+    List<Finding> worstFirst = new ArrayList<>(report.findings());
     worstFirst.sort(
         Comparator.comparing(finding -> finding.status() != report.conclusion().status()));
-    for (RunReport.Finding finding : worstFirst) {
+    for (Finding finding : worstFirst) {
       lines.add(
           ("  %-12s %-" + Math.max(1, width) + "s  %s")
               .formatted(

@@ -1,11 +1,11 @@
 package dev.labrys.cli.output;
 
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.HistoryFiles;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.report.CheckResult;
 import dev.labrys.report.VerdictText;
 import java.util.Locale;
 

@@ -1,5 +1,6 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cli.terminal.DurationArgument;
@@ -18,7 +19,6 @@ import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
 import dev.labrys.record.node.Feature;
-import dev.labrys.report.Violation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.experiment.events.Coverage;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

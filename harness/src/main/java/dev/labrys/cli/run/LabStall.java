@@ -1,5 +1,6 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
@@ -10,9 +11,8 @@ import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.Simulation;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
@@ -10,7 +11,6 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
-import dev.labrys.report.Violation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;

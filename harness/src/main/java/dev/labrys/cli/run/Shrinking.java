@@ -1,5 +1,6 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.host.Await;
@@ -7,7 +8,6 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
-import dev.labrys.report.Violation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

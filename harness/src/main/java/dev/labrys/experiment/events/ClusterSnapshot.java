@@ -1,7 +1,7 @@
 package dev.labrys.experiment.events;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
+import dev.labrys.record.NodeStatus;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;

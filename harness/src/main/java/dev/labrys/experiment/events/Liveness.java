@@ -1,11 +1,11 @@
 package dev.labrys.experiment.events;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeStatus;
 import dev.labrys.experiment.events.ClusterSnapshot.Leader;
 import dev.labrys.experiment.events.LivenessVerdict.Satisfied;
 import dev.labrys.experiment.events.LivenessVerdict.Undecided;
 import dev.labrys.experiment.events.LivenessVerdict.Violated;
+import dev.labrys.record.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

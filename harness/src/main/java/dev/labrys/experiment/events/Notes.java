@@ -1,15 +1,15 @@
 package dev.labrys.experiment.events;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.NodeStatus;
-import dev.labrys.cluster.UnexpectedExit;
 import dev.labrys.history.Event;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.report.Violation;
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
+import dev.labrys.record.UnexpectedExit;
+import dev.labrys.record.node.ViolationException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,13 +1,14 @@
 package dev.labrys.experiment.events;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.nemesis.AdminAttempt;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -120,8 +121,7 @@ public record RunEvents(
         longestStallNanos(),
         stalls.stream()
             .filter(stall -> stall.fromNanos() >= 0 && stall.nanos() >= 0)
-            .map(stall ->
-                new RunReport.Interval(stall.fromNanos(), stall.fromNanos() + stall.nanos()))
+            .map(stall -> new Interval(stall.fromNanos(), stall.fromNanos() + stall.nanos()))
             .toList());
   }
 
@@ -161,7 +161,7 @@ public record RunEvents(
       if (previous == null) {
         return;
       }
-      RunReport.Interval interval = new RunReport.Interval(previous.nanos(), time);
+      Interval interval = new Interval(previous.nanos(), time);
       Notes.ObservedState state = previous.seen().state();
       stretches
           .computeIfAbsent(node, _ -> new ArrayList<>())

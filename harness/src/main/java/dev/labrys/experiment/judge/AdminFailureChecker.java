@@ -1,12 +1,12 @@
 package dev.labrys.experiment.judge;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.history.Interval;
 import dev.labrys.nemesis.AdminAttempt;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.RunReport.Interval;
-import dev.labrys.report.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

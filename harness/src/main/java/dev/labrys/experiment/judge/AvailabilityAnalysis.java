@@ -1,9 +1,10 @@
 package dev.labrys.experiment.judge;
 
-import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.history.History;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.report.RunReport;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ public final class AvailabilityAnalysis {
   private final long[] returns;
 
   /// The intervals with outstanding requests, ignoring gaps shorter than [#OUTAGE_NANOS].
-  private final List<RunReport.Interval> requestIntervals;
+  private final List<Interval> requestIntervals;
 
   private AvailabilityAnalysis(
       List<Operation> all, List<Operation> served, List<Operation> requests) {
@@ -32,7 +33,7 @@ public final class AvailabilityAnalysis {
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
     this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
-    List<RunReport.Interval> busy =
+    List<Interval> busy =
         merge(all.stream().filter(each -> !isPromptRejection(each)).toList(), (_, _) -> false);
     long[] anySuccesses =
         all.stream().filter(Operation::isOk).mapToLong(Operation::returnTime).sorted().toArray();
@@ -49,19 +50,18 @@ public final class AvailabilityAnalysis {
   /// Returns the intervals in which `requests` were outstanding.
   ///
   /// @param ignoresGap receives the start and end of each gap of at least [#OUTAGE_NANOS]
-  private static List<RunReport.Interval> merge(
+  private static List<Interval> merge(
       List<Operation> requests, BiPredicate<Long, Long> ignoresGap) {
-    List<RunReport.Interval> merged = new ArrayList<>();
+    List<Interval> merged = new ArrayList<>();
     for (Operation request :
         requests.stream().sorted(Comparator.comparingLong(Operation::callTime)).toList()) {
-      RunReport.Interval last = merged.isEmpty() ? null : merged.getLast();
+      Interval last = merged.isEmpty() ? null : merged.getLast();
       if (last == null
           || (request.callTime() - OUTAGE_NANOS >= last.toNanos()
               && !ignoresGap.test(last.toNanos(), request.callTime()))) {
-        merged.add(new RunReport.Interval(request.callTime(), request.returnTime()));
+        merged.add(new Interval(request.callTime(), request.returnTime()));
       } else if (request.returnTime() > last.toNanos()) {
-        merged.set(
-            merged.size() - 1, new RunReport.Interval(last.fromNanos(), request.returnTime()));
+        merged.set(merged.size() - 1, new Interval(last.fromNanos(), request.returnTime()));
       }
     }
     return merged;
@@ -126,8 +126,8 @@ public final class AvailabilityAnalysis {
 
   /// Returns the outages between `from` and `to`: intervals of at least 500 ms in which requests
   /// were sent but none succeeded.
-  List<RunReport.Interval> outages(long from, long to) {
-    List<RunReport.Interval> outages = new ArrayList<>();
+  List<Interval> outages(long from, long to) {
+    List<Interval> outages = new ArrayList<>();
     long last = from;
     for (long time : successes) {
       if (time > from && time <= to) {
@@ -139,16 +139,16 @@ public final class AvailabilityAnalysis {
     return outages;
   }
 
-  private void addOutage(long last, long to, List<RunReport.Interval> outages) {
+  private void addOutage(long last, long to, List<Interval> outages) {
     long from = to - last < OUTAGE_NANOS ? RunReport.NEVER : nextRequestTime(last);
     if (from == RunReport.NEVER) {
       return;
     }
-    for (RunReport.Interval interval : requestIntervals) {
+    for (Interval interval : requestIntervals) {
       long start = Math.max(from, interval.fromNanos());
       long end = Math.min(to, interval.toNanos());
       if (end - start >= OUTAGE_NANOS) {
-        outages.add(new RunReport.Interval(start, end));
+        outages.add(new Interval(start, end));
       }
     }
   }

@@ -1,15 +1,15 @@
 package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.Status;
-import dev.labrys.cluster.UnexpectedExit;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.events.CrashPatterns;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.nemesis.FaultKind;
-import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.UnexpectedExit;
+import dev.labrys.record.node.ViolationException;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -57,13 +57,13 @@ public final class Crashes {
   }
 
   /// Returns the most severe findings for the exits that no fault explains.
-  List<RunReport.Finding> findings() {
+  List<Finding> findings() {
     List<RecordedFault> faults =
         events.faults().stream().filter(fault -> !fault.isMissed()).toList();
     return events.exits().stream()
         .filter(exited -> faults.stream().noneMatch(fault -> mayHaveCaused(fault, exited)))
         .map(Crashes::classifyExit)
-        .sorted(Comparator.comparing(RunReport.Finding::status).reversed())
+        .sorted(Comparator.comparing(Finding::status).reversed())
         .limit(MAX_REPORTED)
         .toList();
   }
@@ -107,7 +107,7 @@ public final class Crashes {
     return exit.code().orElse(0) == 0 && !CrashPatterns.isCrash(exit.output());
   }
 
-  private static RunReport.Finding classifyExit(Notes.Note.Exited exited) {
+  private static Finding classifyExit(Notes.Note.Exited exited) {
     UnexpectedExit exit = exited.exit();
     int code = exit.code().orElse(0);
     boolean isResourceExhaustion = CrashPatterns.isShortage(exit.output());
@@ -132,7 +132,7 @@ public final class Crashes {
                 cause,
                 toSingleLine(exit.output()));
     return isCrash
-        ? new RunReport.Finding.Violated(
+        ? new Finding.Violated(
             "crash",
             new Violation(
                 ViolationException.NO_CRASH,

@@ -1,13 +1,13 @@
 package dev.labrys.experiment.judge;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Hazard;
-import dev.labrys.cluster.UnexpectedExit;
 import dev.labrys.experiment.events.Notes.Note.Exited;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.record.UnexpectedExit;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.labrys.experiment.judge;
 
-import dev.labrys.experiment.events.OperationEffects;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
+import dev.labrys.record.OperationEffects;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
   /// Returns the first read that returned one of these values.
   ///
   /// @param reasons the error messages of failed operations, by operation index
-  Optional<RunReport.Finding> firstRead(String property, Map<Integer, String> reasons) {
+  Optional<Finding> firstRead(String property, Map<Integer, String> reasons) {
     if (writes.isEmpty()) {
       return Optional.empty();
     }
@@ -50,7 +50,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
         if (write != null) {
           String reason = reasons.getOrDefault(write.index(), "no reason given");
           return Optional.of(
-              new RunReport.Finding.Violated(
+              new Finding.Violated(
                   "refusals",
                   new Violation(
                       property,

@@ -1,10 +1,9 @@
 package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.spec.Experiment;
@@ -15,6 +14,8 @@ import dev.labrys.nemesis.Evidence;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.report.RunReport;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -122,7 +123,7 @@ final class FaultCoverage {
   }
 
   /// Returns the finding, or empty if no faults were requested.
-  Optional<RunReport.Finding> judge() {
+  Optional<Finding> judge() {
     if (!experiment.nemesis().isAny()) {
       return Optional.empty();
     }
@@ -131,7 +132,7 @@ final class FaultCoverage {
 
   /// Finds a write that was acknowledged while all nodes were down. This is inconclusive, because
   /// the history does not show whether the system or its adapter is responsible.
-  private Optional<RunReport.Finding> findWriteDuringTotalOutage() {
+  private Optional<Finding> findWriteDuringTotalOutage() {
     return history.operations().stream()
         .filter(OperationEffects::changedState)
         .filter(this::isDuringTotalOutage)
@@ -153,7 +154,7 @@ final class FaultCoverage {
     return down != null && operation.returnTime() < down.getValue();
   }
 
-  private RunReport.Finding coverage() {
+  private Finding coverage() {
     Map<Effect, Map<String, Integer>> counts = new EnumMap<>(Effect.class);
     for (RecordedFault fault : faults) {
       counts

@@ -1,6 +1,8 @@
 package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.events.LivenessVerdict;
 import dev.labrys.experiment.events.Notes;
@@ -12,7 +14,6 @@ import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -64,8 +65,8 @@ public final class Findings {
     this.service = AvailabilityAnalysis.of(history);
   }
 
-  List<RunReport.Finding> all() {
-    List<RunReport.Finding> all = new ArrayList<>();
+  List<Finding> all() {
+    List<Finding> all = new ArrayList<>();
     // The simulator has already checked every state, of which the statuses are a subset.
     List<Violation> ofStatuses =
         experiment.cluster().deployment() == Deployment.SIMULATION
@@ -74,7 +75,7 @@ public final class Findings {
     Stream.concat(events.broken().stream(), ofStatuses.stream())
         .forEach(violation ->
             all.add(
-                new RunReport.Finding.Violated(
+                new Finding.Violated(
                     violation.kind() == Violation.Kind.CRASH ? "crash" : "invariant", violation)));
     all.addAll(new Crashes(events).findings());
     all.addAll(violated("restart", new FailedRestarts(events).violations()));
@@ -91,15 +92,13 @@ public final class Findings {
     return all;
   }
 
-  private static List<RunReport.Finding.Violated> violated(String checker, List<Violation> found) {
-    return found.stream()
-        .map(violation -> new RunReport.Finding.Violated(checker, violation))
-        .toList();
+  private static List<Finding.Violated> violated(String checker, List<Violation> found) {
+    return found.stream().map(violation -> new Finding.Violated(checker, violation)).toList();
   }
 
   /// Checks whether all nodes caught up with the leader after all faults were healed. Clients alone
   /// do not show this, because a majority can serve them.
-  private Optional<RunReport.Finding> checkReplicas() {
+  private Optional<Finding> checkReplicas() {
     long quiet = events.phases().getOrDefault(Notes.Phase.QUIET, Long.MAX_VALUE);
     long end = events.phases().getOrDefault(Notes.Phase.CLOSING, 0L);
     long recovery = experiment.nemesis().recovery().toNanos();
@@ -116,7 +115,7 @@ public final class Findings {
 
   /// Checks whether all nodes caught up while clients were cut off. New requests can mask a cluster
   /// that makes no progress on its own.
-  private Optional<RunReport.Finding> checkIdleReplicas() {
+  private Optional<Finding> checkIdleReplicas() {
     long recovery = experiment.nemesis().recovery().toNanos();
     HostStalls lost = HostStalls.of(events.stalls());
     return events.stuckIdle().stream()
@@ -130,8 +129,8 @@ public final class Findings {
                     .formatted(idle.why().describe(), seconds(idle.toNanos() - idle.fromNanos()))));
   }
 
-  private static RunReport.Finding stuckReplica(long nanos, String evidence) {
-    return new RunReport.Finding.Violated(
+  private static Finding stuckReplica(long nanos, String evidence) {
+    return new Finding.Violated(
         "replicas",
         new Violation("replicas", Violation.Kind.STUCK_REPLICA, List.of(), nanos, evidence));
   }
@@ -142,7 +141,7 @@ public final class Findings {
   }
 
   /// Checks whether the run exercised the system enough to reveal a bug.
-  private RunReport.Finding checkCoverage() {
+  private Finding checkCoverage() {
     Set<Long> refused =
         events.faults().stream()
             .filter(fault -> fault.isMissed() && fault.fault().isEvent())
@@ -197,7 +196,7 @@ public final class Findings {
                 terms == 0 ? "the leaders are not known" : count(terms, "term") + " had a leader"));
   }
 
-  private static RunReport.Finding vacuous(String cause, String reason) {
+  private static Finding vacuous(String cause, String reason) {
     return stated("coverage", Status.VACUOUS, cause, reason);
   }
 
@@ -239,7 +238,7 @@ public final class Findings {
 
   /// Reports host stalls. A stall does not invalidate the history, so it does not affect the
   /// verdict by itself.
-  private RunReport.Finding checkHost() {
+  private Finding checkHost() {
     Optional<Notes.Note.Stalled> longest = events.longestStall();
     if (!events.isComplete() && events.watched().untilNanos() == 0) {
       return stated("host", Status.INCONCLUSIVE, "the run ended before the host was monitored");
@@ -274,7 +273,7 @@ public final class Findings {
   }
 
   /// Checks for harness failures.
-  private RunReport.Finding checkHarness() {
+  private Finding checkHarness() {
     Optional<String> adapterFailure = events.adapterFailure();
     if (adapterFailure.isPresent()) {
       return harnessFailure("adapter failed", adapterFailure.get());
@@ -319,7 +318,7 @@ public final class Findings {
                 .formatted(missed));
   }
 
-  private static RunReport.Finding harnessFailure(String cause, String reason) {
+  private static Finding harnessFailure(String cause, String reason) {
     return stated("harness", Status.INCONCLUSIVE, cause, reason);
   }
 
@@ -377,14 +376,13 @@ public final class Findings {
     return remarks;
   }
 
-  static RunReport.Finding.StatusOnly stated(String checker, Status status, String reason) {
+  static Finding.StatusOnly stated(String checker, Status status, String reason) {
     return stated(checker, status, checker, reason);
   }
 
   /// @param cause the label by which hunts group runs that have no verdict
-  static RunReport.Finding.StatusOnly stated(
-      String checker, Status status, String cause, String reason) {
-    return new RunReport.Finding.StatusOnly(checker, status, cause, reason);
+  static Finding.StatusOnly stated(String checker, Status status, String cause, String reason) {
+    return new Finding.StatusOnly(checker, status, cause, reason);
   }
 
   static String seconds(long nanos) {

@@ -1,9 +1,9 @@
 package dev.labrys.experiment.judge;
 
-import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
+import dev.labrys.record.OperationEffects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

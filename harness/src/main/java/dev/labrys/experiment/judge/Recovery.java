@@ -1,13 +1,14 @@
 package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.history.Interval;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.RunReport.Interval;
-import dev.labrys.report.Violation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.Optional;
 record Recovery(AvailabilityAnalysis service, RunEvents events, long boundNanos) {
   private static final String CHECKER = "recovery";
 
-  RunReport.Finding judge() {
+  Finding judge() {
     Long quietStart = events.phases().get(Notes.Phase.QUIET);
     if (quietStart == null) {
       return inconclusive("run ended early", "the run ended before everything was healed");
@@ -65,7 +66,7 @@ record Recovery(AvailabilityAnalysis service, RunEvents events, long boundNanos)
                     .formatted(Findings.seconds(elapsed), Findings.seconds(boundNanos)));
   }
 
-  private RunReport.Finding judge(List<Interval> outages, long firstRequest) {
+  private Finding judge(List<Interval> outages, long firstRequest) {
     Optional<RecordedFault> unhealed =
         events.failedFaults().stream()
             .filter(fault -> fault.healedNanos() > outages.getFirst().fromNanos())
@@ -87,7 +88,7 @@ record Recovery(AvailabilityAnalysis service, RunEvents events, long boundNanos)
                 lost.hasStallFreeInterval(boundNanos, outage.fromNanos(), monitoredUntil(outage)))
             .findFirst();
     if (confirmedOutage.isPresent()) {
-      return new RunReport.Finding.Violated(
+      return new Finding.Violated(
           CHECKER,
           new Violation(
               CHECKER,
@@ -155,7 +156,7 @@ record Recovery(AvailabilityAnalysis service, RunEvents events, long boundNanos)
     return events.stuck().isEmpty() ? "" : " (%s)".formatted(events.stuck().getFirst().describe());
   }
 
-  private static RunReport.Finding inconclusive(String cause, String reason) {
+  private static Finding inconclusive(String cause, String reason) {
     return Findings.stated(CHECKER, Status.INCONCLUSIVE, cause, reason);
   }
 }

@@ -2,6 +2,9 @@ package dev.labrys.experiment.judge;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.events.RecordedFault;
@@ -22,7 +25,6 @@ import dev.labrys.experiment.story.Stories;
 import dev.labrys.report.RunPage;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
 import dev.labrys.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,7 +69,7 @@ public final class RunChecker {
     RunHistory read = RunHistory.read(folder.history(), workload);
     RunEvents events = RunEvents.of(read.whole());
     Findings findings = new Findings(experiment, read.whole(), events);
-    List<RunReport.Finding> all = findings(read, budget, findings);
+    List<Finding> all = findings(read, budget, findings);
     RunReport judged =
         new RunReport(
             run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
@@ -127,13 +129,12 @@ public final class RunChecker {
   /// Returns all findings of a run: the violations by severity, and then the others.
   ///
   /// @param budget the search budget for each part of the history
-  public static List<RunReport.Finding> findings(
-      RunHistory read, SearchBudget budget, Findings others) {
+  public static List<Finding> findings(RunHistory read, SearchBudget budget, Findings others) {
     if (!read.malformed().isEmpty()) {
       // After a protocol violation, other replies may be matched to the wrong requests.
       return List.of(Findings.stated("replies", Status.INCONCLUSIVE, read.malformed()));
     }
-    List<RunReport.Finding> all = new ArrayList<>(read.check(budget, others.closingNanos()));
+    List<Finding> all = new ArrayList<>(read.check(budget, others.closingNanos()));
     all.addAll(others.all());
     all.sort(
         Comparator.comparing(
@@ -143,18 +144,17 @@ public final class RunChecker {
   }
 
   /// Returns the worst of all findings as the conclusion.
-  public static RunReport.Conclusion conclusion(List<RunReport.Finding> findings) {
-    Status status =
-        findings.stream().map(RunReport.Finding::status).reduce(Status.VALID, Status::worse);
+  public static Conclusion conclusion(List<Finding> findings) {
+    Status status = findings.stream().map(Finding::status).reduce(Status.VALID, Status::worse);
     if (status == Status.VALID) {
-      return new RunReport.Conclusion(status, List.of("no problems found"));
+      return new Conclusion(status, List.of("no problems found"));
     }
     List<String> reasons =
         findings.stream()
             .filter(finding -> finding.status() == status)
             .map(finding -> "%s: %s".formatted(finding.checker(), finding.reason()))
             .toList();
-    return new RunReport.Conclusion(status, reasons);
+    return new Conclusion(status, reasons);
   }
 
   private static List<RunReport.Node> nodes(

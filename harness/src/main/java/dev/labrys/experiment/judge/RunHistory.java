@@ -5,8 +5,10 @@ import dev.labrys.checker.Checkers;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.model.Models;
-import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.spec.MalformedRunException;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
@@ -16,9 +18,7 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.ReadOptions;
 import dev.labrys.history.io.Tail;
-import dev.labrys.report.CheckResult;
-import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.workload.OperationRecorder;
 import dev.labrys.workload.Workload;
 import java.io.IOException;
@@ -137,8 +137,8 @@ public record RunHistory(
   ///
   /// @param budget the search budget for each part
   /// @param closingNanos the time at which the final reads began
-  List<RunReport.Finding> check(SearchBudget budget, long closingNanos) {
-    List<RunReport.Finding> findings = new ArrayList<>();
+  List<Finding> check(SearchBudget budget, long closingNanos) {
+    List<Finding> findings = new ArrayList<>();
     for (Workload.CheckerSpec judge : workload.checkers()) {
       History part = parts.getOrDefault(judge.model(), new History(List.of()));
       Checker checker = Checkers.named(judge.checker(), Models.named(judge.model()), budget);
@@ -155,16 +155,15 @@ public record RunHistory(
         case Verdict.Valid _ ->
             findings.add(
                 checkVacuous(judgement)
-                    .orElseGet(() -> new RunReport.Finding.Checked(judgement, Optional.empty())));
-        case Verdict.Undecided _ ->
-            findings.add(new RunReport.Finding.Checked(judgement, Optional.empty()));
+                    .orElseGet(() -> new Finding.Checked(judgement, Optional.empty())));
+        case Verdict.Undecided _ -> findings.add(new Finding.Checked(judgement, Optional.empty()));
       }
     }
     return findings;
   }
 
   /// Returns why a linearizable partition is too trivial to be meaningful, or empty if it is not.
-  private Optional<RunReport.Finding> checkVacuous(CheckResult judgement) {
+  private Optional<Finding> checkVacuous(CheckResult judgement) {
     List<Operation> operations = judgement.history().operations();
     long successes = operations.stream().filter(Operation::isOk).count();
     String cause;
@@ -195,7 +194,7 @@ public record RunHistory(
 
   /// Classifies a counterexample. The checker stops at the first contradiction, so a lost write
   /// elsewhere in the history is reported as a second finding.
-  private List<RunReport.Finding> violations(
+  private List<Finding> violations(
       CheckResult judgement, Verdict.Invalid invalid, List<LostWrite> lost) {
     String property = judgement.checker();
     Verdict.Counterexample counterexample = invalid.counterexample();
@@ -220,13 +219,13 @@ public record RunHistory(
                     counterexample.culprit(),
                     counterexample.culprit().returnTime(),
                     counterexample.reason()));
-    RunReport.Finding judged = new RunReport.Finding.Checked(judgement, Optional.of(violation));
+    Finding judged = new Finding.Checked(judgement, Optional.of(violation));
     if (lost.isEmpty() || violation.kind() == Violation.Kind.LOST_WRITE) {
       return List.of(judged);
     }
     LostWrite first = lost.getFirst();
     return List.of(
-        new RunReport.Finding.Violated(
+        new Finding.Violated(
             property,
             violation(property, first, first.read().returnTime()),
             List.of(first.write(), first.read())),

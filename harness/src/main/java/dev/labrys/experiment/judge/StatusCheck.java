@@ -1,13 +1,13 @@
 package dev.labrys.experiment.judge;
 
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.events.RunEvents.StatusSample;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
-import dev.labrys.sim.invariant.Invariant;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;

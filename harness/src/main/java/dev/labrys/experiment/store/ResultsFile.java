@@ -3,9 +3,11 @@ package dev.labrys.experiment.store;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.history.Interval;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +42,9 @@ public record ResultsFile(
   /// @param culprit the index of the operation that cannot be linearized, if there is one
   public record Check(
       String checker, Status verdict, long nanos, String reason, @Nullable Long culprit) {
-    private static Check of(RunReport.Finding finding) {
+    private static Check of(Finding finding) {
       Long culprit =
-          finding instanceof RunReport.Finding.Checked judged
+          finding instanceof Finding.Checked judged
                   && judged.checkResult().verdict() instanceof Verdict.Invalid invalid
               ? Long.valueOf(invalid.counterexample().culprit().index())
               : null;
@@ -81,6 +83,6 @@ public record ResultsFile(
         report.stalls().longestNanos(),
         report.setup().remarks(),
         report.run().replay(),
-        report.availability().longestOutage().map(RunReport.Interval::nanos).orElse(0L));
+        report.availability().longestOutage().map(Interval::nanos).orElse(0L));
   }
 }

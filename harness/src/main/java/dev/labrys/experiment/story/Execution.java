@@ -1,5 +1,6 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Event;
@@ -7,9 +8,8 @@ import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.ReplicaState;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

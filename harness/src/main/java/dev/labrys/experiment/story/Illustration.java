@@ -1,12 +1,12 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
 import dev.labrys.sim.ReplicaState;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,8 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.events.OperationEffects;
 import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.store.RunFolder;
@@ -9,13 +10,12 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.nemesis.Evidence;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.record.node.EventFile;
 import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
-import dev.labrys.report.Violation;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

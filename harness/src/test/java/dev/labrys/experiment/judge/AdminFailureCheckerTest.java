@@ -2,6 +2,7 @@ package dev.labrys.experiment.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
@@ -12,7 +13,6 @@ import dev.labrys.nemesis.AdminAttempt;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Incident.Phase;
-import dev.labrys.report.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;

@@ -3,14 +3,14 @@ package dev.labrys.experiment.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.cluster.UnexpectedExit;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
-import dev.labrys.report.RunReport;
+import dev.labrys.record.UnexpectedExit;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,7 +26,7 @@ final class CrashesTest {
   private final AtomicLong clock = new AtomicLong();
   private final Recorder recorder = Recorder.inMemory(clock::get);
 
-  private List<RunReport.Finding> findings() {
+  private List<Finding> findings() {
     return new Crashes(RunEvents.of(recorder.history())).findings();
   }
 
@@ -78,7 +78,7 @@ final class CrashesTest {
   void exitCodesAndOutputDistinguishCrashesFromOtherExits(int code, String output, Status status) {
     exits(code, output);
 
-    assertThat(findings()).extracting(RunReport.Finding::status).containsExactly(status);
+    assertThat(findings()).extracting(Finding::status).containsExactly(status);
   }
 
   @Test

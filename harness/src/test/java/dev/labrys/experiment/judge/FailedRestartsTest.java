@@ -2,8 +2,8 @@ package dev.labrys.experiment.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Hazard;
-import dev.labrys.cluster.UnexpectedExit;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
@@ -13,7 +13,7 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Incident.Phase;
-import dev.labrys.report.Violation;
+import dev.labrys.record.UnexpectedExit;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,10 +2,10 @@ package dev.labrys.experiment.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ final class FailedWritesTest {
   private String finding(String model) {
     return FailedWrites.of(model, recorder.history())
         .firstRead("linearizable", Map.of(0, "n2 answered 'fail timeout'"))
-        .flatMap(RunReport.Finding::violation)
+        .flatMap(Finding::violation)
         .map(Violation::evidence)
         .orElse("");
   }

@@ -3,7 +3,7 @@ package dev.labrys.experiment.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.cluster.NodeState;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.events.RunEvents;
@@ -15,7 +15,7 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Evidence;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
-import dev.labrys.report.RunReport;
+import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ final class FaultCoverageTest {
 
   private String judged(String requested, Status expected) {
     History history = recorder.history();
-    RunReport.Finding finding =
+    Finding finding =
         new FaultCoverage(
                 Samples.simulated("register", requested, 1), history, RunEvents.of(history))
             .judge()
@@ -160,7 +160,7 @@ final class FaultCoverageTest {
     assertThat(trial.conclusion().status()).isEqualTo(Status.VALID);
     assertThat(trial.findings())
         .filteredOn(finding -> finding.checker().equals("faults"))
-        .extracting(RunReport.Finding::reason)
+        .extracting(Finding::reason)
         .containsExactly(
             "verified: 1 cut-clients, 1 isolate, 1 kill, 1 pause; not verified: 1 stall-timers");
   }

@@ -3,6 +3,8 @@ package dev.labrys.experiment.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.FaultPlan;
 import dev.labrys.experiment.Samples;
@@ -12,12 +14,12 @@ import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.History;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -86,14 +88,14 @@ final class FindingsTest {
         .record(recorder, Value.sequence(Value.of("n1")));
   }
 
-  private List<RunReport.Finding> findings() {
+  private List<Finding> findings() {
     History history = recorder.history();
     return new Findings(
             Samples.simulated("register", "partition", 1), history, RunEvents.of(history))
         .all();
   }
 
-  private RunReport.Finding finding(String name) {
+  private Finding finding(String name) {
     return findings().stream()
         .filter(each -> each.checker().equals(name))
         .findFirst()
@@ -107,13 +109,13 @@ final class FindingsTest {
     Findings findings =
         new Findings(Samples.simulated("register", "partition", 1), history, RunEvents.of(history));
 
-    assertThat(findings.all()).extracting(RunReport.Finding::status).containsOnly(Status.VALID);
+    assertThat(findings.all()).extracting(Finding::status).containsOnly(Status.VALID);
     assertThat(findings.availability())
         .isInstanceOfSatisfying(
             RunReport.Availability.class,
             measured -> {
               assertThat(measured.outages())
-                  .containsExactly(new RunReport.Interval(5_000_000_000L, 6_010_000_000L));
+                  .containsExactly(new Interval(5_000_000_000L, 6_010_000_000L));
               assertThat(measured.holds()).isTrue();
             });
   }
@@ -165,7 +167,7 @@ final class FindingsTest {
 
     Notes.stalled(recorder, new Notes.Note.Stalled(10 * SECOND, 3 * SECOND, "busy"));
 
-    assertThat(findings()).extracting(RunReport.Finding::checker).doesNotContain("replicas");
+    assertThat(findings()).extracting(Finding::checker).doesNotContain("replicas");
   }
 
   @Test

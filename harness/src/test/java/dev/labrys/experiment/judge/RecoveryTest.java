@@ -3,6 +3,7 @@ package dev.labrys.experiment.judge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.RunEvents;
@@ -11,7 +12,6 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
-import dev.labrys.report.RunReport;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,12 +49,12 @@ final class RecoveryTest {
         new Notes.Note.Stalled(Math.round(fromSecond * SECOND), millis * MILLI, "CPU contention"));
   }
 
-  private RunReport.Finding recovery() {
+  private Finding recovery() {
     Notes.began(recorder, Notes.Phase.CLOSING);
     return judged();
   }
 
-  private RunReport.Finding judged() {
+  private Finding judged() {
     Notes.began(recorder, Notes.Phase.OVER);
     History history = recorder.history();
     return new Findings(

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.spec.MalformedRunException;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.report.RunReport;
-import dev.labrys.report.Violation;
 import dev.labrys.workload.OperationRecorder;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
@@ -45,11 +46,11 @@ final class RunHistoryTest {
       }
     }
 
-    List<RunReport.Finding> findings =
+    List<Finding> findings =
         RunHistory.read(file, Workloads.named("register"))
             .check(SearchBudget.standard(), RunReport.NEVER);
 
-    assertThat(findings).extracting(RunReport.Finding::status).containsExactly(status);
+    assertThat(findings).extracting(Finding::status).containsExactly(status);
   }
 
   @Test
@@ -65,12 +66,12 @@ final class RunHistoryTest {
       recorder.ok(3, Value.of(1));
     }
 
-    List<RunReport.Finding> findings =
+    List<Finding> findings =
         RunHistory.read(file, Workloads.named("register"))
             .check(SearchBudget.standard(), RunReport.NEVER);
 
     assertThat(findings)
-        .extracting(RunReport.Finding::reason)
+        .extracting(Finding::reason)
         .containsExactly("stale read: 1 was read through n3 at 0.00 s, after 2 had been written");
   }
 
@@ -88,7 +89,7 @@ final class RunHistoryTest {
 
   /// Judges operations that follow each other: `FUNCTION KEY INPUT OUTPUT`, separated by commas. An
   /// output of `!` is a failure, `?` an unknown outcome, and `|` begins the final reads.
-  private List<RunReport.Finding> judge(String workload, String operations) throws IOException {
+  private List<Finding> judge(String workload, String operations) throws IOException {
     Path file = folder.resolve("history.jsonl");
     AtomicLong clock = new AtomicLong();
     long closing = RunReport.NEVER;
@@ -139,7 +140,7 @@ final class RunHistoryTest {
           """)
   void aViolationIsNamedForWhatHappened(String workload, String operations, String kinds)
       throws IOException {
-    List<Violation> violations = RunReport.violations(judge(workload, operations));
+    List<Violation> violations = Finding.violations(judge(workload, operations));
 
     assertThat(violations)
         .extracting(violation -> violation.kind().name())
@@ -158,10 +159,10 @@ final class RunHistoryTest {
           """)
   void aHistoryWithoutAWriteThatWasReadBackIsNoPass(String workload, String round, String cause)
       throws IOException {
-    List<RunReport.Finding> findings = judge(workload, (round + ", ").repeat(20));
+    List<Finding> findings = judge(workload, (round + ", ").repeat(20));
 
     assertThat(findings)
-        .extracting(RunReport.Finding::status, RunReport.Finding::cause)
+        .extracting(Finding::status, Finding::cause)
         .containsExactly(tuple(Status.VACUOUS, cause));
   }
 }

@@ -2,6 +2,7 @@ package dev.labrys.experiment.judge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.events.Notes.Note.Observed;
 import dev.labrys.experiment.events.Notes.ObservedState;
@@ -10,7 +11,6 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
-import dev.labrys.report.Violation;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

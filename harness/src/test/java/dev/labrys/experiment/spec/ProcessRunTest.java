@@ -3,6 +3,7 @@ package dev.labrys.experiment.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
@@ -202,7 +203,7 @@ final class ProcessRunTest {
 
     assertThat(report.findings())
         .filteredOn(each -> each.checker().equals("recovery"))
-        .extracting(RunReport.Finding::status)
+        .extracting(Finding::status)
         .as("%s", report.findings())
         .containsExactly(Status.VALID);
     nothingIsLeft();
@@ -308,7 +309,7 @@ final class ProcessRunTest {
     assertThat(report.history().size()).isPositive();
     assertThat(report.findings())
         .filteredOn(each -> each.checker().equals("host"))
-        .extracting(RunReport.Finding::status)
+        .extracting(Finding::status)
         .containsExactly(Status.VALID);
     new ProcessLeftovers(registry()).remove(CleanupScope.ORPHANS);
     nothingIsLeft();

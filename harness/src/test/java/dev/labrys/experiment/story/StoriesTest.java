@@ -2,6 +2,7 @@ package dev.labrys.experiment.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.Run;
@@ -14,7 +15,6 @@ import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
 import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
-import dev.labrys.report.Violation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -43,6 +43,7 @@ final class LayeringTest {
               may("synthetic", "history"),
               may("record", "history"),
               may("checker", "history"),
+              may("checker.run", "history", "record", "checker"),
               may("cluster", "record", "history", "sim.api", "org.snakeyaml.engine.v2.."),
               may("sim.api", "record"),
               may("sim.protocol", "record", "cluster", "sim", "sim.api"),
@@ -140,6 +141,7 @@ final class LayeringTest {
                   "experiment",
                   "history",
                   "checker",
+                  "checker.run",
                   "cluster",
                   "sim",
                   "sim.api",
@@ -184,8 +186,13 @@ final class LayeringTest {
   private static final Set<String> ON_TOP = Set.of("cli", "bench", "tidy");
 
   private static Map.Entry<String, List<String>> may(String name, String... used) {
+    // The interfaces of clusters use the record's types, such as NodeStatus.
+    Stream<String> implied = List.of(used).contains("cluster") ? Stream.of("record") : Stream.of();
     return Map.entry(
-        name, Stream.concat(Stream.of(used), Stream.of("org.jspecify.annotations")).toList());
+        name,
+        Stream.of(Stream.of(used), implied, Stream.of("org.jspecify.annotations"))
+            .flatMap(names -> names)
+            .toList());
   }
 
   @TestFactory
@@ -283,6 +290,7 @@ final class LayeringTest {
   @Test
   void theCheckerOnlyComputes() {
     onlyComputes("checker").check(CLASSES);
+    onlyComputes("checker.run").check(CLASSES);
     onlyComputes("synthetic").check(CLASSES);
     onlyComputes("workload").check(CLASSES);
     onlyComputes("nemesis").check(CLASSES);

@@ -2,6 +2,7 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeFiles.Whole;
+import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.labrys.sim;
 
-import dev.labrys.cluster.NodeStatus;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
 import java.util.Optional;

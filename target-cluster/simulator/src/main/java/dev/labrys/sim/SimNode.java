@@ -1,12 +1,13 @@
 package dev.labrys.sim;
 
-import dev.labrys.cluster.NodeStatus;
+import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.time.SimClock;
 import dev.labrys.sim.time.SimTimer;
 import java.util.ArrayDeque;

@@ -2,6 +2,7 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.Timeline;
 import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;

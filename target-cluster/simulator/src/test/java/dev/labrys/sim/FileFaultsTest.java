@@ -10,6 +10,7 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

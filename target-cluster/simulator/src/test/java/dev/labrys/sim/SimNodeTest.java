@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

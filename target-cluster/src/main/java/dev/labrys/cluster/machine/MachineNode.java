@@ -1,8 +1,8 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.NodeLog;
-import dev.labrys.cluster.NodeState;
-import dev.labrys.cluster.UnexpectedExit;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.UnexpectedExit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

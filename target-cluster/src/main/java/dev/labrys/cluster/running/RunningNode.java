@@ -2,12 +2,12 @@ package dev.labrys.cluster.running;
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.running.ClusterFile.ShellCommand;
+import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

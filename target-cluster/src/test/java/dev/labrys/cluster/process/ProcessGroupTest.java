@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

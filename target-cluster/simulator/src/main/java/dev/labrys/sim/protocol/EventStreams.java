@@ -10,7 +10,7 @@ import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.OutputCodec;
 import dev.labrys.record.node.Summary;
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.node.ViolationException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -3,12 +3,12 @@ package dev.labrys.sim.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
-import dev.labrys.sim.ViolationException;
-import dev.labrys.sim.invariant.Invariants;
+import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.labrys.system.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.labrys.cluster.NodeStatus;
+import dev.labrys.record.NodeStatus;
 import java.util.Optional;
 
 /// The Raft state of an etcd server.

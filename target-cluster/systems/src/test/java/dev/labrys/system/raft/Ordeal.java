@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.RealTimeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
@@ -14,6 +13,7 @@ import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.links.LinkProxies;
+import dev.labrys.record.NodeState;
 import dev.labrys.toxiproxy.Toxiproxy;
 import java.io.IOException;
 import java.util.List;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeState;
 import dev.labrys.cluster.container.ContainerCluster;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.labrys.sim;
+package dev.labrys.record.node;
 
 import java.util.List;
 
@@ -32,13 +32,13 @@ public final class ViolationException extends RuntimeException {
     this.isCrash = isCrash;
   }
 
-  static ViolationException crash(int node, String reason) {
+  public static ViolationException crash(int node, String reason) {
     return new ViolationException(
         NO_CRASH, List.of(node), List.of(), "n%d crashed: %s".formatted(node, reason), true);
   }
 
   /// Returns this violation with the code that has caused it.
-  ViolationException at(String source) {
+  public ViolationException at(String source) {
     return source.isEmpty()
         ? this
         : new ViolationException(

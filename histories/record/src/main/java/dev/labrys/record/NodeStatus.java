@@ -1,4 +1,4 @@
-package dev.labrys.cluster;
+package dev.labrys.record;
 
 import java.util.OptionalLong;
 

@@ -1,8 +1,8 @@
-package dev.labrys.cluster;
+package dev.labrys.record;
 
 import java.util.OptionalInt;
 
-/// An exit of a node that was not caused by a [NodeAction].
+/// An exit of a node that was not requested.
 ///
 /// @param code the exit code, or 128 plus the signal number; empty if the node was restarted before
 ///   the code was read

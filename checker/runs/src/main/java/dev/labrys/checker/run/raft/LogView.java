@@ -1,4 +1,4 @@
-package dev.labrys.sim.invariant;
+package dev.labrys.checker.run.raft;
 
 import dev.labrys.record.node.Event;
 import java.util.ArrayList;

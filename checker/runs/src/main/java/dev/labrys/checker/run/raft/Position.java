@@ -1,4 +1,4 @@
-package dev.labrys.sim.invariant;
+package dev.labrys.checker.run.raft;
 
 /// The index and term of a log entry.
 record Position(long index, long term) {

@@ -1,4 +1,4 @@
-package dev.labrys.experiment.events;
+package dev.labrys.record;
 
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;

@@ -1,6 +1,6 @@
-package dev.labrys.sim.invariant;
+package dev.labrys.checker.run.raft;
 
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.node.ViolationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
-package dev.labrys.sim.invariant;
+package dev.labrys.checker.run.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.record.node.Feature;
-import dev.labrys.sim.ViolationException;
+import dev.labrys.record.node.ViolationException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.labrys.report;
+package dev.labrys.checker.finding;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.labrys.cluster;
+package dev.labrys.record;
 
 /// The lifecycle state of a node.
 public enum NodeState {

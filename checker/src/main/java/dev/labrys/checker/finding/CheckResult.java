@@ -1,4 +1,4 @@
-package dev.labrys.report;
+package dev.labrys.checker.finding;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
@@ -21,7 +21,7 @@ public record CheckResult(String source, String checker, History history, Verdic
   }
 
   /// Returns the name of the verdict, as used in text, JSON and HTML output.
-  String word() {
+  public String word() {
     return status().name().toLowerCase(Locale.ROOT);
   }
 }

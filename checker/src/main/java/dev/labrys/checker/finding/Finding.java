@@ -1,0 +1,138 @@
+package dev.labrys.checker.finding;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.Verdict;
+import dev.labrys.history.Operation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/// The verdict of one checker.
+public sealed interface Finding {
+  /// Returns the display name of the checker.
+  String checker();
+
+  Status status();
+
+  /// Returns a one-sentence reason for the status.
+  String reason();
+
+  /// Returns the violation, which is present exactly when the status is invalid.
+  Optional<Violation> violation();
+
+  /// Returns the client operations that prove the violation, if there are any.
+  default List<Operation> operations() {
+    return List.of();
+  }
+
+  /// Returns a label for grouping findings that have the same cause.
+  default String cause() {
+    return checker();
+  }
+
+  /// Returns the duration of the check, or 0 if it was not measured.
+  default long nanos() {
+    return 0;
+  }
+
+  /// Returns the violations in `findings`, deduplicated by [Violation#id], data loss first.
+  static List<Violation> violations(List<Finding> findings) {
+    Set<Violation.Id> seen = new HashSet<>();
+    return findings.stream()
+        .flatMap(finding -> finding.violation().stream())
+        .sorted(Violation.BY_SEVERITY)
+        .filter(violation -> seen.add(violation.id()))
+        .toList();
+  }
+
+  private static String count(long count, String noun) {
+    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+  }
+
+  /// A verdict with a certificate or counterexample that the page can show. The checked history may
+  /// be a subset of the run's, or have different keys; its operations keep their indices.
+  record Checked(CheckResult checkResult, Optional<Violation> violation) implements Finding {
+    public Checked {
+      if (violation.isPresent() != checkResult.verdict() instanceof Verdict.Invalid) {
+        throw new IllegalArgumentException(
+            "the verdict is %s, but the violation is %s"
+                .formatted(checkResult.status(), violation));
+      }
+    }
+
+    @Override
+    public String reason() {
+      return switch (checkResult.verdict()) {
+        case Verdict.Valid valid ->
+            "%s in %s, each with a verified linearization"
+                .formatted(
+                    count(valid.effort().operations(), "operation"),
+                    count(valid.effort().partitions(), "partition"));
+        case Verdict.Invalid invalid -> violation.orElseThrow().describe();
+        case Verdict.Undecided undecided -> undecided.reason();
+      };
+    }
+
+    @Override
+    public String checker() {
+      return checkResult.checker();
+    }
+
+    @Override
+    public Status status() {
+      return checkResult.status();
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return checkResult.verdict() instanceof Verdict.Invalid invalid
+          ? invalid.counterexample().minimal().stream()
+              .map(Verdict.Contribution::operation)
+              .toList()
+          : List.of();
+    }
+
+    @Override
+    public long nanos() {
+      return checkResult.verdict().effort().nanos();
+    }
+  }
+
+  /// A violation that was found without a search.
+  record Violated(String checker, Violation proven, List<Operation> operations) implements Finding {
+    public Violated(String checker, Violation proven) {
+      this(checker, proven, List.of());
+    }
+
+    @Override
+    public Status status() {
+      return Status.INVALID;
+    }
+
+    @Override
+    public String reason() {
+      return proven.describe();
+    }
+
+    @Override
+    public Optional<Violation> violation() {
+      return Optional.of(proven);
+    }
+  }
+
+  /// A verdict other than invalid that has only a reason, and no certificate.
+  record StatusOnly(String checker, Status status, String cause, String reason) implements Finding {
+    public StatusOnly {
+      if (status == Status.INVALID) {
+        throw new IllegalArgumentException("an invalid finding needs a Violation: " + reason);
+      }
+    }
+
+    @Override
+    public Optional<Violation> violation() {
+      return Optional.empty();
+    }
+  }
+}
