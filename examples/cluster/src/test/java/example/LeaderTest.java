@@ -10,7 +10,7 @@ final class LeaderTest {
   /// With `@RaftCluster(system = "etcd")`, it tests the installed etcd.
   @Test
   @RaftCluster
-  void nothingIsLostWithTheLeader(TestCluster cluster) throws IOException {
+  void losesNoWritesWhenLeaderFails(TestCluster cluster) throws IOException {
     cluster.isolate("leader");
     cluster.awaitOperations(1_000);
   }

@@ -14,7 +14,7 @@ final class CounterTest {
   private final AtomicLong counter = new AtomicLong();
 
   @Test
-  void nothingIsLost() {
+  void losesNoIncrements() {
     History history =
         Clients.record(
             4,

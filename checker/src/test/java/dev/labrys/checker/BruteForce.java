@@ -42,7 +42,7 @@ final class BruteForce<S> {
     return new BruteForce<>(model, operations).canContinue(0);
   }
 
-  /// Whether the operations that are not in the set `done` can follow those that are.
+  /// Returns whether the operations outside `done` can be linearized after those in it.
   private boolean canContinue(int done) {
     int deadline = Operation.NEVER;
     boolean isComplete = true;

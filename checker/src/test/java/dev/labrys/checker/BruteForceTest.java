@@ -46,12 +46,12 @@ final class BruteForceTest {
   }
 
   @Test
-  void theEmptyHistoryIsAllowed() {
+  void acceptsEmptyHistory() {
     assertThat(isAllowed(Models.register())).isTrue();
   }
 
   @Test
-  void realTimeOrderIsKept() {
+  void respectsRealTimeOrder() {
     write(0, 1);
     write(0, 2);
     read(1, Value.of(1));
@@ -60,7 +60,7 @@ final class BruteForceTest {
   }
 
   @Test
-  void overlappingOperationsGoInEitherOrder() {
+  void ordersConcurrentOperationsEitherWay() {
     invoke(0, "write", Value.of(1));
     read(1, Value.nil());
     read(1, Value.of(1));
@@ -80,7 +80,7 @@ final class BruteForceTest {
   }
 
   @Test
-  void unknownOperationsTakeEffectOnlyOnce() {
+  void unknownOperationsTakeEffectAtMostOnce() {
     invoke(0, "write", Value.of(1));
     write(1, 2);
     read(1, Value.of(1));
@@ -91,7 +91,7 @@ final class BruteForceTest {
   }
 
   @Test
-  void failedOperationsNeverHappened() {
+  void ignoresFailedOperations() {
     invoke(0, "write", Value.of(1));
     complete(0, Outcome.failed());
     read(1, Value.of(1));
@@ -100,7 +100,7 @@ final class BruteForceTest {
   }
 
   @Test
-  void keysAreDifferentObjects() {
+  void treatsKeysAsSeparateObjects() {
     invoke(0, "write", Value.of("x"), Value.of(1));
     complete(0, Outcome.ok(Value.nil()));
     invoke(0, "read", Value.of("y"), Value.nil());
@@ -122,7 +122,7 @@ final class BruteForceTest {
 
   /// A weaker model allows more histories.
   @Test
-  void whatARegisterAllowsALossyOneAllows() {
+  void lossyRegisterAllowsEveryRegisterHistory() {
     RandomGenerator random = new Seed(11).stream("lossy");
     RandomHistories histories =
         RandomHistories.of(new LossyRegister(), CallGenerator.about("register"));

@@ -12,17 +12,14 @@ import java.util.function.Supplier;
 /// Generates random calls for a model, and candidate results that may or may not be correct.
 record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, Value> answering) {
 
-  /// One question.
-  ///
-  /// @param function what is asked
-  /// @param input the argument
+  /// An invocation without a result.
   record Request(String function, Value input) {
     private static Request of(String function) {
       return new Request(function, Value.nil());
     }
   }
 
-  Request ask(Draw draw) {
+  Request request(Draw draw) {
     return asking.apply(draw);
   }
 
@@ -34,55 +31,58 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
   static CallGenerator about(String model) {
     return switch (model) {
       case "register" ->
-          new CallGenerator(CallGenerator::askRegister, CallGenerator::answerRegister);
+          new CallGenerator(CallGenerator::registerRequest, CallGenerator::answerRegister);
       case "cas-register" ->
-          new CallGenerator(CallGenerator::askCasRegister, CallGenerator::answerRegister);
-      case "kv" -> new CallGenerator(CallGenerator::askKeyValue, CallGenerator::answerRegister);
-      case "kv-string" -> new CallGenerator(CallGenerator::askText, CallGenerator::answerText);
-      case "counter" -> new CallGenerator(CallGenerator::askCounter, CallGenerator::answerCounter);
+          new CallGenerator(CallGenerator::casRegisterRequest, CallGenerator::answerRegister);
+      case "kv" -> new CallGenerator(CallGenerator::keyValueRequest, CallGenerator::answerRegister);
+      case "kv-string" -> new CallGenerator(CallGenerator::textRequest, CallGenerator::answerText);
+      case "counter" ->
+          new CallGenerator(CallGenerator::counterRequest, CallGenerator::answerCounter);
       case "unique-id" ->
           new CallGenerator(draw -> Request.of("generate"), (draw, asked) -> draw.number(7));
       case "append", "kv-append" ->
-          new CallGenerator(CallGenerator::askList, CallGenerator::answerList);
-      case "log" -> new CallGenerator(CallGenerator::askLog, CallGenerator::answerLog);
+          new CallGenerator(CallGenerator::listRequest, CallGenerator::answerList);
+      case "log" -> new CallGenerator(CallGenerator::logRequest, CallGenerator::answerLog);
       case "queue", "unordered-queue" ->
-          new CallGenerator(draw -> askHeap(draw, "enqueue", "dequeue"), CallGenerator::answerHeap);
+          new CallGenerator(
+              draw -> heapRequest(draw, "enqueue", "dequeue"), CallGenerator::answerHeap);
       case "stack" ->
-          new CallGenerator(draw -> askHeap(draw, "push", "pop"), CallGenerator::answerHeap);
-      case "set" -> new CallGenerator(CallGenerator::askSet, CallGenerator::answerSet);
+          new CallGenerator(draw -> heapRequest(draw, "push", "pop"), CallGenerator::answerHeap);
+      case "set" -> new CallGenerator(CallGenerator::setRequest, CallGenerator::answerSet);
       case "mutex" ->
           new CallGenerator(
               draw -> Request.of(draw.oneOf("acquire", "release")),
               (draw, asked) -> Value.of(draw.chance(70)));
       case "reentrant-mutex" ->
-          new CallGenerator(CallGenerator::askLock, (draw, asked) -> Value.nil());
+          new CallGenerator(CallGenerator::lockRequest, (draw, asked) -> Value.nil());
       case "fenced-mutex" ->
-          new CallGenerator(CallGenerator::askLock, (draw, asked) -> draw.number(6));
+          new CallGenerator(CallGenerator::lockRequest, (draw, asked) -> draw.number(6));
       case "multi-register" ->
-          new CallGenerator(CallGenerator::askRegisters, CallGenerator::answerRegisters);
-      case "list-append" -> new CallGenerator(CallGenerator::askLists, CallGenerator::answerLists);
-      case "bank" -> new CallGenerator(CallGenerator::askBank, CallGenerator::answerBank);
+          new CallGenerator(CallGenerator::registersRequest, CallGenerator::answerRegisters);
+      case "list-append" ->
+          new CallGenerator(CallGenerator::listsRequest, CallGenerator::answerLists);
+      case "bank" -> new CallGenerator(CallGenerator::bankRequest, CallGenerator::answerBank);
       default -> throw new IllegalArgumentException("nobody talks about " + model);
     };
   }
 
-  private static Request askRegister(Draw draw) {
+  private static Request registerRequest(Draw draw) {
     return draw.chance(50) ? Request.of("read") : new Request("write", draw.written());
   }
 
-  private static Request askCasRegister(Draw draw) {
+  private static Request casRegisterRequest(Draw draw) {
     return draw.chance(40)
         ? new Request("cas", Value.sequence(draw.seenOrNil(), draw.written()))
-        : askRegister(draw);
+        : registerRequest(draw);
   }
 
-  private static Request askKeyValue(Draw draw) {
+  private static Request keyValueRequest(Draw draw) {
     return switch (draw.below(8)) {
       case 0 -> Request.of("delete");
       case 1 -> new Request("append", Value.of(draw.oneOf("a", "b")));
       case 2 -> new Request("put", draw.written());
       case 3, 4 -> Request.of("get");
-      default -> askCasRegister(draw);
+      default -> casRegisterRequest(draw);
     };
   }
 
@@ -95,7 +95,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     };
   }
 
-  private static Request askText(Draw draw) {
+  private static Request textRequest(Draw draw) {
     return switch (draw.below(5)) {
       case 0 -> new Request("put", text(draw, 2));
       case 1, 2 -> new Request("append", text(draw, 2));
@@ -115,7 +115,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     return Value.of(text.toString());
   }
 
-  private static Request askCounter(Draw draw) {
+  private static Request counterRequest(Draw draw) {
     String function = draw.oneOf("add", "add", "increment", "decrement", "read", "read", "read");
     boolean isPlain = function.equals("read") || (!function.equals("add") && draw.chance(50));
     return isPlain ? Request.of(function) : new Request(function, Value.of(draw.below(5) - 1));
@@ -125,7 +125,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     return asked.function().equals("read") ? Value.of(draw.below(9) - 2) : Value.nil();
   }
 
-  private static Request askList(Draw draw) {
+  private static Request listRequest(Draw draw) {
     return draw.chance(40) ? Request.of("read") : new Request("append", draw.written());
   }
 
@@ -133,7 +133,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     return asked.function().equals("read") ? draw.seenSequence() : Value.nil();
   }
 
-  private static Request askLog(Draw draw) {
+  private static Request logRequest(Draw draw) {
     return draw.chance(50)
         ? new Request("read", draw.number(4))
         : new Request("append", draw.written());
@@ -150,7 +150,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     };
   }
 
-  private static Request askHeap(Draw draw, String insertion, String removal) {
+  private static Request heapRequest(Draw draw, String insertion, String removal) {
     return draw.chance(50) ? Request.of(removal) : new Request(insertion, draw.written());
   }
 
@@ -158,7 +158,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     return asked.input().isNil() ? draw.seenOrNil() : Value.nil();
   }
 
-  private static Request askSet(Draw draw) {
+  private static Request setRequest(Draw draw) {
     return switch (draw.below(10)) {
       case 0, 1, 2, 3 -> new Request("add", draw.written());
       case 4 -> new Request("remove", draw.seen());
@@ -175,11 +175,11 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     };
   }
 
-  private static Request askLock(Draw draw) {
+  private static Request lockRequest(Draw draw) {
     return new Request(draw.oneOf("acquire", "release"), Value.of(draw.oneOf("ann", "bob")));
   }
 
-  private static Request askRegisters(Draw draw) {
+  private static Request registersRequest(Draw draw) {
     return switch (draw.below(4)) {
       case 0 -> Request.of("read");
       case 1 -> {
@@ -207,7 +207,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     };
   }
 
-  private static Request askLists(Draw draw) {
+  private static Request listsRequest(Draw draw) {
     return new Request("txn", steps(draw, "append"));
   }
 
@@ -239,7 +239,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
     return new Value.Sequence(answered);
   }
 
-  private static Request askBank(Draw draw) {
+  private static Request bankRequest(Draw draw) {
     if (draw.chance(50)) {
       return Request.of("read");
     }

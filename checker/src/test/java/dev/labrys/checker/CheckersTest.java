@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class CheckersTest {
   @Test
-  void everyNameResolves() {
+  void resolvesEveryName() {
     assertThat(Checkers.names())
         .allSatisfy(name ->
             assertThat(
@@ -20,7 +20,7 @@ final class CheckersTest {
   }
 
   @Test
-  void rejectsAnUnknownName() {
+  void rejectsUnknownName() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Checkers.named("monotone", Models.counter(), SearchBudget.standard()))
         .withMessageContaining("monotonic");

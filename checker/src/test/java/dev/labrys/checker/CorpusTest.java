@@ -18,7 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// The hand-written histories of `histories/corpus`: the verdict is the name of the folder.
+/// Checks the handwritten histories in `histories/corpus`. Each folder is named after the expected
+/// verdict.
 final class CorpusTest {
   private static final Path CORPUS =
       Path.of(System.getProperty("basedir", ".")).resolve("../histories/corpus").normalize();
@@ -28,14 +29,14 @@ final class CorpusTest {
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(5), 1 << 26, 2);
 
   @TestFactory
-  Stream<DynamicTest> theVerdictIsTheNameOfTheFolder() throws IOException {
+  Stream<DynamicTest> verdictMatchesFolderName() throws IOException {
     return files().stream()
         .map(
             file -> DynamicTest.dynamicTest(CORPUS.relativize(file).toString(), () -> judge(file)));
   }
 
   @Test
-  void everyModelHasGoodAndBadHistories() throws IOException {
+  void everyModelHasValidAndInvalidHistories() throws IOException {
     Set<String> models = Models.all().stream().map(Model::name).collect(Collectors.toSet());
 
     assertThat(foldersOf(GOOD)).isEqualTo(models);

@@ -34,7 +34,7 @@ final class CounterexampleTest {
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(5), 1 << 26, 1);
 
   @TestFactory
-  Stream<DynamicTest> everyClaimOfAnExplanationIsTrue() {
+  Stream<DynamicTest> explanationsMakeOnlyTrueClaims() {
     return Models.all().stream()
         .map(model -> DynamicTest.dynamicTest(model.name(), () -> explanationsAreTrue(model)));
   }
@@ -60,7 +60,7 @@ final class CounterexampleTest {
 
   private static void explanationIsTrue(
       Model<?> model, History history, Verdict.Counterexample counterexample) {
-    // That an operation failed is known from the beginning: an explanation is written afterwards.
+    // Explanations are built after the fact, so failed operations are known from the start.
     History part =
         new History(
             history.operations().stream()
@@ -112,7 +112,7 @@ final class CounterexampleTest {
           case Shape.Cell.Read read -> values.add(read.value());
           case Shape.Cell.Swap swap -> values.add(swap.from());
           default -> {
-            // Depends on nothing.
+            // Independent of the starting value.
           }
         }
       }
@@ -128,7 +128,7 @@ final class CounterexampleTest {
     return starts.stream().anyMatch(start -> BruteForce.isLinearizable(start, operations));
   }
 
-  /// A contradiction from every value is only looked for where all operations are those of a cell.
+  /// A contradiction for every starting value is only sought if all operations are cell operations.
   private static boolean isToldBy(List<Model<?>> starts, List<Verdict.Contribution> contributions) {
     return starts.size() == 1
         || operations(contributions).stream()
@@ -190,7 +190,7 @@ final class CounterexampleTest {
   @EnumSource(
       value = Corruption.class,
       names = {"STALE_READ", "FUTURE_READ", "PHANTOM_READ"})
-  void aWrongReadAmongThousandsIsExplainedByAFewOperations(Corruption corruption) {
+  void minimizesCounterexampleInLongHistory(Corruption corruption) {
     for (int operations : new int[] {1000, 10_000}) {
       Recipe recipe = Recipe.of(ObjectKind.REGISTER).withOperations(operations).withClients(10);
       History history =

@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Draws small values, such that what is read was often written before.
+/// Draws from a small set of values, so that reads often return a value that was written.
 final class Draw {
   private static final int FEW = 3;
 
   private final RandomGenerator random;
 
-  /// Whether no value is written twice.
+  /// Whether written values are unique.
   private final boolean isFresh;
 
   private final List<Value> written = new ArrayList<>();
@@ -38,14 +38,14 @@ final class Draw {
     return names[random.nextInt(names.length)];
   }
 
-  /// A value to be written.
+  /// Returns a value to write.
   Value written() {
     Value value = Value.of(isFresh ? written.size() + 1 : 1 + random.nextInt(FEW));
     written.add(value);
     return value;
   }
 
-  /// A value that may have been written.
+  /// Returns a value that may have been written.
   Value seen() {
     return written.isEmpty() || chance(5)
         ? Value.of(1 + random.nextInt(FEW))
@@ -56,7 +56,7 @@ final class Draw {
     return chance(25) ? Value.nil() : seen();
   }
 
-  /// Values that may have been written, nearly always in the order in which they were.
+  /// Returns values that may have been written, usually in write order.
   List<Value> seenList() {
     List<Value> values = new ArrayList<>();
     int included = 1 + random.nextInt(FEW);

@@ -70,9 +70,8 @@ public final class HistoryTransforms {
     return new History(operations);
   }
 
-  /// Goes through all events once, and swaps about half of the pairs of adjacent calls and of
-  /// adjacent returns.
-  static History withSwappedNeighbours(History history, RandomGenerator random) {
+  /// Swaps about half of the pairs of adjacent calls and of adjacent returns, in one pass.
+  static History withSwappedNeighbors(History history, RandomGenerator random) {
     List<Operation> operations = new ArrayList<>(history.operations());
     int[] calledAt = new int[2 * operations.size()];
     int[] returnedAt = new int[2 * operations.size()];

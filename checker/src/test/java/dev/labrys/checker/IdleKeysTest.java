@@ -44,7 +44,7 @@ final class IdleKeysTest {
   }
 
   @Test
-  void aKeyWithAnUnknownOutcomeIsNotSuspended() {
+  void doesNotSuspendKeyWithUnknownOutcome() {
     assertThat(invoke(1, 0, "write", Value.of(5))).isEmpty();
     assertThat(complete(1, Outcome.unknown())).isEmpty();
     for (int key = 1; key < KEYS; key++) {
@@ -57,7 +57,7 @@ final class IdleKeysTest {
   }
 
   @Test
-  void aSuspendedKeyKeepsAllPossibleStates() {
+  void suspendedKeyKeepsAllPossibleStates() {
     assertThat(invoke(1, 0, "write", Value.of(1))).isEmpty();
     assertThat(invoke(2, 0, "write", Value.of(2))).isEmpty();
     assertThat(complete(1, Outcome.ok(Value.nil()))).isEmpty();

@@ -16,9 +16,9 @@ import java.util.random.RandomGenerator;
 
 /// A transformation of a history, and its expected effect on the verdict.
 enum Law {
-  PROCESSES_RENAMED(Promise.SAME_VERDICT) {
+  PROCESSES_RENAMED(Guarantee.SAME_VERDICT) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       int offset = random.nextInt(1_000_000);
       return HistoryTransforms.each(
           history,
@@ -27,7 +27,7 @@ enum Law {
   },
 
   /// Renames numbers one-to-one. Holds for models that only compare them.
-  VALUES_RENAMED(Promise.SAME_VERDICT) {
+  VALUES_RENAMED(Guarantee.SAME_VERDICT) {
     @Override
     boolean holdsFor(Model<?> model) {
       return !Set.of("kv", "kv-string", "counter", "log", "bank", "fenced-mutex")
@@ -35,7 +35,7 @@ enum Law {
     }
 
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       long offset = random.nextInt(1000);
       return HistoryTransforms.each(
           history,
@@ -45,14 +45,14 @@ enum Law {
     }
   },
 
-  KEYS_RENAMED(Promise.SAME_VERDICT) {
+  KEYS_RENAMED(Guarantee.SAME_VERDICT) {
     @Override
     boolean holdsFor(Model<?> model) {
       return model.isKeyed();
     }
 
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       int offset = random.nextInt(1000);
       return HistoryTransforms.each(
           history,
@@ -62,9 +62,9 @@ enum Law {
     }
   },
 
-  TIME_SHIFTED_AND_STRETCHED(Promise.SAME_VERDICT) {
+  TIME_SHIFTED_AND_STRETCHED(Guarantee.SAME_VERDICT) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       long offset = random.nextInt(1_000_000);
       long factor = 1L + random.nextInt(1000);
       return HistoryTransforms.each(
@@ -80,9 +80,9 @@ enum Law {
   },
 
   /// Inserts gaps between positions, as other events would.
-  POSITIONS_SPREAD(Promise.SAME_VERDICT) {
+  POSITIONS_SPREAD(Guarantee.SAME_VERDICT) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       int factor = 2 + random.nextInt(5);
       return HistoryTransforms.each(
           history,
@@ -96,18 +96,18 @@ enum Law {
     }
   },
 
-  /// Of two adjacent calls, and of two adjacent returns, either may come first.
-  ADJACENT_EVENTS_SWAPPED(Promise.SAME_VERDICT) {
+  /// Swaps adjacent calls and adjacent returns, whose order is irrelevant.
+  ADJACENT_EVENTS_SWAPPED(Guarantee.SAME_VERDICT) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
-      return HistoryTransforms.withSwappedNeighbours(history, random);
+    History transform(History history, Model<?> model, RandomGenerator random) {
+      return HistoryTransforms.withSwappedNeighbors(history, random);
     }
   },
 
-  /// An operation that never returned may never have happened.
-  UNKNOWN_OPERATION_ADDED(Promise.STAYS_VALID) {
+  /// Adds an operation that never returns, and so need not take effect.
+  UNKNOWN_OPERATION_ADDED(Guarantee.PRESERVES_VALIDITY) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       Operation like = anyOf(history, random);
       List<Operation> operations = new ArrayList<>(history.operations());
       operations.add(
@@ -126,9 +126,9 @@ enum Law {
     }
   },
 
-  ANSWER_LOST(Promise.STAYS_VALID) {
+  ANSWER_LOST(Guarantee.PRESERVES_VALIDITY) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       int lost = random.nextInt(history.size());
       return HistoryTransforms.each(
           history,
@@ -139,9 +139,9 @@ enum Law {
     }
   },
 
-  READ_DROPPED(Promise.STAYS_VALID) {
+  READ_DROPPED(Guarantee.PRESERVES_VALIDITY) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       int from = random.nextInt(history.size());
       List<Operation> operations = new ArrayList<>(history.operations());
       for (int i = from; i < operations.size(); i++) {
@@ -154,10 +154,10 @@ enum Law {
     }
   },
 
-  /// Called earlier and returned later, an operation has more moments to choose from.
-  INTERVAL_WIDENED(Promise.STAYS_VALID) {
+  /// Widens an operation's interval, which only adds linearization points.
+  INTERVAL_WIDENED(Guarantee.PRESERVES_VALIDITY) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       int widened = random.nextInt(history.size());
       int before = random.nextInt(20);
       int after = random.nextInt(20);
@@ -177,27 +177,27 @@ enum Law {
   },
 
   /// Truncates the history. Pending operations get an unknown outcome.
-  CUT_SHORT(Promise.STAYS_VALID) {
+  TRUNCATED(Guarantee.PRESERVES_VALIDITY) {
     @Override
-    History retold(History history, Model<?> model, RandomGenerator random) {
+    History transform(History history, Model<?> model, RandomGenerator random) {
       return HistoryTransforms.upTo(history, anyOf(history, random).callPosition());
     }
   };
 
-  /// What is known of the verdict afterwards.
-  enum Promise {
+  /// How a transformation affects the verdict.
+  enum Guarantee {
     SAME_VERDICT,
-    STAYS_VALID
+    PRESERVES_VALIDITY
   }
 
-  private final Promise promise;
+  private final Guarantee guarantee;
 
-  Law(Promise promise) {
-    this.promise = promise;
+  Law(Guarantee guarantee) {
+    this.guarantee = guarantee;
   }
 
-  Promise promise() {
-    return promise;
+  Guarantee guarantee() {
+    return guarantee;
   }
 
   boolean holdsFor(Model<?> model) {
@@ -205,7 +205,7 @@ enum Law {
   }
 
   /// Returns the transformed history. The input must not be empty.
-  abstract History retold(History history, Model<?> model, RandomGenerator random);
+  abstract History transform(History history, Model<?> model, RandomGenerator random);
 
   private static Operation anyOf(History history, RandomGenerator random) {
     return history.operations().get(random.nextInt(history.size()));

@@ -38,7 +38,7 @@ final class LiveBlocksTest {
   }
 
   @Test
-  void aReadBeyondTheBufferLimitIsUndecided() {
+  void readBeyondBufferLimitIsUndecided() {
     write(1, 7);
     begin(2, "read", Value.nil());
     writeMany();
@@ -49,7 +49,7 @@ final class LiveBlocksTest {
   }
 
   @Test
-  void aReadWithinTheBufferLimitIsChecked() {
+  void checksReadWithinBufferLimit() {
     write(1, 7);
     begin(2, "read", Value.nil());
     for (int value = 100; value < 5_000; value++) {
@@ -64,7 +64,7 @@ final class LiveBlocksTest {
   }
 
   @Test
-  void aValueMayBeWrittenAgainOnceItIsGone() {
+  void allowsReuseOfRetiredValue() {
     begin(5, "write", Value.of(1));
     end(5, Outcome.unknown());
     write(1, 7);
@@ -79,7 +79,7 @@ final class LiveBlocksTest {
   }
 
   @Test
-  void readingAFailedWriteIsAViolation() {
+  void rejectsReadOfFailedWrite() {
     begin(1, "write", Value.of(7));
     for (int i = 0; i < 900; i++) {
       read(2, 7);

@@ -21,18 +21,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ModelHintsTest {
   private static final int WALKS = 500;
   private static final int MAX_WALK = 12;
-  private static final int MAX_REFUSALS = 20;
+  private static final int MAX_REJECTIONS = 20;
 
   /// Models with monotonic state, for which `mayLeadTo` rules out many calls.
-  private static final Set<String> GROWING =
+  private static final Set<String> MONOTONIC =
       Set.of("kv-string", "append", "kv-append", "list-append", "log", "unique-id", "fenced-mutex");
 
-  /// Models in which every call changes something.
-  private static final Set<String> RESTLESS = Set.of("reentrant-mutex", "fenced-mutex");
+  /// Models in which every call changes the state.
+  private static final Set<String> ALWAYS_MUTATING = Set.of("reentrant-mutex", "fenced-mutex");
 
   /// Models that return only the weakest successor state for an unknown result, instead of all of
   /// them.
-  private static final Set<String> MODEST = Set.of("fenced-mutex", "unique-id");
+  private static final Set<String> WEAKEST_SUCCESSOR_ONLY = Set.of("fenced-mutex", "unique-id");
 
   /// A random walk.
   ///
@@ -47,12 +47,12 @@ final class ModelHintsTest {
   }
 
   private static <S> Walk<S> walk(Model<S> model, RandomGenerator random) {
-    CallGenerator conversation = CallGenerator.about(model.name());
+    CallGenerator generator = CallGenerator.about(model.name());
     Draw draw = new Draw(random, random.nextBoolean());
     Walk<S> walk = new Walk<>(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     walk.states().add(model.initial());
-    while (walk.taken().size() < MAX_WALK && walk.refused().size() < MAX_REFUSALS) {
-      Call call = call(conversation, draw);
+    while (walk.taken().size() < MAX_WALK && walk.refused().size() < MAX_REJECTIONS) {
+      Call call = call(generator, draw);
       List<S> next = model.step(walk.states().getLast(), call);
       if (next.isEmpty()) {
         walk.refused().add(call);
@@ -64,10 +64,10 @@ final class ModelHintsTest {
     return walk;
   }
 
-  private static Call call(CallGenerator conversation, Draw draw) {
-    CallGenerator.Request question = conversation.ask(draw);
+  private static Call call(CallGenerator generator, Draw draw) {
+    CallGenerator.Request question = generator.request(draw);
     Outcome outcome =
-        draw.chance(20) ? Outcome.unknown() : Outcome.ok(conversation.answer(draw, question));
+        draw.chance(20) ? Outcome.unknown() : Outcome.ok(generator.answer(draw, question));
     return new Call(question.function(), question.input(), outcome);
   }
 
@@ -77,10 +77,10 @@ final class ModelHintsTest {
 
   @ParameterizedTest
   @MethodSource("models")
-  void readOnlyCallsLeaveEveryStateAsItIs(String name) {
+  void readOnlyCallsPreserveState(String name) {
     int kept = checkReadOnly(Models.named(name));
 
-    assertThat(kept > 0).isNotEqualTo(RESTLESS.contains(name));
+    assertThat(kept > 0).isNotEqualTo(ALWAYS_MUTATING.contains(name));
   }
 
   private static <S> int checkReadOnly(Model<S> model) {
@@ -109,7 +109,7 @@ final class ModelHintsTest {
   void callsRuledOutByMayLeadToNeverSucceed(String name) {
     int never = checkMayLeadTo(Models.named(name));
 
-    assertThat(never > 0).isEqualTo(GROWING.contains(name));
+    assertThat(never > 0).isEqualTo(MONOTONIC.contains(name));
   }
 
   private static <S> int checkMayLeadTo(Model<S> model) {
@@ -141,7 +141,7 @@ final class ModelHintsTest {
 
   @ParameterizedTest
   @MethodSource("models")
-  void resetsAlwaysLeaveTheSameState(String name) {
+  void resetsAlwaysProduceSameState(String name) {
     checkResets(Models.named(name));
   }
 
@@ -178,7 +178,7 @@ final class ModelHintsTest {
   /// Applies random calls to the model and to the reference implementation of its shape, and
   /// compares them.
   private static <S> int followShape(
-      Model<S> model, CallGenerator conversation, RandomGenerator random) {
+      Model<S> model, CallGenerator generator, RandomGenerator random) {
     Optional<ShapeReference> reference = ShapeReference.of(model.shape());
     if (reference.isEmpty()) {
       return 0;
@@ -187,7 +187,7 @@ final class ModelHintsTest {
     S state = model.initial();
     int covered = 0;
     for (int i = 0; i < MAX_WALK; i++) {
-      Call call = call(conversation, draw);
+      Call call = call(generator, draw);
       if (reference.get().mayBeImpossible(call) && model.step(state, call).isEmpty()) {
         continue;
       }
@@ -204,8 +204,8 @@ final class ModelHintsTest {
 
   @ParameterizedTest
   @MethodSource("models")
-  void anUnknownResultCoversEveryResult(String name) {
-    if (!MODEST.contains(name)) {
+  void unknownResultCoversEveryResult(String name) {
+    if (!WEAKEST_SUCCESSOR_ONLY.contains(name)) {
       checkUnseen(Models.named(name));
     }
   }

@@ -34,7 +34,7 @@ final class MonotonicCheckerTest {
   }
 
   @Test
-  void rejectsASmallerReadOnAnotherClient() {
+  void rejectsDecreasingReadAcrossClients() {
     read(0, A, 5);
     read(1, A, 3);
 
@@ -51,7 +51,7 @@ final class MonotonicCheckerTest {
   }
 
   @Test
-  void readsAtTheSameTimeHaveNoOrder() {
+  void doesNotOrderConcurrentReads() {
     recorder.invoke(0, "read", A, Value.nil());
     recorder.invoke(1, "read", A, Value.nil());
     recorder.ok(0, Value.of(5));
@@ -84,7 +84,7 @@ final class MonotonicCheckerTest {
     RandomGenerator random = new Seed(2).stream("reads");
     Set<Status> seen = EnumSet.noneOf(Status.class);
     for (int i = 0; i < 3_000; i++) {
-      History history = anything(random);
+      History history = randomHistory(random);
       boolean isInvalid = new MonotonicChecker().check(history) instanceof Verdict.Invalid;
 
       assertThat(isInvalid).isEqualTo(goesBack(history.operations()));
@@ -116,8 +116,8 @@ final class MonotonicCheckerTest {
     return ((Value.Int) read.output()).number();
   }
 
-  /// Increments, some of unknown outcome, and reads of recent values.
-  private static History anything(RandomGenerator random) {
+  /// Generates increments, some of unknown outcome, and reads of recent values.
+  private static History randomHistory(RandomGenerator random) {
     Recorder recorder = Recorder.inMemory(() -> 0);
     boolean[] isReading = new boolean[3];
     boolean[] isBusy = new boolean[3];

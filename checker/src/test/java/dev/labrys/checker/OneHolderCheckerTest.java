@@ -70,7 +70,7 @@ final class OneHolderCheckerTest {
   }
 
   @Test
-  void tokensGrow() {
+  void requiresIncreasingTokens() {
     acquire(0, ANN, 2);
     release(0, ANN);
     acquire(1, BOB, 2);
@@ -84,7 +84,7 @@ final class OneHolderCheckerTest {
   }
 
   @Test
-  void refusesOtherFunctions() {
+  void rejectsOtherFunctions() {
     recorder.invoke(0, "read", LOCK, ANN);
 
     assertThatIllegalArgumentException().isThrownBy(this::verdict).withMessageContaining("read");
@@ -97,7 +97,7 @@ final class OneHolderCheckerTest {
     RandomGenerator random = new Seed(3).stream("locks");
     Set<Status> seen = EnumSet.noneOf(Status.class);
     for (int i = 0; i < 5_000; i++) {
-      History history = anything(random);
+      History history = randomHistory(random);
       boolean isInvalid = new OneHolderChecker().check(history) instanceof Verdict.Invalid;
 
       assertThat(isInvalid).as("%s", history.operations()).isEqualTo(isWrong(history.operations()));
@@ -158,7 +158,7 @@ final class OneHolderCheckerTest {
   }
 
   /// Generates a history of a faulty lock in which every tenth operation has an unknown outcome.
-  private static History anything(RandomGenerator random) {
+  private static History randomHistory(RandomGenerator random) {
     Recorder recorder = Recorder.inMemory(() -> 0);
     List<Value> owners = List.of(ANN, BOB, Value.of("cid"));
     boolean[] isBusy = new boolean[3];

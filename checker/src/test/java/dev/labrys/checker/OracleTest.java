@@ -47,7 +47,7 @@ final class OracleTest {
       }
       compareStreaming(model, history, expected, place);
     }
-    // Both verdicts must be common, or agreement means little.
+    // Agreement is only meaningful if both verdicts are common.
     assertThat(invalid).isBetween(histories / 50, histories - histories / 50);
   }
 

@@ -28,12 +28,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Metamorphic tests: checks each [Law] on small histories of every model, and on medium ones of
 /// every kind of object.
 final class PropertyTest {
-  private static final boolean IS_NIGHT = System.getProperty("nightly") != null;
-  private static final int SMALL_RUNS = IS_NIGHT ? 1_000 : 100;
-  private static final int MEDIUM_RUNS = IS_NIGHT ? 10 : 1;
+  private static final boolean IS_NIGHTLY = System.getProperty("nightly") != null;
+  private static final int SMALL_RUNS = IS_NIGHTLY ? 1_000 : 100;
+  private static final int MEDIUM_RUNS = IS_NIGHTLY ? 10 : 1;
 
   /// The maximum number of operations of a medium history, in hundreds.
-  private static final int MEDIUM_SIZE = IS_NIGHT ? 20 : 6;
+  private static final int MEDIUM_SIZE = IS_NIGHTLY ? 20 : 6;
 
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(5), 1 << 20, 1);
 
@@ -50,7 +50,7 @@ final class PropertyTest {
     return histories.next(random);
   }
 
-  /// A valid history of 200 operations or more, or one with the smallest damage.
+  /// Returns a history of at least 200 operations that is valid or minimally corrupted.
   private static History medium(ObjectKind kind, RandomGenerator random) {
     Recipe recipe =
         Recipe.of(kind)
@@ -89,10 +89,10 @@ final class PropertyTest {
         (random, size) -> {
           History history = small(model, random);
           Status before = decide(model, history);
-          Status after = decide(model, law.retold(history, model, random));
+          Status after = decide(model, law.transform(history, model, random));
 
           assertThat(before).isNotEqualTo(Status.UNKNOWN);
-          if (law.promise() == Law.Promise.SAME_VERDICT || before == Status.VALID) {
+          if (law.guarantee() == Law.Guarantee.SAME_VERDICT || before == Status.VALID) {
             assertThat(after).isEqualTo(before);
           }
         });
@@ -116,11 +116,11 @@ final class PropertyTest {
         (random, size) -> {
           History history = medium(kind, random);
           Status before = decide(model, history);
-          Status after = decide(model, law.retold(history, model, random));
+          Status after = decide(model, law.transform(history, model, random));
 
           if (before == Status.VALID) {
             assertThat(after).isNotEqualTo(Status.INVALID);
-          } else if (before == Status.INVALID && law.promise() == Law.Promise.SAME_VERDICT) {
+          } else if (before == Status.INVALID && law.guarantee() == Law.Guarantee.SAME_VERDICT) {
             assertThat(after).isNotEqualTo(Status.VALID);
           }
         });
@@ -128,7 +128,7 @@ final class PropertyTest {
 
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void theVerdictIsTheWorstOverAllKeys(ObjectKind kind) {
+  void verdictIsWorstOfAllKeys(ObjectKind kind) {
     Model<?> model = Models.named(kind.model());
     Property.forAll(
         MEDIUM_RUNS,
@@ -168,7 +168,7 @@ final class PropertyTest {
                         })));
   }
 
-  /// Both histories at once, on keys of their own.
+  /// Interleaves two histories on disjoint keys.
   private static History merged(History one, History two, RandomGenerator random) {
     int offset = random.nextInt(10);
     List<Operation> operations = new ArrayList<>();
@@ -199,7 +199,7 @@ final class PropertyTest {
 
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void aCertificateIsItselfAValidHistory(ObjectKind kind) {
+  void certificateIsValidHistory(ObjectKind kind) {
     Model<?> model = Models.named(kind.model());
     LinearizabilityChecker checker = LinearizabilityChecker.of(model).within(BUDGET);
     Property.forAll(
@@ -209,14 +209,13 @@ final class PropertyTest {
           if (checker.decide(history) == Status.VALID
               && checker.check(history) instanceof Verdict.Valid valid) {
             for (Verdict.Certificate certificate : valid.certificates()) {
-              assertThat(checker.decide(oneAfterAnother(certificate.order())))
-                  .isEqualTo(Status.VALID);
+              assertThat(checker.decide(sequential(certificate.order()))).isEqualTo(Status.VALID);
             }
           }
         });
   }
 
-  private static History oneAfterAnother(List<Operation> order) {
+  private static History sequential(List<Operation> order) {
     List<Operation> operations = new ArrayList<>();
     for (Operation operation : order) {
       int position = 2 * operations.size();

@@ -23,23 +23,23 @@ final class RandomHistories {
   private static final int NANOS_PER_POSITION = 10;
 
   private final Model<?> model;
-  private final CallGenerator conversation;
+  private final CallGenerator generator;
 
-  private RandomHistories(Model<?> model, CallGenerator conversation) {
+  private RandomHistories(Model<?> model, CallGenerator generator) {
     this.model = model;
-    this.conversation = conversation;
+    this.generator = generator;
   }
 
   static RandomHistories of(String model) {
     return of(Models.named(model), CallGenerator.about(model));
   }
 
-  static RandomHistories of(Model<?> model, CallGenerator conversation) {
-    return new RandomHistories(model, conversation);
+  static RandomHistories of(Model<?> model, CallGenerator generator) {
+    return new RandomHistories(model, generator);
   }
 
   History next(RandomGenerator random) {
-    return new Run<>(model, conversation, random).play();
+    return new Run<>(model, generator, random).play();
   }
 
   /// A pending operation.
@@ -63,7 +63,7 @@ final class RandomHistories {
 
   private static final class Run<S> {
     private final Model<S> model;
-    private final CallGenerator conversation;
+    private final CallGenerator generator;
     private final Draw draw;
     private final int size;
     private final int concurrency;
@@ -79,9 +79,9 @@ final class RandomHistories {
     private int nextProcess;
     private int position;
 
-    Run(Model<S> model, CallGenerator conversation, RandomGenerator random) {
+    Run(Model<S> model, CallGenerator generator, RandomGenerator random) {
       this.model = model;
-      this.conversation = conversation;
+      this.generator = generator;
       this.draw = new Draw(random, random.nextBoolean());
       this.size = 1 + Math.max(draw.below(MAX_OPERATIONS), draw.below(MAX_OPERATIONS));
       this.concurrency = 1 + draw.below(MAX_PROCESSES);
@@ -111,7 +111,7 @@ final class RandomHistories {
 
     private void invoke() {
       int process = idle.isEmpty() ? nextProcess++ : idle.removeLast();
-      open.add(new Open(invoked, process, draw.below(objects), conversation.ask(draw), position));
+      open.add(new Open(invoked, process, draw.below(objects), generator.request(draw), position));
       invoked++;
       position++;
     }
@@ -122,7 +122,7 @@ final class RandomHistories {
       } else if (operation.hasHappened) {
         finish(operation, Outcome.ok(answer(operation)));
       } else if (isLying && draw.chance(10)) {
-        finish(operation, Outcome.ok(conversation.answer(draw, operation.question)));
+        finish(operation, Outcome.ok(generator.answer(draw, operation.question)));
       } else {
         happen(operation);
       }
@@ -145,11 +145,11 @@ final class RandomHistories {
 
     private Value answer(Open operation) {
       return isLying && draw.chance(30)
-          ? conversation.answer(draw, operation.question)
+          ? generator.answer(draw, operation.question)
           : operation.answer;
     }
 
-    /// An operation that is not possible now either fails or keeps waiting.
+    /// An operation that is not currently enabled either fails or stays pending.
     private void happen(Open operation) {
       if (!takeEffect(operation) && draw.chance(50)) {
         finish(operation, draw.chance(60) ? Outcome.failed() : Outcome.unknown());
@@ -159,7 +159,7 @@ final class RandomHistories {
     /// Finds a result that the model allows, and applies the call with it.
     private boolean takeEffect(Open operation) {
       for (int i = 0; i < ATTEMPTS && !operation.hasHappened; i++) {
-        Value answer = conversation.answer(draw, operation.question);
+        Value answer = generator.answer(draw, operation.question);
         List<S> next = model.step(states.get(operation.object), call(operation, answer));
         if (!next.isEmpty()) {
           states.set(operation.object, next.get(draw.below(next.size())));

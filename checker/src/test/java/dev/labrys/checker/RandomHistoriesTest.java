@@ -41,7 +41,7 @@ final class RandomHistoriesTest {
 
   @ParameterizedTest
   @MethodSource("models")
-  void everyOutcomeAndManySizesOccur(String name) {
+  void coversEveryOutcomeAndManySizes(String name) {
     RandomGenerator random = new Seed(8).stream(name);
     RandomHistories histories = RandomHistories.of(name);
 
@@ -67,7 +67,7 @@ final class RandomHistoriesTest {
   }
 
   @Test
-  void theSameSeedGivesTheSameHistories() {
+  void isDeterministicForSeed() {
     List<History> once = some(new Seed(9).stream("queue"));
     List<History> again = some(new Seed(9).stream("queue"));
 

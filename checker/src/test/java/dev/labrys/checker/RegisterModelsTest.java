@@ -6,7 +6,7 @@ import static dev.labrys.checker.Steps.allows;
 import static dev.labrys.checker.Steps.answered;
 import static dev.labrys.checker.Steps.call;
 import static dev.labrys.checker.Steps.list;
-import static dev.labrys.checker.Steps.threes;
+import static dev.labrys.checker.Steps.microOperations;
 import static dev.labrys.checker.Steps.unanswered;
 import static dev.labrys.checker.Steps.value;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class RegisterModelsTest {
 
   @Test
-  void registerHoldsWhatWasWrittenLast() {
+  void registerReturnsLastWrite() {
     assertThat(allows("register", answered("read", NIL))).isTrue();
     assertThat(allows("register", call("write", 1), call("write", 2), answered("read", 2)))
         .isTrue();
@@ -40,7 +40,7 @@ final class RegisterModelsTest {
   }
 
   @Test
-  void casReplacesOnlyWhatMatches() {
+  void casReplacesOnlyMatchingValue() {
     Call toTwo = call("cas", list(1, 2));
 
     assertThat(allows("cas-register", call("write", 1), toTwo, answered("read", 2))).isTrue();
@@ -64,7 +64,7 @@ final class RegisterModelsTest {
   }
 
   @Test
-  void kvForgetsWhatIsDeleted() {
+  void kvDeletesKeys() {
     assertThat(allows("kv", call("put", 1), answered("get", 1), answered("read", 1))).isTrue();
     assertThat(allows("kv", call("write", 1), call("delete"), answered("get", NIL))).isTrue();
     assertThat(allows("kv", call("put", 1), call("delete"), answered("get", 1))).isFalse();
@@ -90,7 +90,7 @@ final class RegisterModelsTest {
   }
 
   @Test
-  void counterSumsUp() {
+  void counterSumsAdditions() {
     assertThat(allows("counter", answered("read", 0))).isTrue();
     assertThat(allows("counter", call("add", 5), call("decrement"), answered("read", 4))).isTrue();
     assertThat(allows("counter", call("increment", 3), call("increment"), answered("read", 4)))
@@ -100,7 +100,7 @@ final class RegisterModelsTest {
   }
 
   @Test
-  void uniqueIdNeverRepeatsItself() {
+  void uniqueIdRejectsDuplicates() {
     assertThat(allows("unique-id", answered("generate", 2), answered("generate", 1))).isTrue();
     assertThat(allows("unique-id", answered("generate", 2), answered("generate", 2))).isFalse();
     assertThat(allows("unique-id", unanswered("generate"), answered("generate", 3))).isTrue();
@@ -110,27 +110,38 @@ final class RegisterModelsTest {
 
   @Test
   void multiRegisterTransactionsAreAtomic() {
-    Call move = answered("txn", threes("w", "x", 1, "w", "y", 2), threes("w", "x", 1, "w", "y", 2));
+    Call move =
+        answered(
+            "txn",
+            microOperations("w", "x", 1, "w", "y", 2),
+            microOperations("w", "x", 1, "w", "y", 2));
 
     assertThat(allows("multi-register", move, readXAndY(1, 2))).isTrue();
     assertThat(allows("multi-register", move, readXAndY(1, NIL))).isFalse();
     assertThat(allows("multi-register", readXAndY(NIL, NIL))).isTrue();
-    assertThat(allows("multi-register", unanswered("txn", threes("r", "x", NIL)))).isTrue();
+    assertThat(allows("multi-register", unanswered("txn", microOperations("r", "x", NIL))))
+        .isTrue();
   }
 
   @Test
   void multiRegisterReadsItsOwnWrites() {
     Call mixed =
-        answered("txn", threes("w", "x", 1, "r", "x", NIL), threes("w", "x", 1, "r", "x", 1));
+        answered(
+            "txn",
+            microOperations("w", "x", 1, "r", "x", NIL),
+            microOperations("w", "x", 1, "r", "x", 1));
     Call stale =
-        answered("txn", threes("w", "x", 1, "r", "x", NIL), threes("w", "x", 1, "r", "x", 0));
+        answered(
+            "txn",
+            microOperations("w", "x", 1, "r", "x", NIL),
+            microOperations("w", "x", 1, "r", "x", 0));
 
     assertThat(allows("multi-register", mixed)).isTrue();
     assertThat(allows("multi-register", stale)).isFalse();
   }
 
   @Test
-  void multiRegisterTakesMaps() {
+  void multiRegisterAcceptsMaps() {
     Call write = call("write", Map.of("x", 1, "y", 2));
 
     assertThat(allows("multi-register", write, answered("read", Map.of("x", 1, "y", 2)))).isTrue();
@@ -197,14 +208,18 @@ final class RegisterModelsTest {
         .isThrownBy(() -> allows("multi-register", call("txn", list(list("q", 1, 2)))))
         .withMessageContaining("txn requires a list of steps [:r key nil] and [:w key value]");
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () -> allows("multi-register", answered("txn", threes("r", 1, 2), threes("r", 7, 2))))
+        .isThrownBy(() ->
+            allows(
+                "multi-register",
+                answered("txn", microOperations("r", 1, 2), microOperations("r", 7, 2))))
         .withMessageContaining("txn must return the same steps as its input");
   }
 
   private static Call readXAndY(Object x, Object y) {
     return answered(
-        "txn", threes(":r", "x", NIL, ":r", "y", NIL), threes("r", "x", x, "r", "y", y));
+        "txn",
+        microOperations(":r", "x", NIL, ":r", "y", NIL),
+        microOperations("r", "x", x, "r", "y", y));
   }
 
   private static Map<String, Object> transfer(int amount) {

@@ -24,7 +24,7 @@ interface ShapeReference {
   /// Applies `call` if it is allowed.
   Reaction take(Call call);
 
-  /// Whether the shape leaves open in which states `call` is possible.
+  /// Returns whether the shape does not specify the states in which `call` is enabled.
   default boolean mayBeImpossible(Call call) {
     return false;
   }

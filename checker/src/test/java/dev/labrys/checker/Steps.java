@@ -18,7 +18,7 @@ public final class Steps {
 
   private Steps() {}
 
-  /// A call that answered nil.
+  /// Returns a call whose result is nil.
   public static Call call(String function, Object... input) {
     return new Call(
         function, input.length == 0 ? Value.nil() : value(input[0]), Outcome.ok(Value.nil()));
@@ -36,7 +36,7 @@ public final class Steps {
     return new Call(function, input.length == 0 ? Value.nil() : value(input[0]), Outcome.unknown());
   }
 
-  /// Whether the object allows these calls one after another, whatever it chooses.
+  /// Returns whether some execution of the model allows this sequence of calls.
   static boolean allows(Model<?> model, Call... calls) {
     return !statesAfter(model, calls).isEmpty();
   }
@@ -70,8 +70,8 @@ public final class Steps {
     return List.of(items);
   }
 
-  /// The steps of a transaction, three words each.
-  public static List<Object> threes(Object... words) {
+  /// Groups `words` into the micro-operations of a transaction, three words each.
+  public static List<Object> microOperations(Object... words) {
     List<Object> steps = new ArrayList<>();
     for (int i = 0; i < words.length; i += 3) {
       steps.add(List.of(words[i], words[i + 1], words[i + 2]));

@@ -16,7 +16,8 @@ import java.util.Set;
 record SumsFrom(Model<?> model, Shape.Sums sums, Map<Value, Long> initial)
     implements Model<Map<Value, Long>> {
 
-  /// One model for each start from which some read is possible after some of the changes.
+  /// Returns one model for each initial state that explains some read after a subset of the
+  /// changes.
   static Set<SumsFrom> allOf(Model<?> model, Shape.Sums sums, List<Operation> operations) {
     List<Map<Value, Long>> changes = new ArrayList<>();
     List<Map<Value, Long>> reads = new ArrayList<>();
@@ -25,7 +26,7 @@ record SumsFrom(Model<?> model, Shape.Sums sums, Map<Value, Long> initial)
         case Shape.Sums.Change change -> changes.add(change.deltas());
         case Shape.Sums.Read read -> reads.add(read.totals());
         default -> {
-          // Depends on no total.
+          // Independent of the initial totals.
         }
       }
     }

@@ -32,7 +32,7 @@ final class SyntheticHistoriesTest {
   private static final SearchBudget SMALL_BUDGET =
       new SearchBudget(Duration.ofMinutes(5), 1 << 22, 1);
 
-  /// What makes histories difficult.
+  /// The properties that make a history hard to check.
   private enum Difficulty {
     NONE(recipe -> recipe),
     KEYS(recipe -> recipe.withKeys(7).withKeySkew(1)),
@@ -48,7 +48,7 @@ final class SyntheticHistoriesTest {
             .withFailFraction(0.1)
             .withCrashFraction(0.02));
 
-    // An operator without state.
+    // The operator is stateless.
     @SuppressWarnings("ImmutableEnumChecker")
     private final UnaryOperator<Recipe> change;
 
@@ -60,7 +60,7 @@ final class SyntheticHistoriesTest {
       return change.apply(Recipe.of(kind).withOperations(OPERATIONS)).withSeed(SEED);
     }
 
-    /// Whether these may be too hard to decide.
+    /// Returns whether such histories may be too hard to decide.
     boolean maybeTooMuchFor(ObjectKind kind) {
       return switch (this) {
         case NONE, KEYS, FAILURES -> false;

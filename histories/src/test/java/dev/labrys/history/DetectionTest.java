@@ -45,28 +45,28 @@ final class DetectionTest {
         "; remark                                                          | EDN",
         "INFO  jepsen.util - 0 :invoke :read nil                           | ETCD_LOG",
       })
-  void theFormatIsDetectedFromTheContent(String text, HistoryFormat format) throws IOException {
+  void detectsFormatFromContent(String text, HistoryFormat format) throws IOException {
     assertThat(detect(Texts.bytes(text), "history.jsonl")).isEqualTo(format);
     assertThat(detect(gzip(Texts.bytes(text)), "history")).isEqualTo(format);
     assertThat(detect(Texts.bytes("\ufeff" + text), "history")).isEqualTo(format);
   }
 
   @Test
-  void anEmptyFileHasTheFormatOfItsName() throws IOException {
+  void usesFileNameForEmptyFile() throws IOException {
     assertThat(detect(new byte[0], "a.edn.gz")).isEqualTo(HistoryFormat.EDN);
     assertThat(detect(new byte[0], "a.log")).isEqualTo(HistoryFormat.ETCD_LOG);
   }
 
   @ParameterizedTest
   @CsvSource({"'',is empty", "hello,expected a history", "<html>,expected a history"})
-  void anythingElseIsRefused(String text, String problem) {
+  void rejectsUnknownFormat(String text, String problem) {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> detect(Texts.bytes(text), "history"))
         .withMessageContaining(problem);
   }
 
   @Test
-  void brokenCompressionIsMalformed() throws IOException {
+  void rejectsCorruptCompression() throws IOException {
     byte[] packed = gzip(Texts.bytes("{:process :n}\n".repeat(1000)));
 
     assertThatExceptionOfType(MalformedHistoryException.class)

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that the examples in `docs/history-format.md` parse.
 final class DocumentedExamplesTest {
-  // Maven runs the tests of a module in its folder.
+  // Maven runs tests in the module's directory.
   private static final Path PAGE = Path.of("..", "docs", "history-format.md");
   private static final Pattern EXAMPLE = Pattern.compile("```[a-z]*\\n(.*?)```", Pattern.DOTALL);
 
   @Test
-  void everyExampleIsRead() throws IOException {
+  void parsesEveryExample() throws IOException {
     Matcher examples = EXAMPLE.matcher(Files.readString(PAGE));
     int count = 0;
     while (examples.find()) {
@@ -33,7 +33,7 @@ final class DocumentedExamplesTest {
   }
 
   @Test
-  void theNativeExampleIsWhatIsWritten() throws IOException {
+  void outputMatchesNativeExample() throws IOException {
     Matcher examples = EXAMPLE.matcher(Files.readString(PAGE));
     assertThat(examples.find()).isTrue();
     String text = examples.group(1);

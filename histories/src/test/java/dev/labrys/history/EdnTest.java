@@ -25,7 +25,7 @@ final class EdnTest {
   }
 
   @Test
-  void everyKindOfValueIsRead() {
+  void parsesEveryKindOfValue() {
     assertThat(value("nil")).isEqualTo(Value.nil());
     assertThat(value("true")).isEqualTo(Value.of(true));
     assertThat(value("-12")).isEqualTo(Value.of(-12));
@@ -61,7 +61,7 @@ final class EdnTest {
         "(%s, %s)",
         "; a history\n[ #_ {:not :one}\n%s #jepsen.history.Op%s]\n; end",
       })
-  void operationsStandAloneOrInOneCollection(String layout) {
+  void parsesTopLevelAndWrappedOperations(String layout) {
     String text =
         layout.formatted(
             "{:process 1, :type :invoke, :f :read, :value nil, :time 5}",
@@ -74,7 +74,7 @@ final class EdnTest {
   }
 
   @Test
-  void theNemesisBecomesNotesAndUnknownKeysSurvive() {
+  void convertsNemesisToNotesAndKeepsUnknownKeys() {
     assertThat(read("{:process :nemesis, :type :info, :f :start, :value \"n1\", :time 4, :a 1}"))
         .containsExactly(
             new Event.Note(
@@ -89,7 +89,7 @@ final class EdnTest {
   }
 
   @Test
-  void theValueOfAFailOrInfoIsPreserved() {
+  void preservesValueOfFailAndInfo() {
     List<Event> events =
         read(
             """
@@ -113,7 +113,7 @@ final class EdnTest {
   }
 
   @Test
-  void theIndexOrdersOperations() {
+  void ordersOperationsByIndex() {
     assertThat(
             read(
                 """
@@ -153,7 +153,7 @@ final class EdnTest {
         "[{:process :n}] 3                                | 1:17 | nothing after the ]",
         "[{:process :n}                                   | 1:15 | expected an operation map",
       })
-  void malformedTextIsRejectedWithItsLocation(String text, String place, String problem) {
+  void reportsLocationOfMalformedText(String text, String place, String problem) {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> read(text))
         .withMessageStartingWith("history:" + place + ":")
@@ -161,7 +161,7 @@ final class EdnTest {
   }
 
   @Test
-  void brokenUtf8IsRejected() {
+  void rejectsInvalidUtf8() {
     byte[] text = Texts.bytes("{:process 0, :x \"?\"}");
     text[17] = (byte) 0xff;
 
@@ -172,14 +172,14 @@ final class EdnTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[", "#{", "{:a ", "#t ", "#_ ", "("})
-  void deepNestingIsRefused(String opening) {
+  void rejectsDeepNesting(String opening) {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> value(opening.repeat(100_000)))
         .withMessageContaining("nested deeper than");
   }
 
   @Test
-  void aCompletionMustRepeatWhatWasInvoked() {
+  void requiresCompletionToMatchInvocation() {
     assertThatExceptionOfType(IllFormedHistoryException.class)
         .isThrownBy(() ->
             read(
@@ -193,7 +193,7 @@ final class EdnTest {
   }
 
   @Test
-  void theEtcdLogsOfPorcupineAreRead() {
+  void parsesPorcupineEtcdLogs() {
     assertThat(
             Texts.history(
                     """
@@ -215,7 +215,7 @@ final class EdnTest {
         "INFO  jepsen.util - 3 :invoke        | 1:30 | expected a function",
         "INFO  jepsen.util - 3 :ok :read 1 2 3| 1:37 | end of the line",
       })
-  void otherLogLinesAreRejected(String line, String place, String problem) {
+  void rejectsOtherLogLines(String line, String place, String problem) {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> Texts.events(line, HistoryFormat.ETCD_LOG))
         .withMessageStartingWith("history:" + place + ":")
@@ -223,7 +223,7 @@ final class EdnTest {
   }
 
   @Test
-  void theKvLogsOfPorcupineAreRead() {
+  void parsesPorcupineKvLogs() {
     History history =
         Texts.history(
             """

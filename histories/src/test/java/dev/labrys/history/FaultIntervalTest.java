@@ -27,7 +27,7 @@ final class FaultIntervalTest {
   }
 
   @Test
-  void startsAndEndsOfOneIdBelongTogether() {
+  void pairsStartAndEndById() {
     assertThat(
             intervals(
                 new Event.FaultStarted(1, "kill", Value.of("n1"), 10, Value.MapOf.empty()),
@@ -40,7 +40,7 @@ final class FaultIntervalTest {
   }
 
   @Test
-  void namedNemesisOperationsPairByTheirName() {
+  void pairsNemesisOperationsByName() {
     assertThat(intervals(logged("start-partition", "clock-start", "stop-partition", "clock-stop")))
         .containsExactly(
             new FaultInterval("partition", Value.nil(), 0, 50),
@@ -48,7 +48,7 @@ final class FaultIntervalTest {
   }
 
   @Test
-  void startEndsAKillAndOtherwiseBeginsAFaultWithoutAName() {
+  void startEndsKillOrBeginsUnnamedFault() {
     assertThat(intervals(logged("kill", "start", "pause", "resume", "start", "stop")))
         .containsExactly(
             new FaultInterval("kill", Value.nil(), 0, 30),
@@ -57,7 +57,7 @@ final class FaultIntervalTest {
   }
 
   @Test
-  void theSecondLineOfAStartNamesTheTargets() {
+  void readsTargetsFromCompletionOfStart() {
     assertThat(
             intervals(
                 note("start", 1),
@@ -66,7 +66,7 @@ final class FaultIntervalTest {
   }
 
   @Test
-  void aFaultThatIsNeverHealedLastsToTheEnd() {
+  void unhealedFaultLastsUntilEnd() {
     History history =
         new HistoryBuilder()
             .add(new Event.FaultStarted(1, "kill", Value.nil(), 10, Value.MapOf.empty()))

@@ -56,7 +56,7 @@ final class FuzzTest {
 
   @ParameterizedTest
   @EnumSource
-  void mutatedHistoriesAreReadOrRefused(HistoryFormat format) {
+  void parsesOrRejectsMutatedHistories(HistoryFormat format) {
     Property.forAll(
         1500,
         (random, size) -> {
@@ -64,13 +64,13 @@ final class FuzzTest {
           for (int i = random.nextInt(4); i >= 0; i--) {
             text = mutated(random, text);
           }
-          readOrRefuse(text, format);
+          parseOrReject(text, format);
         });
   }
 
   @ParameterizedTest
   @EnumSource
-  void randomTextsAreReadOrRefused(HistoryFormat format) {
+  void parsesOrRejectsRandomText(HistoryFormat format) {
     Property.forAll(
         1500,
         (random, size) -> {
@@ -84,19 +84,19 @@ final class FuzzTest {
           for (int i = random.nextInt(1 + size % 40); i >= 0; i--) {
             text.append(PIECES[random.nextInt(PIECES.length)]);
           }
-          readOrRefuse(Texts.bytes(text.toString()), format);
+          parseOrReject(Texts.bytes(text.toString()), format);
         });
   }
 
   @ParameterizedTest
   @EnumSource
-  void randomBytesAreReadOrRefused(HistoryFormat format) {
+  void parsesOrRejectsRandomBytes(HistoryFormat format) {
     Property.forAll(
         1000,
         (random, size) -> {
           byte[] bytes = new byte[size % 300];
           random.nextBytes(bytes);
-          readOrRefuse(bytes, format);
+          parseOrReject(bytes, format);
         });
   }
 
@@ -129,7 +129,7 @@ final class FuzzTest {
     return result;
   }
 
-  private static void readOrRefuse(byte[] text, HistoryFormat format) {
+  private static void parseOrReject(byte[] text, HistoryFormat format) {
     for (ReadOptions options :
         List.of(
             ReadOptions.standard(),
@@ -139,7 +139,7 @@ final class FuzzTest {
         Texts.history(text, options);
       } catch (MalformedHistoryException | IllFormedHistoryException e) {
         if (e.getMessage() == null || e.getMessage().isEmpty()) {
-          throw new AssertionError("a refusal without a reason", e);
+          throw new AssertionError("rejected without a message", e);
         }
       }
     }

@@ -31,7 +31,7 @@ final class HistoryBuilderTest {
             + " is still active",
         "HEAL          | history:2: heals fault 1, which is not active",
       })
-  void illFormedJournalsAreRejectedWithTheConflictingLines(String lines, String message) {
+  void rejectsIllFormedJournalWithConflictingLines(String lines, String message) {
     String text =
         lines
             .replace("INVOKE", INVOKE)
@@ -47,7 +47,7 @@ final class HistoryBuilderTest {
   }
 
   @Test
-  void anOperationWithoutCompletionIsOfUnknownOutcome() {
+  void incompleteOperationHasUnknownOutcome() {
     History history = Texts.history("{\"labrys-history\":1}\n" + INVOKE);
 
     assertThat(history.operations())

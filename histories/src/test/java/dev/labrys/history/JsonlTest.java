@@ -19,7 +19,7 @@ final class JsonlTest {
   }
 
   @Test
-  void linesAreCompact() {
+  void writesCompactLines() {
     byte[] text =
         Texts.write(
             List.of(
@@ -42,7 +42,7 @@ final class JsonlTest {
   }
 
   @Test
-  void fieldsComeInAnyOrderAndUnknownOnesSurvive() {
+  void acceptsAnyFieldOrderAndKeepsUnknownFields() {
     assertThat(read("{ \"time\":7, \"node\":\"n1\", \"process\":2, \"type\":\"ok\" }\r\n\n"))
         .containsExactly(
             new Event.Completed(
@@ -53,7 +53,7 @@ final class JsonlTest {
   }
 
   @Test
-  void aFieldOfAnotherTypeOfEventSurvivesToo() {
+  void keepsFieldsOfOtherEventTypes() {
     assertThat(read("{\"type\":\"info\",\"process\":2,\"value\":\"lost\",\"time\":7}\n"))
         .containsExactly(
             new Event.Completed(
@@ -64,7 +64,7 @@ final class JsonlTest {
   }
 
   @Test
-  void withoutTimesThePositionIsTheTime() {
+  void defaultsTimeToPosition() {
     assertThat(
             read(
                 """
@@ -78,14 +78,14 @@ final class JsonlTest {
   }
 
   @Test
-  void wholeNumbersBeyondSixtyFourBitsStayExact() {
+  void preservesIntegersBeyond64Bits() {
     assertThat(read("{\"type\":\"ok\",\"process\":0,\"value\":12345678901234567890}\n"))
         .containsExactly(
             new Event.Completed(0, Outcome.ok(new Value.Exact("12345678901234567890N")), 0));
   }
 
   @Test
-  void functionNamesAndKeysAreSharedObjects() {
+  void internsFunctionNamesAndKeys() {
     String line = "{\"type\":\"note\",\"source\":\"s\",\"label\":\"%s\"}\n";
     List<Event> events = read(line.formatted("write") + line.formatted("write"));
 
@@ -113,7 +113,7 @@ final class JsonlTest {
         "[1]                                           | 2:1  | expected a JSON object",
         "{\"type\":\"heal\",\"id\":1} {}               | 2:24 | end of the line",
       })
-  void malformedLinesAreRejectedWithTheirLocation(String line, String place, String problem) {
+  void reportsLocationOfMalformedLine(String line, String place, String problem) {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> read(line + "\n"))
         .withMessageStartingWith("history:" + place + ":")
@@ -121,7 +121,7 @@ final class JsonlTest {
   }
 
   @Test
-  void anEventMustNotSpanLines() {
+  void rejectsMultilineEvent() {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> read("{\"type\":\"heal\",\n\"id\":1}\n"))
         .withMessageContaining("history:3:")
@@ -136,7 +136,7 @@ final class JsonlTest {
         "{\"type\":\"ok\"}              | expected the header",
         "{\"labrys-history\":1,\"a\":1} | end of the header",
       })
-  void theHeaderComesFirst(String header, String problem) {
+  void requiresHeaderFirst(String header, String problem) {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> Texts.events(header + "\n", HistoryFormat.JSONL))
         .withMessageContaining("history:1:")
@@ -144,7 +144,7 @@ final class JsonlTest {
   }
 
   @Test
-  void deepNestingIsRefused() {
+  void rejectsDeepNesting() {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(
             () -> read("{\"type\":\"ok\",\"value\":" + "[".repeat(300) + "]".repeat(300) + "}\n"))
@@ -152,7 +152,7 @@ final class JsonlTest {
   }
 
   @Test
-  void aLineLongerThanTheLimitIsRefused() {
+  void rejectsOverlongLine() {
     assertThatExceptionOfType(MalformedHistoryException.class)
         .isThrownBy(() -> read("{\"type\":" + " ".repeat(Limits.EVENT_BYTES) + "\"ok\"}\n"))
         .withMessageContaining("history:2:1: the line is longer");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class RoundTripTest {
   @ParameterizedTest
   @EnumSource(names = {"JSONL", "EDN"})
-  void everyEventSurvivesARoundTrip(HistoryFormat format) {
+  void roundTripsEveryEvent(HistoryFormat format) {
     Property.forAll(
         400,
         (random, size) -> {
@@ -34,7 +34,7 @@ final class RoundTripTest {
   }
 
   @Test
-  void jsonlSurvivesAConversionToEdnAndBack() {
+  void roundTripsJsonlThroughEdn() {
     Property.forAll(
         200,
         (random, size) -> {
@@ -51,7 +51,7 @@ final class RoundTripTest {
   }
 
   @Test
-  void aHistoryKnowsItsJournal() {
+  void reconstructsJournalFromHistory() {
     Property.forAll(
         300,
         (random, size) -> {
@@ -63,7 +63,7 @@ final class RoundTripTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ETCD_LOG", "KV_LOG"})
-  void logsKeepAllButTheTimes(HistoryFormat format) {
+  void logFormatsPreserveAllButTimes(HistoryFormat format) {
     List<Event> journal =
         List.of(
             new Event.Invoked(3, "cas", Value.nil(), Value.sequence(Value.of(1), Value.of(4)), 0),
@@ -81,7 +81,7 @@ final class RoundTripTest {
   }
 
   @Test
-  void filesAreWrittenAndReadByNameAndContent(@TempDir Path folder) throws IOException {
+  void choosesFormatByFileNameAndContent(@TempDir Path folder) throws IOException {
     History history =
         RandomHistories.history(
             List.of(

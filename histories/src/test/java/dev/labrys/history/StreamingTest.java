@@ -21,7 +21,7 @@ final class StreamingTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JSONL", "EDN"})
-  void aHistoryLargerThanTheHeapIsStreamed(HistoryFormat format) throws Exception {
+  void streamsHistoryLargerThanHeap(HistoryFormat format) throws Exception {
     Process reader =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -22,7 +22,7 @@ final class TornTailTest {
           new Event.Note("€", "l", Value.keyword("k"), 30, Value.MapOf.empty()));
 
   @Test
-  void whereverTheLastLineIsTornTheRestIsRecovered() {
+  void recoversFromTornLastLineAtAnyOffset() {
     byte[] whole = Texts.write(JOURNAL, HistoryFormat.JSONL);
     int lastLine = Texts.write(JOURNAL.subList(0, 2), HistoryFormat.JSONL).length;
 
@@ -51,14 +51,14 @@ final class TornTailTest {
   }
 
   @Test
-  void aLastLineWithoutItsLineEndIsWhole() {
+  void acceptsLastLineWithoutNewline() {
     byte[] whole = Texts.write(JOURNAL, HistoryFormat.JSONL);
 
     assertThat(Texts.events(Arrays.copyOf(whole, whole.length - 1), STRICT)).isEqualTo(JOURNAL);
   }
 
   @Test
-  void onlyTheLastLineMayBeTorn() {
+  void rejectsTornLineBeforeLast() {
     String header = "{\"labrys-history\":1}\n";
 
     for (String text :

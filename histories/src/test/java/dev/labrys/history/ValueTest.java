@@ -48,7 +48,7 @@ final class ValueTest {
   }
 
   @Test
-  void valuesAreReadAsTheyWereMade() {
+  void accessorsReturnConstructedValues() {
     assertThat(Value.of(7).asLong()).isEqualTo(7);
     assertThat(Value.of("a").asText()).isEqualTo("a");
     assertThat(Value.sequence(Value.of(7)).asList()).containsExactly(Value.of(7));
@@ -58,7 +58,7 @@ final class ValueTest {
   }
 
   @Test
-  void longSequencesAreShownWithoutTheirMiddle() {
+  void elidesMiddleOfLongSequences() {
     Value longOne =
         new Value.Sequence(LongStream.range(0, 100).<Value>mapToObj(Value::of).toList());
 

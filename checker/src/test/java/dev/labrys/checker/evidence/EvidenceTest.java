@@ -24,7 +24,7 @@ final class EvidenceTest {
   private long time;
 
   @Test
-  void anOperationKnownToHaveHappenedCanNoLongerBeLeftOut() {
+  void requiresOperationKnownToHaveHappened() {
     lose(1, "write", Value.of(7));
     answer(2, "write", Value.of(8), Value.nil());
     answer(3, "read", Value.nil(), Value.of(8));
@@ -42,7 +42,7 @@ final class EvidenceTest {
   }
 
   @Test
-  void anOperationKnownNeverToHaveHappenedExplainsNothing() {
+  void excludesOperationKnownNotToHaveHappened() {
     lose(1, "write", Value.of(7));
     answer(3, "read", Value.nil(), Value.of(7));
     History recorded = history.build();
@@ -55,7 +55,7 @@ final class EvidenceTest {
   }
 
   @Test
-  void whatTheHistoryItselfProvesIsShown() {
+  void reportsViolationProvenByHistoryAlone() {
     lose(1, "write", Value.of(7));
     answer(3, "read", Value.nil(), Value.of(7));
     answer(3, "write", Value.of(8), Value.nil());
@@ -72,7 +72,7 @@ final class EvidenceTest {
   }
 
   @Test
-  void knownOutcomesAreNotOpenToEvidence() {
+  void evidenceDoesNotOverrideKnownOutcomes() {
     answer(1, "write", Value.of(7), Value.nil());
     Operation known = history.build().operations().get(0);
 
@@ -82,7 +82,7 @@ final class EvidenceTest {
   }
 
   @Test
-  void nothingTakesEffectBeforeItsCall() {
+  void operationCannotTakeEffectBeforeInvocation() {
     answer(1, "write", Value.of(6), Value.nil());
     lose(2, "write", Value.of(7));
     Operation unknown = history.build().operations().get(1);

@@ -33,7 +33,7 @@ final class ConsensusTest {
   }
 
   @Test
-  void hintsChangeNoVerdict() {
+  void hintsDoNotChangeVerdicts() {
     RandomGenerator random = new Seed(1).stream("consensus");
     Set<Status> seen = EnumSet.noneOf(Status.class);
     for (int i = 0; i < 2000; i++) {

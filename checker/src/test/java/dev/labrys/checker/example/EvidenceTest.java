@@ -17,7 +17,7 @@ final class EvidenceTest {
   private final Set<Value> serverLog = Set.of(Value.of(1));
 
   @Test
-  void theLogOfTheServerSettlesWhatTheClientDoesNotKnow() {
+  void serverLogResolvesUnknownOutcome() {
     Recorder recorder = Recorder.inMemory(() -> 0);
     recorder.invoke(0, "add", Value.nil(), Value.of(5));
     recorder.unknown(0);

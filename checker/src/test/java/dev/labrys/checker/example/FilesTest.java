@@ -25,7 +25,7 @@ final class FilesTest {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void whatWasRecordedIsReadBack() throws IOException {
+  void readsRecordedHistory() throws IOException {
     Path file = folder.resolve("run.jsonl");
     long start = System.nanoTime();
     try (Recorder recorder = Recorder.toFile(file, () -> System.nanoTime() - start)) {
@@ -45,7 +45,7 @@ final class FilesTest {
   }
 
   @Test
-  void everyVerdictIsACase() {
+  void switchesOverEveryVerdict() {
     History history = new History(List.of());
 
     SearchBudget budget = SearchBudget.standard().withTimeout(Duration.ofSeconds(10));

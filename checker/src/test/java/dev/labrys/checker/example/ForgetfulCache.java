@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// A cache may forget what it holds at any time, but never answers anything older.
+/// A cache that may evict its value at any time, but never returns an older one.
 record ForgetfulCache() implements Model<Value> {
   @Override
   public String name() {

@@ -12,7 +12,7 @@ final class ForgetfulCacheTest {
   private final Recorder recorder = Recorder.inMemory(() -> 0);
 
   @Test
-  void whatWasPutMayBeForgotten() {
+  void allowsEviction() {
     call("put", Value.of(1), Value.nil());
     call("get", Value.nil(), Value.of(1));
     call("get", Value.nil(), Value.nil());
@@ -21,7 +21,7 @@ final class ForgetfulCacheTest {
   }
 
   @Test
-  void whatWasForgottenDoesNotReturn() {
+  void rejectsReadOfEvictedValue() {
     call("put", Value.of(1), Value.nil());
     call("get", Value.nil(), Value.nil());
     call("get", Value.nil(), Value.of(1));
@@ -30,7 +30,7 @@ final class ForgetfulCacheTest {
   }
 
   @Test
-  void whatWasOverwrittenDoesNotReturn() {
+  void rejectsReadOfOverwrittenValue() {
     call("put", Value.of(1), Value.nil());
     call("put", Value.of(2), Value.nil());
     call("get", Value.nil(), Value.of(1));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class StreamingTest {
   @Test
-  void aStaleReadIsReportedWhenItReturns() {
+  void reportsStaleReadOnCompletion() {
     Recorder recorder = Recorder.inMemory(() -> 0);
     call(recorder, "write", Value.of(1), Value.nil());
     call(recorder, "write", Value.of(2), Value.nil());

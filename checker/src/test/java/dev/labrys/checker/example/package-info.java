@@ -1,5 +1,5 @@
-/// The Java examples of README.md and docs, as tests. They stand outside the package of the
-/// checker, so they use what a user can use.
+/// The Java examples of README.md and docs, as tests. They are outside the checker's package, so
+/// they can only use its public API.
 @NullMarked
 package dev.labrys.checker.example;
 

@@ -43,7 +43,7 @@ final class BudgetTest {
   private static final SearchBudget ENDLESS = new SearchBudget(Duration.ofDays(1000), 1L << 28, 2);
   private static final History HARD = Adversary.SUBSET_SUM_ODD.make(60, new Seed(1));
 
-  /// The four abstract methods and nothing else, as a newcomer would write it.
+  /// A minimal model that implements only the four abstract methods.
   private record PlainRegister() implements Model<Value> {
     @Override
     public String name() {
@@ -135,7 +135,7 @@ final class BudgetTest {
   /// A model may be slow, and a history long.
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void proceduresStopInTheMiddle(ObjectKind kind) {
+  void proceduresStopWhenCanceled(ObjectKind kind) {
     Model<?> model = Models.named(kind.model());
     Procedure procedure = Procedure.of(model.shape(), model);
     History history =
@@ -147,7 +147,7 @@ final class BudgetTest {
   }
 
   @Test
-  void namesTheKeyThatIsUndecided() {
+  void namesUndecidedKey() {
     History easy = Recipe.of(ObjectKind.COUNTER).withOperations(20).make().history();
 
     Verdict.Undecided verdict =
@@ -158,7 +158,7 @@ final class BudgetTest {
   }
 
   @Test
-  void aContradictionTakesPrecedenceOverUndecidedKeys() {
+  void contradictionTakesPrecedenceOverUndecidedKeys() {
     History wrong = Adversary.SUBSET_SUM_ODD.make(2, new Seed(1));
 
     for (int threads = 1; threads <= 2; threads++) {
@@ -169,7 +169,7 @@ final class BudgetTest {
   }
 
   @Test
-  void threadsDoNotChangeWhichContradictionIsReported() {
+  void reportsSameContradictionForAnyThreadCount() {
     History slow = Adversary.SUBSET_SUM_ODD.make(8, new Seed(1));
     History history = onTwoKeys(slow, Adversary.SUBSET_SUM_ODD.make(2, new Seed(1)));
 
@@ -201,7 +201,7 @@ final class BudgetTest {
   }
 
   @Test
-  void anInterruptEndsTheCheckAndIsNotSwallowed() {
+  void stopsOnInterruptAndPreservesFlag() {
     for (int threads = 1; threads <= 2; threads++) {
       Thread.currentThread().interrupt();
       Verdict verdict = counter().within(ENDLESS.withThreads(threads)).check(onTwoKeys(HARD, HARD));
@@ -218,7 +218,7 @@ final class BudgetTest {
   }
 
   @Test
-  void anInterruptFromOutsideEndsALongSearch() throws InterruptedException {
+  void stopsLongSearchOnExternalInterrupt() throws InterruptedException {
     Verdict[] verdicts = new Verdict[1];
     boolean[] wasInterrupted = new boolean[1];
     Thread thread =
@@ -236,7 +236,7 @@ final class BudgetTest {
   }
 
   @Test
-  void moreThreadsThanKeysDoNoHarm() {
+  void toleratesMoreThreadsThanKeys() {
     History history = Recipe.of(ObjectKind.KV).withKeys(3).make().history();
 
     Verdict verdict =
@@ -247,7 +247,7 @@ final class BudgetTest {
   }
 
   @Test
-  void anEmptyHistoryIsValid() {
+  void acceptsEmptyHistory() {
     for (Model<?> model : Models.all()) {
       for (Algorithm algorithm : Algorithm.values()) {
         LinearizabilityChecker checker =
@@ -262,7 +262,7 @@ final class BudgetTest {
 
   @ParameterizedTest
   @EnumSource(Algorithm.class)
-  void operationsThatNeedNotHaveHappenedAreValid(Algorithm algorithm) {
+  void acceptsHistoryOfOptionalOperations(Algorithm algorithm) {
     for (ObjectKind kind : ObjectKind.values()) {
       Model<?> model = Models.named(kind.model());
       LinearizabilityChecker checker =
@@ -278,7 +278,7 @@ final class BudgetTest {
   }
 
   @Test
-  void refusesAFunctionThatTheModelDoesNotKnow() {
+  void rejectsUnknownFunction() {
     History history = Recipe.of(ObjectKind.QUEUE).withOperations(10).make().history();
 
     assertThatThrownBy(() -> register().check(history))
@@ -292,7 +292,7 @@ final class BudgetTest {
 
   @ParameterizedTest
   @EnumSource(Algorithm.class)
-  void refusesAMalformedArgumentInTheMiddle(Algorithm algorithm) {
+  void rejectsMalformedArgumentMidHistory(Algorithm algorithm) {
     HistoryBuilder builder = new HistoryBuilder();
     for (int i = 0; i < 50; i++) {
       call(builder, i, "add", i == 25 ? Value.of("much") : Value.of(1), Value.nil());
@@ -312,7 +312,7 @@ final class BudgetTest {
   }
 
   @Test
-  void copesWithAHundredThousandProcesses() {
+  void handlesHundredThousandProcesses() {
     HistoryBuilder builder = new HistoryBuilder();
     for (int i = 0; i < 50_000; i++) {
       call(builder, 2 * i, "write", Value.of(i), Value.nil());
@@ -331,7 +331,7 @@ final class BudgetTest {
   @EnumSource(
       value = Algorithm.class,
       names = {"AUTO", "GENERIC", "DEPTH_FIRST", "FRONTIER"})
-  void copesWithHundredsOfOpenOperations(Algorithm algorithm) {
+  void handlesHundredsOfPendingOperations(Algorithm algorithm) {
     LinearizabilityChecker checker =
         register().within(BUDGET.withMemoryBytes(1 << 26)).using(algorithm);
 
@@ -339,8 +339,8 @@ final class BudgetTest {
     assertThat(checker.decide(openWritesAndReads(150, 151))).isEqualTo(Status.INVALID);
   }
 
-  /// Writes of one value that are open all the time, and reads that see it and another by turns:
-  /// each of the former needs a write of its own.
+  /// Returns pending writes of one value, and reads that alternate between it and another value.
+  /// Each read of the first value needs its own write.
   private static History openWritesAndReads(int writes, int turns) {
     HistoryBuilder builder = new HistoryBuilder();
     for (int i = 1; i <= writes; i++) {
@@ -357,7 +357,7 @@ final class BudgetTest {
   }
 
   @Test
-  void aModelOfFourMethodsIsEnough() {
+  void supportsMinimalModel() {
     LinearizabilityChecker checker =
         LinearizabilityChecker.of(new PlainRegister()).within(BUDGET.withMemoryBytes(1 << 24));
     History valid = Recipe.of(ObjectKind.REGISTER).withOperations(500).make().history();
@@ -368,7 +368,7 @@ final class BudgetTest {
     assertThat(checker.name()).isEqualTo("linearizable plain register");
   }
 
-  /// An object that may forget writes allows all that one allows that never does.
+  /// A lossy register allows every history that a register allows.
   @Test
   void decidesNondeterministicModels() {
     LinearizabilityChecker lossy =

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Partitions of which only the intervals matter.
+/// Builds partitions for tests in which only the intervals matter.
 public final class Intervals {
   private Intervals() {}
 
-  /// An operation from `call` to `end`, as `process` asks it.
+  /// Returns an operation of `process` that spans `call` to `end`.
   public static Operation operation(int process, String function, Value input, int call, int end) {
     boolean isOver = end != Operation.NEVER;
     return new Operation(
@@ -28,7 +28,7 @@ public final class Intervals {
         end);
   }
 
-  /// Writes of different values; each pair of bounds is a call and a return.
+  /// Returns writes of distinct values; each pair of bounds is a call and a return.
   public static Partition writes(int... bounds) {
     List<Operation> operations = new ArrayList<>();
     for (int i = 0; i < bounds.length; i += 2) {
@@ -37,7 +37,7 @@ public final class Intervals {
     return Partition.of(Value.nil(), operations, Models.register());
   }
 
-  /// Writes of different values with random intervals, in order of call.
+  /// Returns writes of distinct values with random intervals, in call order.
   public static Partition random(RandomGenerator random, int size) {
     int[] bounds = new int[2 * size];
     for (int i = 0; i < size; i++) {

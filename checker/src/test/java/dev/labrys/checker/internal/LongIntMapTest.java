@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 
 final class LongIntMapTest {
   @Test
-  void isAMap() {
+  void behavesLikeMap() {
     Property.forAll(
         60,
         (random, size) -> {
           LongIntMap map = new LongIntMap();
           Map<Long, Integer> naive = new HashMap<>();
           for (int i = 0; i < 20 * size; i++) {
-            // Keys as searches make them: two numbers in one.
+            // Like the keys of the search, these pack two ints.
             long key = ((long) random.nextInt(size) << 32) | random.nextInt(2 * size);
             if (random.nextBoolean()) {
               int value = random.nextInt();

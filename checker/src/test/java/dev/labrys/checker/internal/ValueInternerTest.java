@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class ValueInternerTest {
   @Test
-  void numbersValuesInTheOrderInWhichTheyAreSeen() {
+  void numbersValuesInFirstSeenOrder() {
     Property.forAll(
         60,
         (random, size) -> {

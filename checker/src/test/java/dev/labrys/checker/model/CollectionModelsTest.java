@@ -6,7 +6,7 @@ import static dev.labrys.checker.Steps.allows;
 import static dev.labrys.checker.Steps.answered;
 import static dev.labrys.checker.Steps.call;
 import static dev.labrys.checker.Steps.list;
-import static dev.labrys.checker.Steps.threes;
+import static dev.labrys.checker.Steps.microOperations;
 import static dev.labrys.checker.Steps.unanswered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -22,7 +22,7 @@ final class CollectionModelsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"append", "kv-append"})
-  void listKeepsTheOrderOfAppends(String model) {
+  void listPreservesAppendOrder(String model) {
     Call one = call("append", 1);
     Call two = unanswered("append", 2);
 
@@ -35,7 +35,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void listThatContradictsAReadNeverAgreesAgain() {
+  void listRulesOutReadsThatDoNotExtendIt() {
     Model<PersistentList> model = new AppendList("append");
     PersistentList state = PersistentList.EMPTY.with(Steps.value(1));
 
@@ -47,7 +47,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void logNumbersItsRecords() {
+  void logAssignsOffsets() {
     Call a = answered("append", "a", 0);
     Call b = answered("append", "b", list(1, "b"));
 
@@ -61,7 +61,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void logNeverGivesAnOffsetTwice() {
+  void logRejectsDuplicateOffsets() {
     Log model = new Log();
     ValueMap<dev.labrys.history.Value> state =
         model.step(model.initial(), call("append", "a")).getFirst();
@@ -85,7 +85,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void unansweredDequeueTakesTheHeadIfThereIsOne() {
+  void unknownDequeueRemovesHeadIfPresent() {
     assertThat(after("queue", call("enqueue", 1), call("enqueue", 2), unanswered("dequeue")))
         .containsExactly("[2]");
     assertThat(after("queue", unanswered("dequeue"))).containsExactly("[]");
@@ -128,7 +128,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void setIsReadAsAWhole() {
+  void setReadReturnsAllElements() {
     Call one = call("add", 1);
     Call two = call("add", 2);
 
@@ -167,33 +167,37 @@ final class CollectionModelsTest {
 
   @Test
   void listAppendTransactionsAreAtomic() {
-    Call append = call("txn", threes("append", "x", 1, "append", "y", 2));
+    Call append = call("txn", microOperations("append", "x", 1, "append", "y", 2));
 
     assertThat(allows("list-append", append, readLists(list(1), list(2)))).isTrue();
     assertThat(allows("list-append", append, readLists(list(1), list()))).isFalse();
     assertThat(allows("list-append", append, readLists(list(1), NIL))).isFalse();
     assertThat(allows("list-append", readLists(NIL, list()))).isTrue();
-    assertThat(allows("list-append", unanswered("txn", threes(":append", "x", 1)))).isTrue();
+    assertThat(allows("list-append", unanswered("txn", microOperations(":append", "x", 1))))
+        .isTrue();
     assertThat(after("list-append", append)).containsExactly("{\"x\"=[1], \"y\"=[2]}");
   }
 
   @Test
   void listAppendReadsItsOwnAppends() {
-    Object asked = threes(":r", "x", NIL, ":append", "x", 2, ":r", "x", NIL);
-    Object seen = threes(":r", "x", list(1), ":append", "x", 2, ":r", "x", list(1, 2));
-    Object missed = threes(":r", "x", list(1), ":append", "x", 2, ":r", "x", list(1));
-    Call one = call("txn", threes("append", "x", 1));
+    Object asked = microOperations(":r", "x", NIL, ":append", "x", 2, ":r", "x", NIL);
+    Object seen = microOperations(":r", "x", list(1), ":append", "x", 2, ":r", "x", list(1, 2));
+    Object missed = microOperations(":r", "x", list(1), ":append", "x", 2, ":r", "x", list(1));
+    Call one = call("txn", microOperations("append", "x", 1));
 
     assertThat(allows("list-append", one, answered("txn", asked, seen))).isTrue();
     assertThat(allows("list-append", one, answered("txn", asked, missed))).isFalse();
   }
 
   private static Call readLists(Object x, Object y) {
-    return answered("txn", threes("r", "x", NIL, "r", "y", NIL), threes("r", "x", x, "r", "y", y));
+    return answered(
+        "txn",
+        microOperations("r", "x", NIL, "r", "y", NIL),
+        microOperations("r", "x", x, "r", "y", y));
   }
 
   @Test
-  void mutexIsHeldByOneAtATime() {
+  void mutexIsExclusive() {
     Call acquire = call("acquire");
     Call release = unanswered("release");
 
@@ -228,7 +232,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void fencedMutexGivesGrowingTokens() {
+  void fencedMutexIssuesIncreasingTokens() {
     Call bobReleases = call("release", "bob");
 
     assertThat(allows("fenced-mutex", bob(3), bobReleases, bob(4))).isTrue();
@@ -241,7 +245,7 @@ final class CollectionModelsTest {
   }
 
   @Test
-  void aLostFencingTokenLiesBetweenItsNeighbours() {
+  void lostFencingTokenLiesBetweenNeighbors() {
     Call lost = unanswered("acquire", "ann");
     Call annReleases = call("release", "ann");
     Call bobReleases = call("release", "bob");

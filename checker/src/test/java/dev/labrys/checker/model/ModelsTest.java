@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ModelsTest {
 
   @Test
-  void everyModelIsKnownByItsName() {
+  void findsEveryModelByName() {
     for (Model<?> model : Models.all()) {
       assertThat(Models.named(model.name())).isSameAs(model);
     }
@@ -61,7 +61,7 @@ final class ModelsTest {
   }
 
   @Test
-  void aFunctionIsShownWithItsArgumentAndAnswer() {
+  void describesArgumentAndResultOfFunction() {
     ModelDescription.Function cas = new ModelDescription.Function("cas", "[old new]", "a truth");
     ModelDescription.Function delete = new ModelDescription.Function("delete", "", "");
 

@@ -64,7 +64,7 @@ final class PersistentStateTest {
   }
 
   @Test
-  void anEmptyListHasNoLastElement() {
+  void emptyListHasNoLastElement() {
     assertThatThrownBy(PersistentList.EMPTY::last)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("the list is empty");
@@ -190,7 +190,7 @@ final class PersistentStateTest {
   }
 
   @Test
-  void valueMapIsShownInOrder() {
+  void valueMapPrintsInOrder() {
     ValueMap<Integer> map =
         ValueMap.<Integer>empty()
             .with(Value.of("b"), 1)

@@ -49,7 +49,7 @@ final class CoverTreeTest {
   }
 
   @Test
-  void anEmptyTreeHasNoPositions() {
+  void emptyTreeHasNoPositions() {
     CoverTree tree = new CoverTree(0);
 
     assertThat(tree.firstCovered(0)).isZero();

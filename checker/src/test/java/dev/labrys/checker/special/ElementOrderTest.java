@@ -61,7 +61,7 @@ final class ElementOrderTest {
   }
 
   @Test
-  void ordersIfAndOnlyIfThereIsAnOrder() {
+  void findsOrderExactlyIfOneExists() {
     Property.forAll(
         1000,
         (random, size) -> {

@@ -56,7 +56,7 @@ final class OccupancyTest {
   }
 
   @Test
-  void anElementThatIsNeverRemovedStays() {
+  void unremovedElementRemainsPresent() {
     Occupancy occupancy = of(List.of(new Stay(1, 2, Operation.NEVER, Operation.NEVER)));
 
     assertThat(occupancy.firstFreeAfter(Placement.at(5)))

@@ -87,9 +87,9 @@ final class PrecedenceGraphTest {
             Answer.Linearizable.class, found -> assertThat(found.order()).containsExactly(1));
   }
 
-  /// All orders are tried where there are few operations.
+  /// Compares the result with an exhaustive search on small inputs.
   @Test
-  void findsAnOrderIfAndOnlyIfThereIsOne() {
+  void findsOrderExactlyIfOneExists() {
     Property.forAll(
         1500,
         (random, run) -> {

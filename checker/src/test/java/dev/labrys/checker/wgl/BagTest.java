@@ -12,7 +12,7 @@ final class BagTest {
   private static final int NUMBERS = 4;
 
   @Test
-  void isAListWithoutOrder() {
+  void behavesLikeMultiset() {
     Property.forAll(
         300,
         (random, size) -> {
@@ -39,7 +39,7 @@ final class BagTest {
   }
 
   @Test
-  void isWithinWhatHasAtLeastAsManyOfEach() {
+  void checksMultisetInclusion() {
     Property.forAll(
         2000,
         (random, size) -> {
@@ -57,7 +57,7 @@ final class BagTest {
   }
 
   @Test
-  void isNeverChanged() {
+  void isImmutable() {
     int[] bag = {1, 3};
 
     Bag.with(bag, 2);

@@ -45,7 +45,7 @@ final class ConfigurationTableTest {
   }
 
   @Test
-  void keepsWhatIsNotDominated() {
+  void keepsUndominatedEntries() {
     Property.forAll(
         40,
         (random, size) -> {
@@ -77,7 +77,7 @@ final class ConfigurationTableTest {
   }
 
   @Test
-  void forgetsUsesThatANewOneDominates() {
+  void evictsDominatedUses() {
     ConfigurationTable table = new ConfigurationTable(1, true);
     long[] key = {7};
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class ClientsTest {
   @Test
-  void eachCallIsRecordedWithItsResult() {
+  void recordsEachCallWithResult() {
     History history =
         Clients.record(
             3,
@@ -30,7 +30,7 @@ final class ClientsTest {
 
   /// Each client has its own counter, so no order of the calls explains the results.
   @Test
-  void aBuggyObjectIsDetected() {
+  void detectsBuggyObject() {
     ThreadLocal<long[]> counter = ThreadLocal.withInitial(() -> new long[1]);
 
     assertThatThrownBy(() ->
@@ -49,7 +49,7 @@ final class ClientsTest {
   }
 
   @Test
-  void aFailureOfTheObjectEndsTheTest() {
+  void propagatesFailureOfObject() {
     assertThatThrownBy(() ->
             Clients.record(
                 2,

@@ -31,7 +31,7 @@ final class LinearizabilityTest {
   }
 
   @Test
-  void theMessageIsTheExplanation() {
+  void failureMessageContainsExplanation() {
     assertLinearizable(answering(64), Models.register());
 
     assertThatThrownBy(() -> assertLinearizable(answering(40), Models.register()))
@@ -42,21 +42,21 @@ final class LinearizabilityTest {
           Matcher page = Pattern.compile("file:\\S+").matcher(failure.getMessage());
           assertThat(page.find()).isTrue();
           assertThat(Path.of(URI.create(page.group())))
-              .hasFileName("LinearizabilityTest.theMessageIsTheExplanation.html")
+              .hasFileName("LinearizabilityTest.failureMessageContainsExplanation.html")
               .content()
               .contains("<title>invalid: ");
         });
   }
 
   @Test
-  void itFitsAssertJ() {
+  void worksWithAssertJ() {
     assertThat(answering(64)).satisfies(linearizable(Models.register()));
     assertThatThrownBy(() -> assertThat(answering(40)).satisfies(linearizable(Models.register())))
         .hasMessageContaining("read -> 40");
   }
 
   @Test
-  void anEmptyHistoryFails() {
+  void failsOnEmptyHistory() {
     History empty = Recorder.inMemory(System::nanoTime).history();
 
     assertThatThrownBy(() -> assertLinearizable(empty, Models.register()))
@@ -64,7 +64,7 @@ final class LinearizabilityTest {
   }
 
   @Test
-  void anUndecidedHistoryFails() {
+  void failsOnUndecidedHistory() {
     LinearizabilityChecker hasty =
         LinearizabilityChecker.of(Models.register())
             .within(SearchBudget.standard().withTimeout(Duration.ofNanos(1)));

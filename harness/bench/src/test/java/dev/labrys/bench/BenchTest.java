@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Each command measures what it says, and keeps it.
+/// Tests that each benchmark command measures and stores its results.
 @Timeout(120)
 final class BenchTest {
   private final StringWriter out = new StringWriter();
@@ -21,7 +21,7 @@ final class BenchTest {
 
   @TempDir private Path folder;
 
-  /// The figures that a command keeps, a line of JSON each.
+  /// Runs a command and returns its stored results, one JSON line each.
   private List<String> bench(String line) throws IOException {
     Path results = folder.resolve("results.jsonl");
     String[] arguments = (line + " --results " + results).split(" ", -1);
@@ -33,7 +33,7 @@ final class BenchTest {
   }
 
   @Test
-  void verdictsAreTimedByLength() throws IOException {
+  void timesVerdictsByHistoryLength() throws IOException {
     List<String> figures =
         bench("checker register --operations 100,1000 --clients 3 --unknown 0.01 --rounds 1");
 
@@ -45,14 +45,14 @@ final class BenchTest {
   }
 
   @Test
-  void theStreamingCheckerHasARate() throws IOException {
+  void measuresStreamingRate() throws IOException {
     assertThat(bench("checker --streaming --operations 1000 --clients 3 --rounds 1"))
         .hasSize(1)
         .allMatch(line -> line.contains("\"unit\":\"operations/s\""));
   }
 
   @Test
-  void aRunTellsWhatClientsGetAndWhatTheRunnerTakes() throws IOException {
+  void measuresClientThroughputAndRunnerOverhead() throws IOException {
     assertThat(bench("load --deploy SIMULATION --nodes 3 --clients 2 --rate 50 --time 5"))
         .anyMatch(line -> line.contains("write, p99"))
         .anyMatch(line -> line.contains("throughput"))
@@ -60,7 +60,7 @@ final class BenchTest {
   }
 
   @Test
-  void theSlopeOfAPowerIsItsExponent() {
+  void fitsExponentOfPowerLaw() {
     List<double[]> points =
         List.of(logarithms(1, 5), logarithms(2, 20), logarithms(4, 80), logarithms(16, 1280));
 

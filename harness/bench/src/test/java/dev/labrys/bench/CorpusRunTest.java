@@ -38,15 +38,15 @@ final class CorpusRunTest {
 
   @TempDir private Path folder;
 
-  private record Ended(int exitCode, String out, String err) {}
+  private record Result(int exitCode, String out, String err) {}
 
   @Test
-  void rightVerdictsAreSuccess() throws IOException {
+  void succeedsIfAllVerdictsMatch() throws IOException {
     Files.writeString(folder.resolve("good.edn"), GOOD);
     Files.writeString(Files.createDirectory(folder.resolve("below")).resolve("bad.edn"), BAD);
     table("good.edn\t-\tregister\tvalid\nbad.edn\t-\tregister\tinvalid\n");
 
-    Ended ended = corpus(folder.toString());
+    Result ended = corpus(folder.toString());
 
     assertThat(ended.err()).isEmpty();
     assertThat(ended.exitCode()).isZero();
@@ -58,11 +58,11 @@ final class CorpusRunTest {
   }
 
   @Test
-  void aWrongVerdictIsShownAndCounts() throws IOException {
+  void reportsWrongVerdict() throws IOException {
     Files.writeString(folder.resolve("bad.edn"), BAD);
     table("bad.edn\t-\tregister\tvalid\n");
 
-    Ended ended = corpus(folder.toString());
+    Result ended = corpus(folder.toString());
 
     assertThat(ended.exitCode()).isEqualTo(1);
     assertThat(ended.out())
@@ -71,11 +71,11 @@ final class CorpusRunTest {
   }
 
   @Test
-  void archivesAreLookedInto() throws IOException {
+  void readsArchives() throws IOException {
     Files.write(folder.resolve("logs.tar.gz"), archive("logs/etcd_000.log", LOG));
     table("etcd_000.log\tlogs.tar.gz:logs/etcd_000.log\tetcd-cas-register\tvalid\n");
 
-    Ended ended = corpus(folder.toString());
+    Result ended = corpus(folder.toString());
 
     assertThat(ended.exitCode()).isZero();
     assertThat(ended.out())
@@ -92,11 +92,11 @@ final class CorpusRunTest {
           good.edn~-~register~perhaps  | expected 'valid' or 'invalid', not 'perhaps'
           good.edn                     | expected.tsv:2: missing column 'model'
           """)
-  void aTableThatMakesNoSenseIsRefused(String row, String message) throws IOException {
+  void rejectsMalformedTable(String row, String message) throws IOException {
     Files.writeString(folder.resolve("good.edn"), GOOD);
     table(row.replace(" ", "").replace('~', '\t') + "\n");
 
-    Ended ended = corpus(folder.toString());
+    Result ended = corpus(folder.toString());
 
     assertThat(ended.exitCode()).isEqualTo(64);
     assertThat(ended.err()).contains(message).doesNotContain("\tat ");
@@ -108,18 +108,18 @@ final class CorpusRunTest {
     "--timeout x, --timeout",
     "--colour, --colour"
   })
-  void anOptionThatMakesNoSenseIsRefused(String options, String message) throws IOException {
+  void rejectsInvalidOption(String options, String message) throws IOException {
     Files.writeString(folder.resolve("good.edn"), GOOD);
     table("good.edn\t-\tregister\tvalid\n");
 
-    Ended ended = run(Stream.of((folder + " " + options).split(" ", -1)));
+    Result ended = run(Stream.of((folder + " " + options).split(" ", -1)));
 
     assertThat(ended.exitCode()).isEqualTo(64);
     assertThat(ended.err()).contains(message).doesNotContain("\tat ");
   }
 
   @Test
-  void missingThingsAreNamed() {
+  void reportsMissingInputs() {
     assertThat(corpus(folder.resolve("nowhere").toString()).err()).contains("no such directory");
     assertThat(corpus(folder.toString()).err()).contains("no such file: ");
     assertThat(run(Stream.of()).err()).contains("FOLDER");
@@ -129,7 +129,7 @@ final class CorpusRunTest {
     Files.writeString(folder.resolve("expected.tsv"), COLUMNS + rows);
   }
 
-  /// Of one file, as tar writes it.
+  /// Returns a tar archive that contains one file.
   private static byte[] archive(String name, String text) throws IOException {
     byte[] content = text.getBytes(StandardCharsets.UTF_8);
     byte[] header = new byte[512];
@@ -151,11 +151,11 @@ final class CorpusRunTest {
     System.arraycopy(bytes, 0, header, start, bytes.length);
   }
 
-  private Ended corpus(String... arguments) {
+  private Result corpus(String... arguments) {
     return run(Stream.concat(Stream.of("--warmups", "0"), Stream.of(arguments)));
   }
 
-  private Ended run(Stream<String> arguments) {
+  private Result run(Stream<String> arguments) {
     String results = folder.resolve("results.jsonl").toString();
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -165,6 +165,6 @@ final class CorpusRunTest {
             new PrintWriter(err),
             Stream.concat(Stream.of("corpus", "--results", results), arguments)
                 .toArray(String[]::new));
-    return new Ended(exitCode, out.toString(), err.toString());
+    return new Result(exitCode, out.toString(), err.toString());
   }
 }

@@ -15,18 +15,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The archive works on a machine with nothing but a shell and the C library. Such a machine is a
-/// root folder of its own.
+/// Tests the archive in a root directory that has only a shell and the C library.
 final class ArchiveTest {
   private static final Pattern LIBRARY = Pattern.compile("/\\S+");
 
   @TempDir private Path root;
 
   @Test
-  void aRunNeedsNothingButTheArchive() throws Exception {
+  void runsWithOnlyTheArchive() throws Exception {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root can change the root");
     String archive = System.getProperty("labrys.archive", "");
-    say(List.of("tar", "-xzf", archive, "-C", root.toString()));
+    output(List.of("tar", "-xzf", archive, "-C", root.toString()));
     Path home;
     try (Stream<Path> unpacked = Files.list(root)) {
       home = unpacked.findFirst().orElseThrow();
@@ -49,14 +48,14 @@ final class ArchiveTest {
     assertThat(run).contains("VALID  ", "/bin/labrys replay ");
   }
 
-  /// Copies programs with the libraries that they need.
+  /// Copies programs and their shared libraries.
   private void install(List<String> programs) throws Exception {
     for (String program : programs) {
       List<String> files = new ArrayList<>();
       if (!Path.of(program).startsWith(root)) {
         files.add(program);
       }
-      Matcher library = LIBRARY.matcher(say(List.of("ldd", program)));
+      Matcher library = LIBRARY.matcher(output(List.of("ldd", program)));
       while (library.find()) {
         if (!Path.of(library.group()).startsWith(root)) {
           files.add(library.group());
@@ -76,11 +75,11 @@ final class ArchiveTest {
     String mounted =
         "mount --rbind /proc \"$0/proc\" && mount --rbind /dev \"$0/dev\""
             + " && exec chroot \"$0\" /bin/sh -c \"$1\"";
-    return say(List.of("unshare", "--mount", "sh", "-c", mounted, root.toString(), command));
+    return output(List.of("unshare", "--mount", "sh", "-c", mounted, root.toString(), command));
   }
 
-  /// Runs a command, and returns what it says.
-  private static String say(List<String> command) throws IOException, InterruptedException {
+  /// Runs a command and returns its output.
+  private static String output(List<String> command) throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
     builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");

@@ -44,14 +44,14 @@ final class AccessibilityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
-  void runs(String scheme) throws IOException {
+  void runPagesAreAccessible(String scheme) throws IOException {
     check(scheme, out -> RunPage.write(RunReports.withStory("text"), out));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
-  void verdicts(String scheme) throws IOException {
-    check(scheme, out -> VerdictPage.write(Judgements.staleRead(), out));
+  void verdictPagesAreAccessible(String scheme) throws IOException {
+    check(scheme, out -> VerdictPage.write(CheckResults.staleRead(), out));
   }
 
   private static void check(String scheme, PageDriver.Page page) throws IOException {

@@ -126,7 +126,7 @@ final class Browser implements AutoCloseable {
     evaluate(polled.replace("CONDITION", condition));
   }
 
-  /// A real key press, through the browser's own input handling.
+  /// Sends a key press through the browser's input handling.
   void press(String key) {
     press(key, 0);
   }

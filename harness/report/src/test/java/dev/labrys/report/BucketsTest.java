@@ -22,12 +22,12 @@ final class BucketsTest {
     "86400000000000, 500000000000, 173",
     "9000000000000000000, 50000000000000000, 181"
   })
-  void areOfARoundLengthAndNotTooMany(long end, long nanos, int count) {
+  void usesRoundWidthAndBoundedCount(long end, long nanos, int count) {
     assertThat(Buckets.of(new RunClock(end))).isEqualTo(new Buckets(nanos, count));
   }
 
   @Test
-  void countOperationsWhereTheyEnd() {
+  void countsOperationsByCompletionTime() {
     Buckets buckets = new Buckets(SECOND, 4);
     List<Operation> operations =
         List.of(
@@ -41,7 +41,7 @@ final class BucketsTest {
   }
 
   @Test
-  void takePercentilesWhereOperationsBegin() {
+  void computesPercentilesByInvocationTime() {
     Buckets buckets = new Buckets(SECOND, 3);
     List<Operation> operations =
         List.of(

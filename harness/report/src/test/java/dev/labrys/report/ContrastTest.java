@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 final class ContrastTest {
 
   @Test
-  void paintsEveryTextWithEnoughContrastInBothModes() throws IOException {
-    Map<String, List<String>> colours = colours();
+  void allTextHasSufficientContrastInBothModes() throws IOException {
+    Map<String, List<String>> colors = colors();
     List<String> pairs =
         List.of(
             "ink/page",
@@ -56,8 +56,8 @@ final class ContrastTest {
 
     for (String pair : pairs) {
       int slash = pair.indexOf('/');
-      List<String> text = named(colours, pair.substring(0, slash));
-      List<String> ground = named(colours, pair.substring(slash + 1));
+      List<String> text = named(colors, pair.substring(0, slash));
+      List<String> ground = named(colors, pair.substring(slash + 1));
       for (int mode = 0; mode < 2; mode++) {
         assertThat(contrast(text.get(mode), ground.get(mode)))
             .as("%s in %s mode", pair, mode == 0 ? "light" : "dark")
@@ -66,20 +66,20 @@ final class ContrastTest {
     }
   }
 
-  private static Map<String, List<String>> colours() throws IOException {
+  private static Map<String, List<String>> colors() throws IOException {
     String style = HtmlFile.resource("page.css") + HtmlFile.resource("run.css");
-    Map<String, List<String>> colours = new HashMap<>();
+    Map<String, List<String>> colors = new HashMap<>();
     Matcher matcher =
         Pattern.compile("--([a-z0-9-]+): light-dark\\((#\\w+), (#\\w+)\\)").matcher(style);
     while (matcher.find()) {
-      colours.put(matcher.group(1), List.of(matcher.group(2), matcher.group(3)));
+      colors.put(matcher.group(1), List.of(matcher.group(2), matcher.group(3)));
     }
-    return colours;
+    return colors;
   }
 
-  private static List<String> named(Map<String, List<String>> colours, String name) {
-    assertThat(colours).containsKey(name);
-    return colours.getOrDefault(name, List.of());
+  private static List<String> named(Map<String, List<String>> colors, String name) {
+    assertThat(colors).containsKey(name);
+    return colors.getOrDefault(name, List.of());
   }
 
   /// WCAG 2.2, "contrast ratio".

@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Expected texts, kept as files beside the tests. `-Dgolden.rewrite=true` writes what was printed;
-/// read the diff and commit only what you understand.
+/// Compares output with golden files. `-Dgolden.rewrite=true` updates them; review the diff before
+/// committing.
 final class Golden {
   private static final Path FOLDER = Path.of("src/test/resources/dev/labrys/report");
 

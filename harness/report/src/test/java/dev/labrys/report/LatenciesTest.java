@@ -30,7 +30,7 @@ final class LatenciesTest {
   }
 
   @Test
-  void keepsFunctionsApartAndInOrder() {
+  void groupsByFunctionInOrder() {
     History history =
         new History(
             List.of(
@@ -47,20 +47,21 @@ final class LatenciesTest {
             new Latencies.FunctionStats("write", 1, 0, 0, 40, 40, 40, 40, 40));
   }
 
-  /// One client, a request each microsecond, and none for 100 microseconds after the 100th.
-  private static History withPause(long nanosOfTheLastBefore) {
+  /// Returns a history of one client that sends a request every microsecond, and pauses for 100
+  /// microseconds after the 100th.
+  private static History withPause(long lastLatencyNanos) {
     List<Operation> operations = new ArrayList<>();
     for (int i = 0; i < 900; i++) {
       long call = 1_000L * (i < 100 ? i : i + 99);
       operations.add(
           RunReports.operation(
-              i, "write", Outcome.ok(Value.nil()), call, i == 99 ? nanosOfTheLastBefore : 10));
+              i, "write", Outcome.ok(Value.nil()), call, i == 99 ? lastLatencyNanos : 10));
     }
     return new History(operations);
   }
 
   @Test
-  void requestsThatWereDueDuringAStallCount() {
+  void correctsForCoordinatedOmission() {
     History history = withPause(100_000);
 
     assertThat(Latencies.of(history, 0).functions().getFirst().p99Nanos()).isEqualTo(10);
@@ -70,12 +71,12 @@ final class LatenciesTest {
   }
 
   @Test
-  void aPauseOfIdleClientsIsNoLatency() {
+  void doesNotCountIdleTimeAsLatency() {
     assertThat(Latencies.of(withPause(10), 1e6).functions().getFirst().maxNanos()).isEqualTo(10);
   }
 
   @Test
-  void nothingIsOmittedWhileAClientIsFree() {
+  void omitsNothingWhileClientIsIdle() {
     Outcome ok = Outcome.ok(Value.nil());
     History history =
         new History(
@@ -89,7 +90,7 @@ final class LatenciesTest {
   }
 
   @Test
-  void anEmptyHistoryHasNoLatencies() {
+  void emptyHistoryHasNoLatencies() {
     assertThat(Latencies.of(new History(List.of()), 100).functions()).isEmpty();
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class LogExcerptTest {
 
   @Test
-  void keepsAllThatFit() {
+  void keepsAllLinesWithinLimit() {
     List<LogLine> log = log(100);
 
     assertThat(LogExcerpt.of(log, new LogExcerpt.Budget(100, 10_000)))
@@ -19,7 +19,7 @@ final class LogExcerptTest {
   }
 
   @Test
-  void leavesOutTheLeastImportantFirstAndKeepsBothEnds() {
+  void dropsLowestLevelsFirstAndKeepsBothEnds() {
     List<LogLine> log = log(100);
 
     LogExcerpt excerpt = LogExcerpt.of(log, new LogExcerpt.Budget(24, 10_000));
@@ -36,7 +36,7 @@ final class LogExcerptTest {
   }
 
   @Test
-  void boundsTheCharacters() {
+  void limitsCharacterCount() {
     List<LogLine> log = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
       log.add(new LogLine(i, Level.INFO, "x".repeat(1_000_000)));

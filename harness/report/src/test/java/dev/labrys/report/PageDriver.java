@@ -64,15 +64,15 @@ final class PageDriver implements AutoCloseable {
     return read("document.activeElement.id");
   }
 
-  /// What a canvas shows once pending frames are painted.
+  /// Returns the image of a canvas once pending frames are painted.
   String picture(String canvas) {
     return read(
         "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() =>"
             + " done(document.getElementById('ID').toDataURL()))))".replace("ID", canvas));
   }
 
-  /// Whether a canvas shows many colours, as it does when something is drawn on it.
-  boolean seesInk(String canvas) {
+  /// Returns whether a canvas has many colors, which indicates that something was drawn.
+  boolean hasDrawing(String canvas) {
     picture(canvas);
     return read("(() => { const c = document.getElementById('ID');".replace("ID", canvas)
             + " const d = c.getContext('2d').getImageData(0, 0, c.width, c.height).data;"
@@ -84,7 +84,7 @@ final class PageDriver implements AutoCloseable {
 
   /// Asserts that there were no exceptions, no console messages, and no requests except for the
   /// page.
-  void assertUntroubled() {
+  void assertNoErrors() {
     assertThat(browser.errors()).isEmpty();
     assertThat(browser.requests())
         .allMatch(url -> url.startsWith("file:") && url.endsWith(".html"));

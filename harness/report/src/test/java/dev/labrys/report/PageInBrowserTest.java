@@ -37,19 +37,19 @@ final class PageInBrowserTest {
 
   @Test
   void showsTheCounterexampleFirst() throws IOException {
-    visit(Judgements.staleRead());
+    visit(CheckResults.staleRead());
 
     assertThat(driver.text("h1")).contains("Invalid");
     assertThat(driver.attribute("#view-minimal", "aria-pressed")).isEqualTo("true");
     assertThat(driver.text("#details")).contains("read → 12", "culprit", "cannot come next");
     assertThat(driver.text("#steplist")).contains("write 13", "must come next, but cannot");
-    assertThat(driver.seesInk("canvas")).isTrue();
-    driver.assertUntroubled();
+    assertThat(driver.hasDrawing("canvas")).isTrue();
+    driver.assertNoErrors();
   }
 
   @Test
   void canBeNavigatedByKeyboard() throws IOException {
-    visit(Judgements.staleRead());
+    visit(CheckResults.staleRead());
     for (int i = 0; i < 30 && !driver.focused().equals("timeline"); i++) {
       browser.press("Tab");
     }
@@ -68,12 +68,12 @@ final class PageInBrowserTest {
     assertThat(driver.text("#live")).isEqualTo("No more operations of process 2.");
     browser.press("Escape");
     assertThat(driver.text("#details")).contains("navigate with the arrow keys");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void zoomsAndPansByKeyWheelAndDrag() throws IOException {
-    visit(Judgements.valid(400, 5));
+    visit(CheckResults.valid(400, 5));
     focusTimeline();
     String whole = driver.picture("canvas");
 
@@ -95,12 +95,12 @@ final class PageInBrowserTest {
     assertThat(whole).isNotIn(zoomed, panned, wheeled, dragged);
     assertThat(zoomed).isNotEqualTo(panned);
     assertThat(wheeled).isNotEqualTo(dragged);
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void showsATooltipOnHover() throws IOException {
-    visit(Judgements.withUnknown());
+    visit(CheckResults.withUnknown());
     double left = driver.number("document.getElementById('canvas').getBoundingClientRect().left");
     double top = driver.number("document.getElementById('canvas').getBoundingClientRect().top");
 
@@ -108,12 +108,12 @@ final class PageInBrowserTest {
 
     assertThat(driver.text("#tooltip")).contains("write 1", "process 0", "step 1 of 2", "nil → 1");
     assertThat(driver.read("document.getElementById('tooltip').hidden")).isEqualTo("false");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void searchesAndShowsTheWholeHistory() throws IOException {
-    visit(Judgements.staleRead());
+    visit(CheckResults.staleRead());
 
     browser.evaluate("document.getElementById('view-whole').click()");
     browser.evaluate("document.getElementById('search').focus()");
@@ -123,23 +123,23 @@ final class PageInBrowserTest {
 
     assertThat(found).isEqualTo("8 matches");
     assertThat(driver.text("#details h3")).startsWith("write 1");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void linksTheTableToTheTimeline() throws IOException {
-    visit(Judgements.staleRead());
+    visit(CheckResults.staleRead());
 
     browser.evaluate("document.querySelector('#minimal tbody button').click()");
 
     assertThat(driver.text("#details h3")).isEqualTo("write 12");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void followsTheSystemThemeAndTheToggle() throws IOException {
     browser.prefer("prefers-color-scheme", "dark");
-    visit(Judgements.withUnknown());
+    visit(CheckResults.withUnknown());
     String dark = driver.read("getComputedStyle(document.body).backgroundColor");
     browser.evaluate("document.getElementById('theme').click()");
     String light = driver.read("getComputedStyle(document.body).backgroundColor");
@@ -147,12 +147,12 @@ final class PageInBrowserTest {
 
     assertThat(dark).isEqualTo("rgb(14, 16, 22)");
     assertThat(light).isEqualTo("rgb(243, 244, 248)");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void doesNotExecuteUntrustedText() throws IOException {
-    visit(Judgements.hostile(VerdictPageTest.HOSTILE));
+    visit(CheckResults.hostile(VerdictPageTest.HOSTILE));
     focusTimeline();
     browser.press("c");
     browser.evaluate("document.getElementById('view-whole').click()");
@@ -160,25 +160,25 @@ final class PageInBrowserTest {
     assertThat(driver.text("#details h3")).contains("<img src=x onerror=alert(1)>");
     assertThat(driver.read("document.querySelectorAll('img').length")).isEqualTo("0");
     assertThat(driver.read("document.querySelectorAll('script').length")).isEqualTo("2");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void opensALongHistoryThatCameCompressed() throws IOException {
-    visit(Judgements.longStaleRead(10_000, 10));
+  void opensCompressedLongHistory() throws IOException {
+    visit(CheckResults.longStaleRead(10_000, 10));
     browser.evaluate("document.getElementById('view-whole').click()");
     focusTimeline();
 
     browser.press("c");
 
     assertThat(driver.text("#live")).startsWith("Culprit");
-    assertThat(driver.seesInk("canvas")).isTrue();
-    driver.assertUntroubled();
+    assertThat(driver.hasDrawing("canvas")).isTrue();
+    driver.assertNoErrors();
   }
 
   @Test
   void showsOneKeyAtATimeOrAll() throws IOException {
-    visit(Judgements.twoKeys());
+    visit(CheckResults.twoKeys());
     String first = driver.picture("canvas");
 
     browser.evaluate(
@@ -194,20 +194,20 @@ final class PageInBrowserTest {
     assertThat(second).isNotEqualTo(all);
     assertThat(driver.text("#key")).isEqualTo("all keys:a:b");
     assertThat(driver.attribute("#steps", "hidden")).isEqualTo("");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
   void showsVerdictsWithoutACounterexample() throws IOException {
-    visit(Judgements.undecided());
+    visit(CheckResults.undecided());
     assertThat(driver.text("h1")).contains("Unknown");
     assertThat(driver.attribute("#steps", "hidden")).isEqualTo("");
-    assertThat(driver.seesInk("canvas")).isTrue();
+    assertThat(driver.hasDrawing("canvas")).isTrue();
 
-    visit(Judgements.valid(40, 5));
+    visit(CheckResults.valid(40, 5));
     assertThat(driver.text("#steplist li")).contains("1");
     assertThat(driver.text("#stepstitle")).isEqualTo("Linearization");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   private static void visit(CheckResult checkResult) throws IOException {

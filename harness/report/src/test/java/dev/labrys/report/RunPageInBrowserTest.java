@@ -54,8 +54,8 @@ final class RunPageInBrowserTest {
     assertThat(driver.text("#latencytable")).contains("read", "write", "p99");
     assertThat(driver.text("#logcount")).isEqualTo("2,000 lines.");
     assertThat(driver.text("#replay")).startsWith("./labrys run");
-    assertThat(driver.seesInk("boardcanvas")).isTrue();
-    driver.assertUntroubled();
+    assertThat(driver.hasDrawing("boardcanvas")).isTrue();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -68,8 +68,8 @@ final class RunPageInBrowserTest {
     assertThat(driver.text("#boardlive")).contains("no leader seen");
 
     visit(RunReports.withoutFaults(RunReports.valid()));
-    assertThat(driver.seesInk("boardcanvas")).isTrue();
-    driver.assertUntroubled();
+    assertThat(driver.hasDrawing("boardcanvas")).isTrue();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -90,7 +90,7 @@ final class RunPageInBrowserTest {
 
     assertThat(zoomed).isNotEqualTo(whole);
     assertThat(driver.text("#span")).isEmpty();
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -115,7 +115,7 @@ final class RunPageInBrowserTest {
     assertThat(whole).isNotIn(zoomed, panned);
     assertThat(zoomed).isNotEqualTo(panned);
     assertThat(driver.picture("boardcanvas")).isEqualTo(whole);
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -128,7 +128,7 @@ final class RunPageInBrowserTest {
     assertThat(driver.text("#readout"))
         .contains("per second", "n2 is leader in term 4", "n2: down", "n5: paused")
         .contains("fault: kill(majority)", "fault: pause(n5)");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -150,11 +150,11 @@ final class RunPageInBrowserTest {
     assertThat(driver.text("#loglist mark")).isEqualTo("vote");
     "nothing like it".chars().forEach(letter -> browser.press(Character.toString(letter)));
     assertThat(driver.text("#logcount")).isEqualTo("0 of 2,000 lines.");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void goesFromTheChartToTheLogAndBack() throws IOException {
+  void navigatesBetweenChartAndLog() throws IOException {
     visit(RunReports.valid());
     browser.evaluate("document.getElementById('board').scrollIntoView()");
 
@@ -170,7 +170,7 @@ final class RunPageInBrowserTest {
     assertThat(driver.read("document.querySelector('#loglist [aria-selected=true]').textContent"))
         .contains("29.9");
     assertThat(driver.picture("boardcanvas")).isNotEqualTo(before);
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -191,11 +191,11 @@ final class RunPageInBrowserTest {
 
     assertThat(pointed).isNotEqualTo(quiet);
     assertThat(driver.text("#span")).matches("15\\.\\d+ s to 26\\.\\d+ s");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void choosesFunctionsAndOutcomes() throws IOException {
+  void filtersByFunctionAndOutcome() throws IOException {
     visit(RunReports.valid());
     String all = driver.picture("boardcanvas");
 
@@ -207,11 +207,11 @@ final class RunPageInBrowserTest {
     assertThat(driver.text("#function")).isEqualTo("allreadwrite");
     assertThat(all).isNotIn(reads, troubles);
     assertThat(reads).isNotEqualTo(troubles);
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void copiesACommandOrAtLeastSelectsIt() throws IOException {
+  void copiesOrSelectsCommand() throws IOException {
     visit(RunReports.withStory(""));
 
     for (String command : List.of("shrink", "replay", "refault")) {
@@ -233,7 +233,7 @@ final class RunPageInBrowserTest {
     assertThat(driver.read("getComputedStyle(document.body).backgroundColor"))
         .isEqualTo("rgb(14, 16, 22)");
     assertThat(driver.picture("boardcanvas")).isNotEqualTo(light);
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
@@ -250,11 +250,11 @@ final class RunPageInBrowserTest {
     }
     assertThat(driver.read("document.querySelectorAll('img').length")).isEqualTo("0");
     assertThat(driver.read("document.querySelectorAll('script').length")).isEqualTo("3");
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void staysQuickWithAHundredThousandOperationsAndAsManyLines() throws IOException {
+  void staysResponsiveOnLargeRun() throws IOException {
     visit(RunReports.large(100_000, 100_000));
 
     assertThat(driver.text("#logcount")).isEqualTo("100,000 lines.");
@@ -267,8 +267,8 @@ final class RunPageInBrowserTest {
     drag(0.3, 0.31);
     browser.awaitTrue("document.getElementById('span').textContent.length > 0");
     settle();
-    assertThat(driver.seesInk("boardcanvas")).isTrue();
-    driver.assertUntroubled();
+    assertThat(driver.hasDrawing("boardcanvas")).isTrue();
+    driver.assertNoErrors();
   }
 
   private static void visit(RunReport report) throws IOException {

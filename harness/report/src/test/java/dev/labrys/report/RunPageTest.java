@@ -61,7 +61,7 @@ final class RunPageTest {
 
   @ParameterizedTest
   @EnumSource(Status.class)
-  void hasAWordForEveryVerdict(Status status) throws IOException {
+  void labelsEveryVerdict(Status status) throws IOException {
     RunReport some = RunReports.valid();
     RunReport report =
         new RunReport(
@@ -101,7 +101,7 @@ final class RunPageTest {
   }
 
   @Test
-  void aRunWithoutOperationsHasAPage() throws IOException {
+  void rendersRunWithoutOperations() throws IOException {
     String page = page(RunReports.empty());
 
     assertThat(page)
@@ -112,7 +112,7 @@ final class RunPageTest {
   }
 
   @Test
-  void aRunWithoutFaultsHasAPage() throws IOException {
+  void rendersRunWithoutFaults() throws IOException {
     String page = page(RunReports.withoutFaults(RunReports.valid()));
 
     assertThat(page)
@@ -146,7 +146,7 @@ final class RunPageTest {
   }
 
   @Test
-  void thinsPointsAndLogsOfALargeRun() throws IOException {
+  void downsamplesPointsAndLogsOfLargeRun() throws IOException {
     String page = page(RunReports.large(100_000, 150_000));
 
     Map<String, Object> run = data(page, "run");

@@ -84,7 +84,7 @@ final class RunReports {
     return report(checkResult(warped(damaged, 30 * SECOND)));
   }
 
-  /// A run in which nothing happened at all.
+  /// An empty run.
   static RunReport empty() {
     return new RunReport(
         new Run(
@@ -122,7 +122,7 @@ final class RunReports {
 
   /// A run with `text` in every text field.
   static RunReport hostile(String text) {
-    CheckResult checkResult = Judgements.hostile(text);
+    CheckResult checkResult = CheckResults.hostile(text);
     Setting setting = new Setting(text, text);
     return new RunReport(
         new Run(

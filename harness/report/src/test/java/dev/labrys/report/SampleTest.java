@@ -13,7 +13,7 @@ final class SampleTest {
   private static final long MILLI = 1_000_000;
 
   @Test
-  void keepsAllThatFit() {
+  void keepsAllPointsWithinLimit() {
     List<Operation> all = operations(500);
 
     Sample sample = Sample.of(all, 500, clock(all));
@@ -23,7 +23,7 @@ final class SampleTest {
   }
 
   @Test
-  void thinsToTheLimitInOrderOfTimeAndOverTheWholeRun() {
+  void downsamplesInTimeOrderAcrossWholeRun() {
     List<Operation> all = operations(10_000);
 
     Sample sample = Sample.of(all, 600, clock(all));
@@ -36,7 +36,7 @@ final class SampleTest {
   }
 
   @Test
-  void losesNoOutlierOfAnyOutcome() {
+  void keepsOutliersOfEveryOutcome() {
     List<Operation> all = operations(10_000);
     all.set(1234, operation(1234, Outcome.ok(Value.nil()), 900 * MILLI));
     all.set(4321, operation(4321, Outcome.ok(Value.nil()), 1));

@@ -72,11 +72,11 @@ final class StoryInBrowserTest {
     click(".story li.violation span");
 
     assertThat(count(".logs .box:not(.absent)")).isEqualTo(2);
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void aMessageShowsItsFields() throws IOException {
+  void showsMessageFields() throws IOException {
     visit("");
 
     click(".story .message .shaft");
@@ -85,7 +85,7 @@ final class StoryInBrowserTest {
   }
 
   @Test
-  void oneClickShowsOtherMessagesAndOutputAsInertText() throws IOException {
+  void revealsOtherMessagesAndOutputAsInertText() throws IOException {
     visit(VerdictPageTest.HOSTILE);
     assertThat(count(".story .message")).isEqualTo(1);
 
@@ -94,11 +94,11 @@ final class StoryInBrowserTest {
     assertThat(count(".story .message")).isEqualTo(2);
     assertThat(driver.text(".story li.output")).contains("<img src=x onerror=alert(1)>");
     assertThat(count("img")).isZero();
-    driver.assertUntroubled();
+    driver.assertNoErrors();
   }
 
   @Test
-  void theSavedDiagramIsAStandaloneImage() throws Exception {
+  void savesDiagramAsStandaloneImage() throws Exception {
     visit(VerdictPageTest.HOSTILE);
     browser.evaluate(
         "URL.createObjectURL = blob => { window.saved = blob; return '#'; };"

@@ -23,26 +23,26 @@ final class VerdictJsonTest {
 
   @Test
   void writesAnInvalidVerdictAsDocumented() throws IOException {
-    Golden.assertMatches("failed-write.json", VerdictJson.render(Judgements.withUnknown()));
+    Golden.assertMatches("failed-write.json", VerdictJson.render(CheckResults.withUnknown()));
   }
 
   @Test
-  void theExampleInTheDocumentationIsWhatIsWritten() throws IOException {
+  void outputMatchesDocumentedExample() throws IOException {
     String document = Files.readString(Path.of("../../docs/verdict-schema.md"));
 
     String example =
         document.substring(document.indexOf("```json") + 7, document.lastIndexOf("```"));
-    assertThat(Json.read(example)).isEqualTo(parse(Judgements.withUnknown()));
+    assertThat(Json.read(example)).isEqualTo(parse(CheckResults.withUnknown()));
   }
 
   @Test
   void writesAnUndecidedVerdictAsDocumented() throws IOException {
-    Golden.assertMatches("undecided.json", VerdictJson.render(Judgements.undecided()));
+    Golden.assertMatches("undecided.json", VerdictJson.render(CheckResults.undecided()));
   }
 
   @Test
   void namesEveryOperationOfACertificate() {
-    Map<String, Object> verdict = parse(Judgements.valid(40, 5));
+    Map<String, Object> verdict = parse(CheckResults.valid(40, 5));
 
     Map<String, Object> certificate = Json.object(Json.array(verdict.get("certificates")).get(0));
     assertThat(verdict).containsEntry("verdict", "valid").containsEntry("labrys-verdict", 1L);
@@ -51,7 +51,7 @@ final class VerdictJsonTest {
 
   @Test
   void includesTheOperationsOfACounterexample() {
-    Map<String, Object> found = Json.object(parse(Judgements.staleRead()).get("counterexample"));
+    Map<String, Object> found = Json.object(parse(CheckResults.staleRead()).get("counterexample"));
 
     List<Object> given =
         Json.array(found.get("operations")).stream()
@@ -67,17 +67,18 @@ final class VerdictJsonTest {
   }
 
   @Test
-  void keepsHostileTextsExactly() {
+  void preservesHostileText() {
     String text = "</script>\u2028\u0000\"\\ \ud83d\ude00";
 
-    Map<String, Object> found = Json.object(parse(Judgements.hostile(text)).get("counterexample"));
+    Map<String, Object> found =
+        Json.object(parse(CheckResults.hostile(text)).get("counterexample"));
 
     assertThat(found).containsEntry("reason", text).containsEntry("key", text);
   }
 
   @Test
   void keepsOnlyTheEndOfALongAttempt() {
-    History history = Judgements.valid(1, 1).history();
+    History history = CheckResults.valid(1, 1).history();
     Operation only = history.operations().get(0);
     int length = LastSteps.LIMIT + 5;
     Attempt attempt =
@@ -101,7 +102,7 @@ final class VerdictJsonTest {
   void leavesTheStreamOpen() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    VerdictJson.write(Judgements.undecided(), out);
+    VerdictJson.write(CheckResults.undecided(), out);
     out.write('#');
 
     assertThat(out.toString(java.nio.charset.StandardCharsets.UTF_8)).endsWith("}\n#");

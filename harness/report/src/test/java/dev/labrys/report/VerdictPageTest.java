@@ -30,7 +30,7 @@ final class VerdictPageTest {
 
   @Test
   void isSelfContained() throws IOException {
-    String page = page(Judgements.staleRead());
+    String page = page(CheckResults.staleRead());
 
     assertThat(page)
         .doesNotContainPattern("https?://|//[a-z]+\\.|@import|\\burl\\(|\\bfetch\\(|XMLHttp")
@@ -42,23 +42,23 @@ final class VerdictPageTest {
 
   @Test
   void escapesAllTextOfAHistory() throws IOException {
-    String page = page(Judgements.hostile(HOSTILE));
+    String page = page(CheckResults.hostile(HOSTILE));
 
-    String harmless = page(Judgements.hostile("harmless"));
+    String harmless = page(CheckResults.hostile("harmless"));
     assertThat(page).doesNotContain("<img", "\u2028", "\u0000", "\u001b", "\u202e");
     assertThat(matches(page, "<[a-z/!][^\\s>]*")).isEqualTo(matches(harmless, "<[a-z/!][^\\s>]*"));
   }
 
   @Test
-  void everyTextSurvivesInItsData() throws IOException {
-    Map<String, Object> data = data(page(Judgements.hostile("</script>&")));
+  void preservesTextInEmbeddedData() throws IOException {
+    Map<String, Object> data = data(page(CheckResults.hostile("</script>&")));
 
     assertThat(Json.array(data.get("texts"))).contains("</script>&", "\"</script>&\"");
   }
 
   @Test
   void compressesLargeData() throws IOException {
-    String page = page(Judgements.valid(20_000, 10));
+    String page = page(CheckResults.valid(20_000, 10));
 
     Map<String, Object> operations = Json.object(data(page).get("operations"));
     assertThat(page).contains("data-encoding=\"gzip\"");
@@ -67,8 +67,8 @@ final class VerdictPageTest {
   }
 
   @Test
-  void showsTheNeighbourhoodOfTheCulpritOfAHistoryTooLong() throws IOException {
-    CheckResult checkResult = Judgements.longStaleRead(2_000, 5);
+  void showsOnlyVicinityOfViolationInLongHistory() throws IOException {
+    CheckResult checkResult = CheckResults.longStaleRead(2_000, 5);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     VerdictPage.write(checkResult, 100, out);
@@ -84,7 +84,7 @@ final class VerdictPageTest {
 
   @Test
   void listsTheCounterexampleWithoutScripts() throws IOException {
-    String page = page(Judgements.withUnknown());
+    String page = page(CheckResults.withUnknown());
 
     String table = page.substring(page.indexOf("<table"), page.indexOf("</table>"));
     assertThat(matches(table, "<tr[^>]*>")).hasSize(5);
@@ -94,7 +94,7 @@ final class VerdictPageTest {
   }
 
   @Test
-  void isMadeOfFilesThatCanBeRead() throws IOException {
+  void keepsResourceFilesShort() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("src/main/resources/dev/labrys/report"))) {
       assertThat(files)
           .isNotEmpty()

@@ -21,34 +21,34 @@ final class VerdictTextTest {
 
   @Test
   void showsAStaleReadAsATimeline() throws IOException {
-    Golden.assertMatches("stale-read.txt", plain(Judgements.staleRead()));
+    Golden.assertMatches("stale-read.txt", plain(CheckResults.staleRead()));
   }
 
   @Test
-  void showsUnknownAndFailedOperationsApart() throws IOException {
-    Golden.assertMatches("failed-write.txt", plain(Judgements.withUnknown()));
+  void distinguishesUnknownFromFailedOperations() throws IOException {
+    Golden.assertMatches("failed-write.txt", plain(CheckResults.withUnknown()));
   }
 
   @Test
   void showsTheStatisticsOfAValidVerdict() throws IOException {
-    Golden.assertMatches("valid.txt", plain(Judgements.valid(40, 5)));
+    Golden.assertMatches("valid.txt", plain(CheckResults.valid(40, 5)));
   }
 
   @Test
   void showsProgressAndAdviceWhenUndecided() throws IOException {
-    Golden.assertMatches("undecided.txt", plain(Judgements.undecided()));
+    Golden.assertMatches("undecided.txt", plain(CheckResults.undecided()));
   }
 
   @Test
   void usesColorOnlyWhenEnabled() {
-    assertThat(plain(Judgements.staleRead())).doesNotContain("\u001b");
-    assertThat(VerdictText.render(Judgements.staleRead(), Colour.ANSI))
+    assertThat(plain(CheckResults.staleRead())).doesNotContain("\u001b");
+    assertThat(VerdictText.render(CheckResults.staleRead(), Colour.ANSI))
         .contains("\u001b[31;1mINVALID\u001b[0m");
   }
 
   @Test
   void escapesTerminalControlCharacters() {
-    String text = plain(Judgements.hostile("\u001b]0;owned\u0007\u202e\n\u2028"));
+    String text = plain(CheckResults.hostile("\u001b]0;owned\u0007\u202e\n\u2028"));
 
     assertThat(text).doesNotContain("\u001b", "\u0007", "\u202e", "\u2028");
     assertThat(text).contains("\\u001b]0;owned\\u0007\\u202e\\n\\u2028");
@@ -58,8 +58,8 @@ final class VerdictTextTest {
   void staysWithinAHundredColumns() {
     for (CheckResult checkResult :
         List.of(
-            Judgements.staleRead(),
-            Judgements.withUnknown(),
+            CheckResults.staleRead(),
+            CheckResults.withUnknown(),
             manyLongWrites(12),
             manyLongWrites(60))) {
       assertThat(plain(checkResult).lines().filter(line -> !line.startsWith("  Process")))
@@ -94,7 +94,7 @@ final class VerdictTextTest {
             "search");
     return new CheckResult(
         "long.jsonl",
-        Judgements.CHECKER,
+        CheckResults.CHECKER,
         history,
         new Verdict.Invalid(found, new Effort(count, 1, count, 1_500)));
   }

@@ -25,7 +25,7 @@ final class KeysTest {
       """;
 
   @Test
-  void tuplesAreLiftedWhileReadingOrAfterwards() {
+  void liftsTuplesDuringOrAfterParsing() {
     ReadOptions options = ReadOptions.standard();
 
     History lifted = Texts.history(Texts.bytes(TUPLES), options.withKeys(Keys.TUPLE));
@@ -51,7 +51,7 @@ final class KeysTest {
         "{:process 0, :type :invoke, :f :read, :value [1 nil]}"
             + " {:process 0, :type :ok, :f :read, :value 3}          | expected a pair [key value]",
       })
-  void nonTuplesAreRejected(String text, String problem) {
+  void rejectsNonTuples(String text, String problem) {
     assertThatExceptionOfType(IllFormedHistoryException.class)
         .isThrownBy(
             () -> Texts.history(Texts.bytes(text), ReadOptions.standard().withKeys(Keys.TUPLE)))
@@ -64,7 +64,7 @@ final class KeysTest {
   }
 
   @Test
-  void withoutKeysThereIsOneObject() {
+  void treatsUnkeyedHistoryAsOneObject() {
     String text = "{:process 0, :type :invoke, :f :put, :key 1, :value 2}";
 
     History history = Texts.history(Texts.bytes(text), ReadOptions.standard().withKeys(Keys.NONE));

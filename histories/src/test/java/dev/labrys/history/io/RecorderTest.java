@@ -47,7 +47,7 @@ final class RecorderTest {
   }
 
   @Test
-  void memoryHoldsWhatEveryThreadRecorded() throws Exception {
+  void recordsFromAllThreadsInMemory() throws Exception {
     AtomicLong clock = new AtomicLong();
     try (Recorder recorder = Recorder.inMemory(clock::incrementAndGet)) {
       recordFromTwoThreads(recorder);
@@ -57,7 +57,7 @@ final class RecorderTest {
   }
 
   @Test
-  void theFileHoldsWhatEveryThreadRecorded() throws Exception {
+  void recordsFromAllThreadsToFile() throws Exception {
     Path file = folder.resolve("history.jsonl");
     AtomicLong clock = new AtomicLong();
     try (Recorder recorder = Recorder.toFile(file, clock::incrementAndGet)) {
@@ -68,7 +68,7 @@ final class RecorderTest {
   }
 
   @Test
-  void faultsAndNotesAreRecordedOnTheSameTimeLine() throws Exception {
+  void recordsFaultsAndNotesOnSameTimeline() throws Exception {
     long[] clock = {10, 20, 15, 30, 40};
     AtomicLong ticks = new AtomicLong();
     try (Recorder recorder = Recorder.inMemory(() -> clock[(int) ticks.getAndIncrement()])) {
@@ -107,7 +107,7 @@ final class RecorderTest {
   }
 
   @Test
-  void aRecordingOverwritesNothing() throws Exception {
+  void doesNotOverwriteExistingFile() throws Exception {
     Path file = Files.createFile(folder.resolve("history.jsonl"));
 
     assertThatExceptionOfType(FileAlreadyExistsException.class)
@@ -115,7 +115,7 @@ final class RecorderTest {
   }
 
   @Test
-  void aClosedRecorderRefusesMore() throws Exception {
+  void rejectsEventsAfterClose() throws Exception {
     Recorder recorder = Recorder.toFile(folder.resolve("history.jsonl"), () -> 1);
     recorder.close();
 
@@ -132,7 +132,7 @@ final class RecorderTest {
   }
 
   @Test
-  void aFullDiskIsReportedToTheCaller() throws Exception {
+  void reportsFullDiskToCaller() throws Exception {
     JournalFile journal = new JournalFile(folder.resolve("unused"), new FullDisk());
 
     journal.append(new Event.Note("s", "l", Value.nil(), 1, Value.MapOf.empty()));
@@ -163,7 +163,7 @@ final class RecorderTest {
   }
 
   @Test
-  void killingTheRecorderLosesAtMostTheLastInstant() throws Exception {
+  void killLosesOnlyMostRecentEvents() throws Exception {
     Path file = folder.resolve("history.jsonl");
     Process victim =
         new ProcessBuilder(

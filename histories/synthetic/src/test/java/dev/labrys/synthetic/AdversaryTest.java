@@ -27,7 +27,7 @@ final class AdversaryTest {
 
   @ParameterizedTest
   @EnumSource(Adversary.class)
-  void equalSeedsMakeEqualHistories(Adversary adversary) {
+  void isDeterministicForSeed(Adversary adversary) {
     History first = adversary.make(300, new Seed(9));
     History second = adversary.make(300, new Seed(9));
 
@@ -36,7 +36,7 @@ final class AdversaryTest {
   }
 
   @Test
-  void abaHasAsManyOperationsAsItSays() {
+  void abaHasRequestedOperationCount() {
     assertThat(Adversary.ABA.make(30, new Seed(1)).size()).isEqualTo(35);
     assertThat(Adversary.ALTERNATE.make(30, new Seed(1)).size()).isEqualTo(62);
     assertThat(Adversary.CRASH_LATE.make(20, new Seed(1)).size()).isEqualTo(240);

@@ -57,7 +57,7 @@ final class CorruptionTest {
 
   @ParameterizedTest
   @MethodSource("applicable")
-  void aCorruptionChangesWhatItSays(ObjectKind kind, Corruption corruption) {
+  void changesExactlyTheReportedOperations(ObjectKind kind, Corruption corruption) {
     History valid = Recipe.of(kind).withOperations(2000).withClients(4).make().history();
 
     CorruptedHistory invalid = corruption.apply(kind, valid, new Seed(5));
@@ -94,7 +94,7 @@ final class CorruptionTest {
   }
 
   @Test
-  void refusesWhatCantBeCorrupted() {
+  void rejectsIncorruptibleHistories() {
     History none = new History(List.of());
 
     assertThatThrownBy(() -> Corruption.STALE_READ.apply(ObjectKind.REGISTER, none, new Seed(1)))

@@ -44,8 +44,8 @@ final class Reference {
     return balances;
   }
 
-  /// The states that may follow `state`, none if `operation` can't have happened there.
-  @SuppressWarnings("unchecked") // The state is of the class that `initial` made.
+  /// Returns the possible successors of `state`, or none if `operation` is illegal in it.
+  @SuppressWarnings("unchecked") // The state has the class that `initial` created.
   static List<Object> step(ObjectKind kind, Object state, Operation operation) {
     return switch (kind) {
       case REGISTER, CAS_REGISTER, KV -> register((Value) state, operation);
@@ -90,7 +90,7 @@ final class Reference {
         : List.of(with(items, operation.input()));
   }
 
-  @SuppressWarnings("unchecked") // Lists and registers are told apart by the micro-operation.
+  @SuppressWarnings("unchecked") // The micro-operation distinguishes lists from registers.
   private static List<Object> transaction(Map<Value, Object> state, Operation operation) {
     Map<Value, Object> after = new HashMap<>(state);
     Value steps = operation.isOk() ? operation.output() : operation.input();

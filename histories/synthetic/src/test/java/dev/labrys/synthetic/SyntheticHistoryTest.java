@@ -28,7 +28,7 @@ final class SyntheticHistoryTest {
   /// recorded.
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void everyKindAnswersInTheOrderInWhichOperationsTookEffect(ObjectKind kind) {
+  void resultsMatchLinearizationOrder(ObjectKind kind) {
     for (int clients : new int[] {1, 2, 5, 30}) {
       for (int keys : new int[] {1, 2, 17}) {
         Recipe recipe =
@@ -87,7 +87,7 @@ final class SyntheticHistoryTest {
 
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void equalRecipesMakeEqualHistories(ObjectKind kind) {
+  void isDeterministicForRecipe(ObjectKind kind) {
     Recipe recipe = Recipe.of(kind).withClients(7).withCrashFraction(0.02).withSeed(new Seed(77));
 
     SyntheticHistory first = recipe.make();
@@ -101,7 +101,7 @@ final class SyntheticHistoryTest {
 
   /// If this number changes, recipes generate different histories. Note that in the changelog.
   @Test
-  void aRecipeMakesTheSameHistoryInEveryVersion() {
+  void outputIsStableAcrossVersions() {
     CRC32 sum = new CRC32();
     for (ObjectKind kind : ObjectKind.values()) {
       Recipe recipe = Recipe.of(kind).withClients(9).withCrashFraction(0.02).withKeySkew(0.5);
@@ -122,7 +122,7 @@ final class SyntheticHistoryTest {
   }
 
   @Test
-  void theStreamIsTheHistory() {
+  void streamMatchesHistory() {
     Recipe recipe = Recipe.of(ObjectKind.KV).withKeys(4).withCrashFraction(0.1);
     HistoryBuilder builder = new HistoryBuilder();
 
@@ -140,7 +140,7 @@ final class SyntheticHistoryTest {
 
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void somethingHappensInEveryHistory(ObjectKind kind) {
+  void historiesAreNontrivial(ObjectKind kind) {
     Recipe recipe = Recipe.of(kind).withClients(8).withCrashFraction(0.01).withOperations(3000);
 
     List<Operation> operations = recipe.make().history().operations();
@@ -220,7 +220,7 @@ final class SyntheticHistoryTest {
   }
 
   @Test
-  void skewedKeysAreUsedByZipfsLaw() {
+  void skewedKeysFollowZipfDistribution() {
     Recipe recipe = Recipe.of(ObjectKind.KV).withKeys(100).withKeySkew(1).withOperations(20_000);
     int[] uses = new int[100];
 
@@ -233,7 +233,7 @@ final class SyntheticHistoryTest {
   }
 
   @Test
-  void concurrencyIsThatOfTheClients() {
+  void concurrencyMatchesClientCount() {
     Recipe recipe = Recipe.of(ObjectKind.REGISTER).withClients(30).withThinkNanos(0);
     int open = 0;
     int max = 0;
@@ -249,7 +249,7 @@ final class SyntheticHistoryTest {
   }
 
   @Test
-  void impossibleRecipesAreRefused() {
+  void rejectsInvalidRecipes() {
     Recipe recipe = Recipe.of(ObjectKind.QUEUE);
 
     assertThatThrownBy(() -> recipe.withClients(0)).hasMessageContaining("clients: 0");

@@ -8,9 +8,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// A server that proxies of tests lead to. What it does with a client is up to its maker; each
-/// client has a virtual thread to itself.
-public final class Backend implements TestBed.Made {
+/// An upstream server for tests. It runs a handler for each client on a virtual thread.
+public final class Backend implements TestBed.Resource {
   private static final int BACKLOG = 1024;
 
   private final ServerSocket listener;
@@ -18,7 +17,7 @@ public final class Backend implements TestBed.Made {
   private final LinkedBlockingQueue<Peer> arrived = new LinkedBlockingQueue<>();
   private final Handler handler;
 
-  /// What is done with a client.
+  /// Serves one client.
   interface Handler {
     void serve(Peer client) throws IOException;
   }
@@ -28,8 +27,8 @@ public final class Backend implements TestBed.Made {
     this.handler = handler;
   }
 
-  /// One that does `handler` with each client, whose socket is left open afterwards.
-  static Backend doing(Handler handler) {
+  /// Returns a backend that runs `handler` for each client and leaves the socket open.
+  static Backend withHandler(Handler handler) {
     return at(0, handler);
   }
 
@@ -40,23 +39,23 @@ public final class Backend implements TestBed.Made {
       Thread.ofVirtual().name("backend").start(backend::accept);
       return backend;
     } catch (IOException failed) {
-      throw new AssertionError("no backend", failed);
+      throw new AssertionError("cannot start the backend", failed);
     }
   }
 
-  /// One that sends back what it gets.
+  /// Returns an echo server.
   static Backend echo() {
-    return doing(Peer::echo);
+    return withHandler(Peer::echo);
   }
 
-  /// One that only accepts: the test itself talks through [#next].
+  /// Returns a backend that only accepts connections, which the test gets from [#next].
   public static Backend silent() {
-    return doing(_ -> {});
+    return withHandler(_ -> {});
   }
 
-  /// One that sends `bytes` to everybody.
-  static Backend saying(byte[] bytes) {
-    return doing(client -> client.send(bytes));
+  /// Returns a backend that sends `bytes` to every client.
+  static Backend greeting(byte[] bytes) {
+    return withHandler(client -> client.send(bytes));
   }
 
   private void accept() {
@@ -68,7 +67,7 @@ public final class Backend implements TestBed.Made {
         arrived.add(peer);
         Thread.ofVirtual().name("backend-client").start(() -> serve(peer));
       } catch (IOException _) {
-        // Closed.
+        // The server socket was closed.
       }
     }
   }
@@ -89,16 +88,16 @@ public final class Backend implements TestBed.Made {
     return "127.0.0.1:" + port();
   }
 
-  /// The next client that got through, in the order of arrival.
+  /// Returns the next accepted connection, in order of arrival.
   public Peer next() throws InterruptedException {
     Peer peer = arrived.poll(TestBed.TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     if (peer == null) {
-      throw new AssertionError("nobody came to the backend");
+      throw new AssertionError("no client connected to the backend");
     }
     return peer;
   }
 
-  /// How many came that nobody has asked for yet.
+  /// Returns the number of accepted connections that [#next] has not returned yet.
   public int waiting() {
     return arrived.size();
   }
@@ -108,7 +107,7 @@ public final class Backend implements TestBed.Made {
     try {
       listener.close();
     } catch (IOException failed) {
-      throw new AssertionError("the backend does not close", failed);
+      throw new AssertionError("cannot close the backend", failed);
     }
     open.forEach(Peer::close);
   }

@@ -17,7 +17,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Everything that the usual Java client of Toxiproxy can ask for.
+/// Tests every operation of the official Toxiproxy Java client.
 final class ClientLibraryTest {
   private final TestBed bed = TestBed.open();
   private final ToxiproxyClient client = new ToxiproxyClient(bed.host(), bed.port());
@@ -42,7 +42,7 @@ final class ClientLibraryTest {
   }
 
   @Test
-  void proxiesAreMadeChangedAndDeleted() throws IOException {
+  void createsUpdatesAndDeletesProxies() throws IOException {
     Proxy proxy = create();
     String first = echo(proxy);
     int before = port(proxy);
@@ -77,7 +77,7 @@ final class ClientLibraryTest {
   }
 
   @Test
-  void everyToxicIsAddedAndChanged() throws IOException {
+  void addsAndUpdatesEveryToxic() throws IOException {
     Proxy proxy = create();
     Latency latency = proxy.toxics().latency("la", ToxicDirection.UPSTREAM, 1);
     Bandwidth bandwidth = proxy.toxics().bandwidth("ba", ToxicDirection.DOWNSTREAM, 2);
@@ -108,7 +108,7 @@ final class ClientLibraryTest {
   }
 
   @Test
-  void resetHeals() throws IOException {
+  void resetRestoresTraffic() throws IOException {
     Proxy proxy = create();
     proxy.toxics().bandwidth("cut", ToxicDirection.UPSTREAM, 0);
     proxy.disable();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/// A proxy without toxics, which should be as good as none.
+/// Tests that a proxy without toxics is transparent.
 public final class DataPathTest {
   private static final int MIB = 1 << 20;
 
@@ -28,7 +28,7 @@ public final class DataPathTest {
     bed.close();
   }
 
-  /// Sends meanwhile, as the receiver may have to read before all of it fits.
+  /// Sends asynchronously, because the data may not fit in the buffers until the receiver reads.
   public static CompletableFuture<Void> sending(Peer peer, byte[] bytes) {
     return CompletableFuture.runAsync(() -> {
       try {
@@ -40,15 +40,15 @@ public final class DataPathTest {
   }
 
   @Test
-  void theServerMaySpeakFirst() throws IOException {
+  void allowsServerToSendFirst() throws IOException {
     TestProxy proxy =
-        bed.proxy(bed.with(Backend.saying("220 hello".getBytes(StandardCharsets.UTF_8))));
+        bed.proxy(bed.with(Backend.greeting("220 hello".getBytes(StandardCharsets.UTF_8))));
 
-    assertThat(bed.connect(proxy).hear(9)).isEqualTo("220 hello");
+    assertThat(bed.connect(proxy).receiveText(9)).isEqualTo("220 hello");
   }
 
   @Test
-  void muchDataComesBackAsItWas() throws IOException {
+  void relaysLargePayloadIntact() throws IOException {
     Peer client = bed.connect(bed.proxy(bed.with(Backend.echo())));
     byte[] bytes = TestBed.bytes(10 * MIB, 1);
 
@@ -59,7 +59,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void oddLittlePiecesComeBackAsTheyWere() throws IOException {
+  void relaysSmallWritesIntact() throws IOException {
     Peer client = bed.connect(bed.proxy(bed.with(Backend.echo())));
     byte[] bytes = TestBed.bytes(200_000, 2);
     int[] sizes = {1, 2, 3, 7, 100, 1000, 1448, 4096, 9000};
@@ -87,7 +87,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void manyConnectionsAreNotMixedUp() throws IOException {
+  void isolatesConcurrentConnections() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     List<Peer> clients = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
@@ -104,7 +104,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void connectionsMayComeOneAfterAnother() throws IOException {
+  void handlesSequentialConnections() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
 
     for (int i = 0; i < 400; i++) {
@@ -115,15 +115,15 @@ public final class DataPathTest {
   }
 
   @Test
-  void aClientThatDoesNotReadHoldsUpTheSender() throws Exception {
+  void appliesBackpressureForSlowClient() throws Exception {
     Backend backend = bed.with(Backend.silent());
     TestProxy proxy = bed.proxy(backend);
-    Peer client = bed.with(Peer.connectNarrow(proxy.port()));
+    Peer client = bed.with(Peer.connectWithSmallBuffer(proxy.port()));
     Peer server = backend.next();
     byte[] bytes = TestBed.bytes(64 * MIB, 3);
 
     CompletableFuture<Void> sent = sending(server, bytes);
-    boolean wasHeldUp = client.isHeldUp(sent);
+    boolean wasHeldUp = client.isBackpressured(sent);
 
     assertThat(wasHeldUp).isTrue();
     assertThat(client.receive(bytes.length)).isEqualTo(bytes);
@@ -131,7 +131,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void anEndComesAfterAllData() throws Exception {
+  void deliversAllDataBeforeClose() throws Exception {
     Backend backend = bed.with(Backend.silent());
     TestProxy proxy = bed.proxy(backend);
     Peer client = bed.connect(proxy);
@@ -143,7 +143,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void anEndOfTheServerComesAfterAllData() throws Exception {
+  void deliversAllDataBeforeServerClose() throws Exception {
     Backend backend = bed.with(Backend.silent());
     Peer client = bed.connect(bed.proxy(backend));
 
@@ -153,7 +153,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void halfAConnectionIsNone() throws Exception {
+  void treatsHalfCloseAsClose() throws Exception {
     Backend backend = bed.with(Backend.silent());
     Peer client = bed.connect(bed.proxy(backend));
     Peer server = backend.next();
@@ -165,7 +165,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void aResetEndsTheOtherSide() throws Exception {
+  void resetClosesOtherSide() throws Exception {
     Backend backend = bed.with(Backend.silent());
     TestProxy proxy = bed.proxy(backend);
     Peer client = bed.connect(proxy);
@@ -182,7 +182,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void withoutAServerAClientIsClosed() throws IOException {
+  void closesClientIfUpstreamIsDown() throws IOException {
     int port = TestBed.freePort();
     TestProxy proxy = bed.proxy("127.0.0.1:" + port);
 
@@ -194,9 +194,9 @@ public final class DataPathTest {
   }
 
   @Test
-  void aNameIsTriedAtAllItsAddresses() throws IOException {
+  void triesAllAddressesOfHostName() throws IOException {
     InetAddress[] addresses = InetAddress.getAllByName("localhost");
-    Assumptions.assumeTrue(addresses.length > 1, "localhost has one address here");
+    Assumptions.assumeTrue(addresses.length > 1, "localhost has only one address");
     try (ServerSocket last = new ServerSocket(0, 1, addresses[addresses.length - 1])) {
       Peer client = bed.connect(bed.proxy("localhost:" + last.getLocalPort()));
 
@@ -208,14 +208,14 @@ public final class DataPathTest {
   }
 
   @Test
-  void anUpstreamThatMakesNoSenseClosesItsClients() throws IOException {
+  void closesClientIfUpstreamIsInvalid() throws IOException {
     for (String upstream : List.of("nonsense", "h:99999", "no.such.host.invalid:1", ":x")) {
       bed.connect(bed.proxy(upstream)).end();
     }
   }
 
   @Test
-  void disablingEndsAndRefuses() throws Exception {
+  void disablingClosesAndRefusesConnections() throws Exception {
     Backend backend = bed.with(Backend.silent());
     TestProxy proxy = bed.proxy(backend);
     Peer client = bed.connect(proxy);
@@ -230,7 +230,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void enablingServesTheSamePort() throws IOException {
+  void reenablingUsesSamePort() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     int port = proxy.port();
 
@@ -244,7 +244,7 @@ public final class DataPathTest {
   }
 
   @Test
-  void disablingLosesWhatToxicsHold() throws Exception {
+  void disablingDropsBufferedData() throws Exception {
     Backend backend = bed.with(Backend.silent());
     TestProxy proxy = bed.proxy(backend);
     proxy.add("latency", "upstream", "'latency':300000");
@@ -258,14 +258,14 @@ public final class DataPathTest {
   }
 
   @Test
-  void disablingAmongManyBusyConnectionsEndsThemAll() throws IOException {
+  void disablingClosesAllBusyConnections() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     List<CompletableFuture<Void>> busy = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
       Peer client = bed.connect(proxy);
       client.echo("hello");
       busy.add(
-          CompletableFuture.runAsync(() -> talkUntilTheEnd(client), Thread::startVirtualThread));
+          CompletableFuture.runAsync(() -> echoUntilClosed(client), Thread::startVirtualThread));
     }
 
     proxy.disable();
@@ -273,13 +273,13 @@ public final class DataPathTest {
     assertThat(busy).allSatisfy(each -> each.join());
   }
 
-  private static void talkUntilTheEnd(Peer client) {
+  private static void echoUntilClosed(Peer client) {
     try {
       while (true) {
         client.echo("z".repeat(2000));
       }
     } catch (IOException | AssertionError _) {
-      // That was the end.
+      // The connection was closed.
     }
   }
 }

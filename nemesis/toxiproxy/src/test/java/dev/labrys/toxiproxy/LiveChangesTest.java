@@ -10,7 +10,8 @@ import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Toxics that come and go under traffic: no byte is lost or reordered, and no connection ends.
+/// Tests that changing toxics under traffic neither loses nor reorders bytes, nor closes a
+/// connection.
 final class LiveChangesTest {
   private static final int ROUNDS = 40;
   private static final int MIB = 1 << 20;
@@ -23,7 +24,7 @@ final class LiveChangesTest {
     bed.close();
   }
 
-  /// Has megabytes echoed on some connections, again and again, while `change` is done.
+  /// Echoes megabytes on several connections while `change` runs repeatedly.
   private void underTraffic(int connections, IntConsumer change) throws IOException {
     List<Peer> clients = new ArrayList<>();
     List<CompletableFuture<Void>> sent = new ArrayList<>();
@@ -57,7 +58,7 @@ final class LiveChangesTest {
   }
 
   @Test
-  void toxicsComeAndGo() throws IOException {
+  void addsAndRemovesToxics() throws IOException {
     String[][] menu = {
       {"latency", "'latency':10,'jitter':5"},
       {"slicer", "'average_size':700,'size_variation':300,'delay':10"},
@@ -79,7 +80,7 @@ final class LiveChangesTest {
   }
 
   @Test
-  void oursComeAndGo() throws IOException {
+  void addsAndRemovesExtraToxics() throws IOException {
     bed.assumeLabrysServer();
     underTraffic(
         1,
@@ -94,7 +95,7 @@ final class LiveChangesTest {
   }
 
   @Test
-  void toxicsAreUpdated() throws IOException {
+  void updatesToxics() throws IOException {
     String latency = proxy.add("latency", "upstream", "'latency':3");
     String bandwidth = proxy.add("bandwidth", "downstream", "'rate':100000");
     String slicer = proxy.add("slicer", "downstream", "'average_size':2000");
@@ -113,7 +114,7 @@ final class LiveChangesTest {
   }
 
   @Test
-  void oneInTheMiddleGoesAndComesBack() throws IOException {
+  void removesAndRestoresToxicMidChain() throws IOException {
     for (String name : List.of("latency", "slicer", "slow_close")) {
       proxy.add(name, "upstream", "'latency':2,'average_size':5000,'delay':1");
     }
@@ -129,7 +130,7 @@ final class LiveChangesTest {
   }
 
   @Test
-  void manyConnectionsAreChangedAtOnce() throws IOException {
+  void updatesManyConnectionsAtOnce() throws IOException {
     underTraffic(
         20,
         round -> {

@@ -15,9 +15,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// One end of a connection through a proxy, or of one without.
-public final class Peer implements TestBed.Made {
-  /// How long nothing has to come for it to count as silence. Too short would only miss a mistake.
+/// One end of a direct or proxied connection.
+public final class Peer implements TestBed.Resource {
+  /// How long a connection must be idle to count as silent. Too low a value can only miss a bug.
   private static final int SILENCE_MILLIS = 300;
 
   private final Socket socket;
@@ -42,7 +42,7 @@ public final class Peer implements TestBed.Made {
     return connect(new Socket(), port);
   }
 
-  /// Whether a connection to `port` is reset: at once, or a moment after it came about.
+  /// Returns whether a connection to `port` is reset, during or shortly after the handshake.
   public static boolean isReset(int port) throws IOException {
     try (Peer peer = connect(port)) {
       return peer.end() == End.RESET;
@@ -51,8 +51,8 @@ public final class Peer implements TestBed.Made {
     }
   }
 
-  /// One that has little room for what it does not read.
-  public static Peer connectNarrow(int port) throws IOException {
+  /// Connects with a small receive buffer.
+  public static Peer connectWithSmallBuffer(int port) throws IOException {
     Socket socket = new Socket();
     socket.setReceiveBufferSize(1 << 16);
     return connect(socket, port);
@@ -60,7 +60,7 @@ public final class Peer implements TestBed.Made {
 
   private static Peer connect(Socket socket, int port) throws IOException {
     try {
-      // All is set before: afterwards it may have been reset already.
+      // Set all options first: once connected, the socket may already have been reset.
       Peer peer = of(socket);
       InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
       socket.connect(new InetSocketAddress(loopback, port), TestBed.TIMEOUT_MILLIS);
@@ -80,7 +80,7 @@ public final class Peer implements TestBed.Made {
     return this;
   }
 
-  /// The next `count` bytes.
+  /// Reads the next `count` bytes.
   public byte[] receive(int count) throws IOException {
     byte[] bytes = socket.getInputStream().readNBytes(count);
     if (bytes.length < count) {
@@ -89,33 +89,33 @@ public final class Peer implements TestBed.Made {
     return bytes;
   }
 
-  /// The next `count` bytes, as text.
-  public String hear(int count) throws IOException {
+  /// Reads the next `count` bytes as text.
+  public String receiveText(int count) throws IOException {
     return new String(receive(count), StandardCharsets.UTF_8);
   }
 
-  /// Sends `text`, and hears it come back.
+  /// Sends `text` and returns the echo.
   String echo(String text) throws IOException {
     send(text);
-    return hear(text.getBytes(StandardCharsets.UTF_8).length);
+    return receiveText(text.getBytes(StandardCharsets.UTF_8).length);
   }
 
-  /// What comes in one read.
+  /// Returns the result of a single read.
   byte[] receiveSome() throws IOException {
     byte[] bytes = new byte[1 << 16];
     int count = socket.getInputStream().read(bytes);
     if (count < 0) {
-      throw new AssertionError("closed, where data was expected");
+      throw new AssertionError("closed while data was expected");
     }
     return Arrays.copyOf(bytes, count);
   }
 
-  /// All that comes before the end.
+  /// Reads until the end of the stream.
   public byte[] receiveAll() throws IOException {
     return socket.getInputStream().readAllBytes();
   }
 
-  /// How it ends, after data that does not matter.
+  /// Discards the remaining data and returns how the connection ended.
   public End end() throws IOException {
     try {
       socket.getInputStream().transferTo(OutputStream.nullOutputStream());
@@ -127,7 +127,7 @@ public final class Peer implements TestBed.Made {
     }
   }
 
-  /// Whether neither data nor the end comes for a while.
+  /// Returns whether neither data nor EOF arrives for a while.
   public boolean isSilent() throws IOException {
     socket.setSoTimeout(SILENCE_MILLIS);
     try {
@@ -142,20 +142,20 @@ public final class Peer implements TestBed.Made {
     }
   }
 
-  /// Whether something has come.
-  boolean hasSomething() throws IOException {
+  /// Returns whether data is available.
+  boolean hasData() throws IOException {
     return socket.getInputStream().available() > 0;
   }
 
-  /// Whether what is sent to it, which it does not read, is still not sent after a while.
-  public boolean isHeldUp(CompletableFuture<Void> sent) throws InterruptedException {
+  /// Returns whether a send to this peer, which is not reading, is still blocked after a while.
+  public boolean isBackpressured(CompletableFuture<Void> sent) throws InterruptedException {
     try {
       sent.get(SILENCE_MILLIS, TimeUnit.MILLISECONDS);
       return false;
     } catch (TimeoutException _) {
       return true;
     } catch (ExecutionException failed) {
-      throw new AssertionError("it could not be sent", failed);
+      throw new AssertionError("send failed", failed);
     }
   }
 
@@ -169,7 +169,7 @@ public final class Peer implements TestBed.Made {
     close();
   }
 
-  /// Says that nothing more is sent, and goes on listening.
+  /// Half-closes the connection.
   void shutdownOutput() throws IOException {
     socket.shutdownOutput();
   }
@@ -184,7 +184,7 @@ public final class Peer implements TestBed.Made {
     try {
       socket.close();
     } catch (IOException failed) {
-      throw new AssertionError("a socket does not close", failed);
+      throw new AssertionError("cannot close the socket", failed);
     }
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Many proxies at once.
+/// Tests the `/populate` and `/reset` endpoints.
 final class PopulateAndResetTest {
   private final TestBed bed = TestBed.open();
 
@@ -28,7 +28,7 @@ final class PopulateAndResetTest {
   }
 
   @Test
-  void allAreMadeInOrder() {
+  void createsAllProxiesInOrder() {
     String first = TestBed.name();
     String second = TestBed.name();
 
@@ -49,12 +49,12 @@ final class PopulateAndResetTest {
   }
 
   @Test
-  void nothingIsNull() {
+  void returnsNullForEmptyList() {
     assertThat(populate("[]").object().get("proxies").isJsonNull()).isTrue();
   }
 
   @Test
-  void anUnchangedProxyIsKept() throws IOException {
+  void keepsUnchangedProxy() throws IOException {
     Backend backend = bed.with(Backend.echo());
     TestProxy proxy = bed.proxy(backend);
     proxy.add("noop", "upstream", "");
@@ -69,12 +69,12 @@ final class PopulateAndResetTest {
   }
 
   @Test
-  void aChangedProxyIsReplaced() throws IOException {
+  void replacesChangedProxy() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     proxy.add("noop", "upstream", "");
     Peer client = bed.connect(proxy);
     client.echo("hello");
-    Backend other = bed.with(Backend.saying(new byte[] {7}));
+    Backend other = bed.with(Backend.greeting(new byte[] {7}));
 
     Reply reply = populate("[%s]".formatted(wanted(proxy.name(), proxy.listen(), other.address())));
 
@@ -88,7 +88,7 @@ final class PopulateAndResetTest {
   }
 
   @Test
-  void allAreLookedAtBeforeOneIsMade() {
+  void validatesAllBeforeCreatingAny() {
     String name = TestBed.name();
 
     Reply reply = populate("[%s,{'name':'x'}]".formatted(wanted(name, "127.0.0.1:0", "u:1")));
@@ -102,7 +102,7 @@ final class PopulateAndResetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "[", "{}", "7", "[{'name':5}]", "[7]"})
-  void aBodyThatIsNotAListIsRejected(String body) {
+  void rejectsNonListBody(String body) {
     Reply reply = populate(body);
 
     assertThat(reply.status()).isEqualTo(400);
@@ -134,7 +134,7 @@ final class PopulateAndResetTest {
   }
 
   @Test
-  void resetEnablesAllAndTakesAwayAllToxics() throws IOException {
+  void resetEnablesProxiesAndRemovesToxics() throws IOException {
     TestProxy off = bed.proxy(bed.with(Backend.echo()));
     TestProxy on = bed.proxy(bed.with(Backend.echo()));
     off.add("latency", "upstream", "'latency':100000");
@@ -150,7 +150,7 @@ final class PopulateAndResetTest {
   }
 
   @Test
-  void resetDeliversWhatWasDelayed() throws IOException {
+  void resetFlushesDelayedData() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     proxy.add("latency", "upstream", "'latency':100000000");
     Peer client = bed.connect(proxy);
@@ -158,7 +158,7 @@ final class PopulateAndResetTest {
 
     bed.post("/reset", "");
 
-    assertThat(client.hear(4)).isEqualTo("late");
+    assertThat(client.receiveText(4)).isEqualTo("late");
     assertThat(client.echo("more")).isEqualTo("more");
   }
 }

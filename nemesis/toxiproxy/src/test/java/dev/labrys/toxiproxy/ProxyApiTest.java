@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Making, showing, changing and deleting proxies.
+/// Tests creating, reading, updating and deleting proxies.
 final class ProxyApiTest {
   private final TestBed bed = TestBed.open();
 
@@ -32,7 +32,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aNewProxyIsShownWhole() throws IOException {
+  void returnsAllFieldsOfNewProxy() throws IOException {
     Backend backend = bed.with(Backend.echo());
     String name = TestBed.name();
 
@@ -55,7 +55,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void keysMayBeInCapitalsAndNullMeansNotGiven() {
+  void ignoresKeyCaseAndNullValues() {
     String name = TestBed.name();
 
     Reply reply =
@@ -69,7 +69,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void hostNamesAreUnderstood() throws IOException {
+  void resolvesHostNames() throws IOException {
     Backend backend = bed.with(Backend.echo());
 
     TestProxy proxy = bed.proxy("localhost:" + backend.port(), "localhost:0");
@@ -81,14 +81,14 @@ final class ProxyApiTest {
   }
 
   @Test
-  void everyInterfaceIsShownAsSuch() {
+  void reportsWildcardAddress() {
     TestProxy proxy = bed.proxy("127.0.0.1:1", "");
 
     assertThat(proxy.show().get("listen").getAsString()).matches("\\[::\\]:[1-9]\\d*");
   }
 
   @Test
-  void aDisabledProxyBindsNothingUntilItIsEnabled() throws IOException {
+  void disabledProxyBindsOnlyWhenEnabled() throws IOException {
     Backend backend = bed.with(Backend.echo());
     String name = TestBed.name();
     create(
@@ -106,7 +106,7 @@ final class ProxyApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{'upstream':'u:1'}", "{'name':'','upstream':'u:1'}", "{}", "null"})
-  void aProxyNeedsAName(String body) {
+  void requiresName(String body) {
     Reply reply = create(body);
 
     assertThat(reply.status()).isEqualTo(400);
@@ -115,7 +115,7 @@ final class ProxyApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{'name':'x'}", "{'name':'x','upstream':''}"})
-  void aProxyNeedsAnUpstream(String body) {
+  void requiresUpstream(String body) {
     Reply reply = create(body);
 
     assertThat(reply.status()).isEqualTo(400);
@@ -139,7 +139,7 @@ final class ProxyApiTest {
         "{'name':'x','upstream':'u:1','enabled':'yes'}",
         "{'name':'x','upstream':'u:1','enabled':1}"
       })
-  void aBodyThatIsNoneIsRefused(String body) {
+  void rejectsMalformedBody(String body) {
     Reply reply = create(body);
 
     assertThat(reply.status()).isEqualTo(400);
@@ -148,7 +148,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aNameIsTakenOnce() throws IOException {
+  void rejectsDuplicateName() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
 
     Reply reply = create("{'name':'%s','upstream':'u:1'}".formatted(proxy.name()));
@@ -159,7 +159,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aPortIsTakenOnce() {
+  void rejectsPortInUse() {
     TestProxy first = bed.proxy("u:1");
     String name = TestBed.name();
 
@@ -174,7 +174,7 @@ final class ProxyApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"no-port-here", "127.0.0.1:99999", "127.0.0.1:port", "a:b:c", "[::1]"})
-  void anAddressThatIsNoneIsRefused(String listen) {
+  void rejectsInvalidAddress(String listen) {
     String name = TestBed.name();
 
     Reply reply = create("{'name':'%s','listen':'%s','upstream':'u:1'}".formatted(name, listen));
@@ -186,7 +186,7 @@ final class ProxyApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a b", "ä-ü-ß", "50%", "q?x&y#z", "Ω", "host:80"})
-  void namesMayHaveAnyLetters(String letters) {
+  void acceptsAnyCharactersInName(String letters) {
     String name = TestBed.name() + letters;
     String path = "/proxies/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
 
@@ -197,7 +197,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void ofMakersOfOneNameOneWins() {
+  void concurrentCreatesHaveOneWinner() {
     String name = TestBed.name();
     List<CompletableFuture<Integer>> makers =
         IntStream.range(0, 8)
@@ -214,7 +214,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aDeletedProxyIsGone() throws Exception {
+  void deletesProxy() throws Exception {
     Backend backend = bed.with(Backend.echo());
     TestProxy proxy = bed.proxy(backend);
     Peer client = bed.connect(proxy);
@@ -230,7 +230,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void portAndNameAreFreeAtOnce() throws IOException {
+  void releasesPortAndNameImmediately() throws IOException {
     Backend backend = bed.with(Backend.echo());
     TestProxy proxy = bed.proxy(backend);
 
@@ -248,7 +248,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aNoOpUpdateKeepsConnectionsOpen() throws IOException {
+  void noOpUpdateKeepsConnectionsOpen() throws IOException {
     Backend backend = bed.with(Backend.echo());
     TestProxy proxy = bed.proxy(backend);
     Peer client = bed.connect(proxy);
@@ -266,13 +266,13 @@ final class ProxyApiTest {
   }
 
   @Test
-  void anUnknownNameIsNotFoundWhateverTheBody() {
+  void returnsNotFoundForUnknownNameRegardlessOfBody() {
     assertThat(bed.patch("/proxies/none-such", "}{").error()).isEqualTo("proxy not found");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "no", "{'enabled':fal", "{'enabled':'no'}", "{'upstream':5}", "[]"})
-  void aBrokenChangeChangesNothing(String body) {
+  void malformedUpdateHasNoEffect(String body) {
     TestProxy proxy = bed.proxy("u:1");
     JsonObject before = proxy.show();
 
@@ -284,14 +284,14 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aNewUpstreamIsForNewConnections() throws IOException {
-    TestProxy proxy = bed.proxy(bed.with(Backend.saying(new byte[] {1})));
+  void newUpstreamAppliesToNewConnections() throws IOException {
+    TestProxy proxy = bed.proxy(bed.with(Backend.greeting(new byte[] {1})));
     Peer old = bed.connect(proxy);
     old.receive(1);
 
     Reply reply =
         proxy.update(
-            "{'upstream':'%s'}".formatted(bed.with(Backend.saying(new byte[] {2})).address()));
+            "{'upstream':'%s'}".formatted(bed.with(Backend.greeting(new byte[] {2})).address()));
 
     assertThat(reply.status()).isEqualTo(200);
     old.end();
@@ -299,7 +299,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aNewPortIsServedAndTheOldOneIsNot() throws IOException {
+  void movesListenerToNewPort() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     proxy.add("noop", "upstream", "");
     int old = proxy.port();
@@ -313,7 +313,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void anAddressThatIsNoneDoesNoHarm() throws IOException {
+  void invalidAddressLeavesProxyIntact() throws IOException {
     TestProxy proxy = bed.proxy(bed.with(Backend.echo()));
     Peer client = bed.connect(proxy);
     client.echo("hello");
@@ -326,7 +326,7 @@ final class ProxyApiTest {
   }
 
   @Test
-  void aPortThatIsTakenLeavesTheProxyDisabled() throws IOException {
+  void portConflictLeavesProxyDisabled() throws IOException {
     Backend taken = bed.with(Backend.echo());
     TestProxy proxy = bed.proxy(taken);
 

@@ -18,23 +18,23 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Assumptions;
 
-/// A server under test, and all that a test makes around it, which is gone when it is closed.
+/// A server under test and the resources of one test, which are released on close.
 ///
-/// The server is one of ours in this process, or the one whose address is in the system property
-/// `toxiproxy.url`: that one is reset by tests, so it should be nobody else's.
+/// The server is embedded, unless the system property `toxiproxy.url` names an external one. Tests
+/// reset that server, so it must not be shared.
 public final class TestBed implements AutoCloseable {
-  /// How long to wait for what is sure to come.
+  /// The timeout for events that are certain to happen.
   public static final int TIMEOUT_MILLIS = 60_000;
 
   private static int names;
 
-  /// What a test made, and the bed takes away.
-  interface Made extends AutoCloseable {
+  /// A resource that is closed with the test bed.
+  interface Resource extends AutoCloseable {
     @Override
     void close();
   }
 
-  private final Deque<Made> made = new ArrayDeque<>();
+  private final Deque<Resource> made = new ArrayDeque<>();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Optional<ToxiproxyServer> embedded;
@@ -50,7 +50,7 @@ public final class TestBed implements AutoCloseable {
     return given.isEmpty() ? embedded() : new TestBed(Optional.empty(), given);
   }
 
-  /// One with a server of ours, whatever is asked for.
+  /// Returns a test bed with an embedded server, regardless of `toxiproxy.url`.
   static TestBed embedded() {
     try {
       ToxiproxyServer server =
@@ -58,7 +58,7 @@ public final class TestBed implements AutoCloseable {
               ToxiproxyOptions.anywhere(_ -> new SplittableRandom(1)).with(MetricsChoice.SHOWN));
       return new TestBed(Optional.of(server), server.url());
     } catch (IOException failed) {
-      throw new AssertionError("no server", failed);
+      throw new AssertionError("cannot start the server", failed);
     }
   }
 
@@ -74,12 +74,12 @@ public final class TestBed implements AutoCloseable {
     return URI.create(url).getPort();
   }
 
-  /// Skips the test if the server is somebody else's.
+  /// Skips the test unless the server is the Labrys implementation.
   public void assumeLabrysServer() {
-    Assumptions.assumeTrue(embedded.isPresent(), "only our server does this");
+    Assumptions.assumeTrue(embedded.isPresent(), "requires the Labrys server");
   }
 
-  /// An answer of the API.
+  /// An API response.
   public record Reply(int status, HttpResponse<String> response) {
 
     public String text() {
@@ -142,24 +142,24 @@ public final class TestBed implements AutoCloseable {
           http.send(request.build(), HttpResponse.BodyHandlers.ofString());
       return new Reply(response.statusCode(), response);
     } catch (IOException failed) {
-      throw new AssertionError("%s %s: no answer".formatted(method, path), failed);
+      throw new AssertionError("%s %s: no response".formatted(method, path), failed);
     } catch (InterruptedException interrupted) {
       throw new AssertionError("interrupted", interrupted);
     }
   }
 
-  /// Has `thing` closed at the end.
-  public <T extends Made> T with(T thing) {
+  /// Registers `thing` to be closed with the test bed.
+  public <T extends Resource> T with(T thing) {
     made.push(thing);
     return thing;
   }
 
-  /// A name that no other proxy has.
+  /// Returns a unique proxy name.
   public static synchronized String name() {
     return "test-%d-%d".formatted(ProcessHandle.current().pid(), ++names);
   }
 
-  /// A proxy in front of `backend`, at a port that is free.
+  /// Creates a proxy for `backend` on a free port.
   public TestProxy proxy(Backend backend) {
     return proxy(backend.address());
   }
@@ -185,7 +185,7 @@ public final class TestBed implements AutoCloseable {
     return with(Peer.connect(proxy.port()));
   }
 
-  /// A port that nobody has at this moment.
+  /// Returns a port that is currently unused.
   static int freePort() {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
@@ -194,7 +194,7 @@ public final class TestBed implements AutoCloseable {
     }
   }
 
-  /// `count` bytes that repeat themselves nowhere.
+  /// Returns `count` pseudorandom bytes.
   public static byte[] bytes(int count, long seed) {
     byte[] bytes = new byte[count];
     new SplittableRandom(seed).nextBytes(bytes);

@@ -3,8 +3,8 @@ package dev.labrys.toxiproxy;
 import com.google.gson.JsonObject;
 import dev.labrys.toxiproxy.TestBed.Reply;
 
-/// A proxy that a test made.
-public final class TestProxy implements TestBed.Made {
+/// A proxy created by a test.
+public final class TestProxy implements TestBed.Resource {
   private final TestBed bed;
   private final String name;
   private int port;
@@ -23,7 +23,7 @@ public final class TestProxy implements TestBed.Made {
     return "/proxies/" + name;
   }
 
-  /// Where it listens, or listened last.
+  /// Returns the current or most recent listening port.
   public int port() {
     return port;
   }
@@ -36,7 +36,7 @@ public final class TestProxy implements TestBed.Made {
     return bed.get(path()).object();
   }
 
-  /// Changes it. The body has single quotes for double ones.
+  /// Updates the proxy. Single quotes in the body stand for double quotes.
   Reply update(String body) {
     Reply reply = bed.patch(path(), body.replace('\'', '"'));
     readPort();
@@ -56,8 +56,8 @@ public final class TestProxy implements TestBed.Made {
     expect(update("{'enabled':true}"), 200);
   }
 
-  /// Asks for a toxic. The attributes have single quotes for double ones.
-  public Reply ask(String type, String stream, String attributes) {
+  /// Sends a request to add a toxic. Single quotes in the attributes stand for double quotes.
+  public Reply requestToxic(String type, String stream, String attributes) {
     return bed.post(
         path() + "/toxics",
         "{'type':'%s','stream':'%s','attributes':{%s}}"
@@ -67,18 +67,18 @@ public final class TestProxy implements TestBed.Made {
 
   /// Adds a toxic, and returns its name.
   public String add(String type, String stream, String attributes) {
-    Reply reply = ask(type, stream, attributes);
+    Reply reply = requestToxic(type, stream, attributes);
     expect(reply, 200);
     return reply.object().get("name").getAsString();
   }
 
-  /// Adds a toxic that is no fault of Toxiproxy's; skips the test if the server has no such thing.
+  /// Adds a toxic that Toxiproxy lacks. Skips the test if the server does not support it.
   String addExtra(String type, String stream, String attributes) {
     bed.assumeLabrysServer();
     return add(type, stream, attributes);
   }
 
-  /// Changes a toxic. The body has single quotes for double ones.
+  /// Updates a toxic. Single quotes in the body stand for double quotes.
   public void set(String toxic, String body) {
     expect(bed.patch(path() + "/toxics/" + toxic, body.replace('\'', '"')), 200);
   }

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What the toxics of Toxiproxy do to real connections. Times are lower bounds only: nothing may
-/// come before its time, and on a busy machine anything may come late.
+/// Tests the standard toxics on real connections. Only lower bounds on time are asserted, because a
+/// busy machine can delay anything.
 final class ToxicsTest {
   private final TestBed bed = TestBed.open();
   private final Backend backend = bed.with(Backend.silent());
@@ -46,7 +46,7 @@ final class ToxicsTest {
     server.send("pong");
 
     assertThat(there).isGreaterThanOrEqualTo(Duration.ofMillis(200));
-    assertThat(client.hear(4)).isEqualTo("pong");
+    assertThat(client.receiveText(4)).isEqualTo("pong");
   }
 
   @Test
@@ -86,11 +86,11 @@ final class ToxicsTest {
     proxy.remove(latency);
 
     assertThat(wasSilent).isTrue();
-    assertThat(server.hear(13)).isEqualTo("one two three");
+    assertThat(server.receiveText(13)).isEqualTo("one two three");
   }
 
   @Test
-  void anUpdateOfALatencyIsForOpenConnections() throws Exception {
+  void latencyUpdateAffectsOpenConnections() throws Exception {
     String latency = proxy.add("latency", "downstream", "'latency':100000000");
     Peer client = client();
     Peer server = backend.next();
@@ -104,7 +104,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void aCloseWaitsBehindDelayedData() throws Exception {
+  void closeWaitsForDelayedData() throws Exception {
     proxy.add("latency", "downstream", "'latency':300");
     Peer client = client();
 
@@ -132,7 +132,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void bandwidthOfNothingCutsUntilItIsRemoved() throws Exception {
+  void zeroBandwidthBlocksUntilRemoved() throws Exception {
     Peer client = client();
     Peer server = backend.next();
     String up = proxy.add("bandwidth", "upstream", "'rate':0");
@@ -145,12 +145,12 @@ final class ToxicsTest {
     proxy.remove(down);
 
     assertThat(wasSilent).isTrue();
-    assertThat(server.hear(5)).isEqualTo("there");
-    assertThat(client.hear(4)).isEqualTo("back");
+    assertThat(server.receiveText(5)).isEqualTo("there");
+    assertThat(client.receiveText(4)).isEqualTo("back");
   }
 
   @Test
-  void slowCloseHoldsBackOnlyTheEnd() throws Exception {
+  void slowCloseDelaysOnlyClose() throws Exception {
     proxy.add("slow_close", "downstream", "'delay':300");
     Peer client = client();
 
@@ -162,7 +162,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void timeoutSwallowsAndDoesNotBlock() throws Exception {
+  void timeoutDiscardsDataWithoutBlocking() throws Exception {
     proxy.add("timeout", "upstream", "'timeout':0");
     Peer client = client();
     Peer server = backend.next();
@@ -170,7 +170,7 @@ final class ToxicsTest {
     client.send(new byte[32 << 20]);
     server.send("other way");
 
-    assertThat(client.hear(9)).isEqualTo("other way");
+    assertThat(client.receiveText(9)).isEqualTo("other way");
     assertThat(server.isSilent()).isTrue();
   }
 
@@ -202,7 +202,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void slicerCutsAndRests() throws Exception {
+  void slicerSplitsAndDelaysData() throws Exception {
     proxy.add("slicer", "downstream", "'average_size':64,'size_variation':16,'delay':10000");
     byte[] bytes = TestBed.bytes(1024, 3);
     Peer client = client();
@@ -235,7 +235,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void limitDataLetsExactlyThatManyBytesThrough() throws Exception {
+  void limitDataPassesExactByteCount() throws Exception {
     proxy.add("limit_data", "upstream", "'bytes':1000");
     Peer client = client();
     byte[] bytes = TestBed.bytes(5_000, 5);
@@ -247,7 +247,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void limitDataGoesOnCountingAfterAnUpdate() throws Exception {
+  void limitDataKeepsCountAfterUpdate() throws Exception {
     String limit = proxy.add("limit_data", "upstream", "'bytes':100");
     Peer client = client();
     Peer server = backend.next();
@@ -277,7 +277,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void toxicityIsRolledForEachConnection() throws Exception {
+  void toxicityIsDrawnPerConnection() throws Exception {
     String latency = proxy.add("latency", "upstream", "'latency':100000000");
     proxy.set(latency, "{'toxicity':0.5}");
     List<Peer> servers = new ArrayList<>();
@@ -289,7 +289,7 @@ final class ToxicsTest {
     boolean wasSilent = client().isSilent();
     int passed = 0;
     for (Peer server : servers) {
-      passed += server.hasSomething() ? 1 : 0;
+      passed += server.hasData() ? 1 : 0;
     }
 
     assertThat(wasSilent).isTrue();
@@ -297,18 +297,18 @@ final class ToxicsTest {
   }
 
   @Test
-  void toxicityOfNothingFreesAnOpenConnection() throws Exception {
+  void zeroToxicityReleasesOpenConnection() throws Exception {
     String latency = proxy.add("latency", "upstream", "'latency':100000000");
     Peer client = client();
     client.send("held");
 
     proxy.set(latency, "{'toxicity':0}");
 
-    assertThat(backend.next().hear(4)).isEqualTo("held");
+    assertThat(backend.next().receiveText(4)).isEqualTo("held");
   }
 
   @Test
-  void toxicsStayOverDisabling() throws Exception {
+  void toxicsSurviveDisabling() throws Exception {
     proxy.add("latency", "upstream", "'latency':100");
     proxy.disable();
     proxy.add("latency", "downstream", "'latency':100");
@@ -326,7 +326,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void aChainCountsBytesExactly() throws Exception {
+  void chainCountsBytesExactly() throws Exception {
     proxy.add("latency", "downstream", "'latency':20");
     proxy.add("slicer", "downstream", "'average_size':900,'size_variation':100");
     proxy.add("bandwidth", "downstream", "'rate':5000");
@@ -342,7 +342,7 @@ final class ToxicsTest {
   }
 
   @Test
-  void otherProxiesOfTheSameServerAreLeftAlone() throws Exception {
+  void doesNotAffectOtherProxies() throws Exception {
     proxy.add("bandwidth", "upstream", "'rate':0");
 
     bed.connect(bed.proxy(backend)).send("hello");

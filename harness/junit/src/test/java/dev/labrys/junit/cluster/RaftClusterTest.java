@@ -24,7 +24,7 @@ final class RaftClusterTest {
   }
 
   @Test
-  void aBuggyClusterFailsWithAnExplanation() {
+  void failsWithExplanationOnBuggyCluster() {
     events("readsOldValues")
         .assertThatEvents()
         .haveExactly(
@@ -45,7 +45,7 @@ final class RaftClusterTest {
 
   @Test
   @RaftCluster(deployment = Deployment.SIMULATION)
-  void aSimulatedClusterAdvancesWhileTheTestWaits(TestCluster cluster) throws IOException {
+  void simulationAdvancesWhileTestWaits(TestCluster cluster) throws IOException {
     cluster.awaitOperations(50);
     String first = cluster.leader().orElseThrow();
 

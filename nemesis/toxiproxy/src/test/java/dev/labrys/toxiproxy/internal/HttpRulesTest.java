@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What holds for all requests, whatever they ask for.
+/// Tests the HTTP behavior that is common to all endpoints.
 final class HttpRulesTest {
-  /// The lines that the last request of a connection has.
+  /// The headers of the last request on a connection.
   private static final String LAST = "Host: h\r\nConnection: close\r\n";
 
   private final TestBed bed = TestBed.open();
@@ -33,7 +33,7 @@ final class HttpRulesTest {
   }
 
   @Test
-  void theVersionIsReturnedAsJson() {
+  void returnsVersionAsJson() {
     Reply reply = bed.get("/version");
 
     assertThat(reply.status()).isEqualTo(200);
@@ -43,7 +43,7 @@ final class HttpRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/", "/no-such-path", "/proxies/", "/proxies/x/y", "/proxies/a/b/c/d"})
-  void anUnknownPathIsNotFound(String path) {
+  void returnsNotFoundForUnknownPath(String path) {
     assertThat(bed.get(path).status()).isEqualTo(404);
   }
 
@@ -60,7 +60,7 @@ final class HttpRulesTest {
     "PATCH,/proxies/x/toxics",
     "PUT,/proxies/x/toxics/y"
   })
-  void aWrongMethodIsRejectedWithoutABody(String method, String path) {
+  void rejectsWrongMethodWithEmptyBody(String method, String path) {
     Reply reply = bed.call(method, path, "");
 
     assertThat(reply.status()).isEqualTo(405);
@@ -68,7 +68,7 @@ final class HttpRulesTest {
   }
 
   @Test
-  void aBrowserIsRefused() {
+  void rejectsBrowserUserAgent() {
     String name = TestBed.name();
     String body = "{\"name\":\"%s\",\"upstream\":\"127.0.0.1:1\"}".formatted(name);
 
@@ -80,7 +80,7 @@ final class HttpRulesTest {
   }
 
   @Test
-  void aPageOfAnotherServerIsRefused() {
+  void rejectsCrossOriginRequests() {
     bed.assumeLabrysServer();
 
     Reply reply = bed.call("POST", "/reset", "", "Origin", "http://elsewhere.example");
@@ -90,12 +90,12 @@ final class HttpRulesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"curl/8 like Mozilla/5.0", "mozilla/5.0", ""})
-  void othersAreNoBrowsers(String agent) {
+  void acceptsOtherUserAgents(String agent) {
     assertThat(bed.call("GET", "/proxies", "", "User-Agent", agent).status()).isEqualTo(200);
   }
 
   @Test
-  void everyAnswerHasANumberOfItsOwn() {
+  void assignsUniqueRequestIds() {
     List<String> numbers =
         List.of("/version", "/proxies", "/proxies/none", "/version").stream()
             .map(path -> bed.get(path).header("X-Toxiproxy-Request-Id"))
@@ -105,7 +105,7 @@ final class HttpRulesTest {
   }
 
   @Test
-  void anErrorIsJsonThatIsCalledText() {
+  void returnsErrorsAsJsonWithTextContentType() {
     Reply reply = bed.get("/proxies/none-such");
 
     assertThat(reply.status()).isEqualTo(404);
@@ -115,12 +115,12 @@ final class HttpRulesTest {
   }
 
   @Test
-  void aQueryDoesNotMatter() {
+  void ignoresQueryString() {
     assertThat(bed.get("/version?x=/y").status()).isEqualTo(200);
   }
 
   @Test
-  void aBodyMayComeInChunksWithoutAType() throws IOException {
+  void acceptsChunkedBodyWithoutContentType() throws IOException {
     String name = TestBed.name();
     String body = "{\"name\":\"" + name + "\",\"upstream\":\"u:1\",\"enabled\":false}";
     String chunks =
@@ -135,14 +135,14 @@ final class HttpRulesTest {
   }
 
   @Test
-  void anAnswerToHeadHasNoBody() throws IOException {
+  void omitsBodyForHead() throws IOException {
     String answer = raw("HEAD /none HTTP/1.1\r\n" + LAST + "\r\n");
 
     assertThat(answer).startsWith("HTTP/1.1 404 ").endsWith("\r\n\r\n");
   }
 
   @Test
-  void aRequestMayHaveNoBodyAndNoLength() throws IOException {
+  void acceptsRequestWithoutBodyOrLength() throws IOException {
     String start = "POST /reset HTTP/1.1\r\nUser-Agent: Java/25\r\n";
 
     String answer = raw(start + "Host: h\r\n\r\n" + start + LAST + "\r\n");
@@ -150,8 +150,8 @@ final class HttpRulesTest {
     assertThat(answer).startsWith("HTTP/1.1 204 ").containsPattern("\r\n\r\nHTTP/1.1 204 ");
   }
 
-  /// All that is answered to `request`. It has to be one after which the server closes: whoever
-  /// closes first may have gone away, and the real server spares itself the answer then.
+  /// Returns the raw response to `request`, which must make the server close the connection. The
+  /// original server does not respond to a client that closes first.
   private String raw(String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getAllByName(bed.host())[0], bed.port())) {
       socket.setSoTimeout(TestBed.TIMEOUT_MILLIS);
@@ -170,21 +170,21 @@ final class HttpRulesTest {
         "POST /reset HTTP/1.1\r\nContent-Length: -1\r\n\r\n",
         "POST /reset HTTP/1.1\r\nContent-Length: x\r\n\r\n"
       })
-  void anInvalidRequestIsRejected(String request) throws IOException {
+  void rejectsInvalidRequest(String request) throws IOException {
     bed.assumeLabrysServer();
 
     assertThat(raw(request)).startsWith("HTTP/1.1 400 ");
   }
 
   @Test
-  void aLongBodyIsRefused() {
+  void rejectsOversizedBody() {
     bed.assumeLabrysServer();
 
     assertThat(bed.post("/proxies", " ".repeat(Limits.BODY + 1)).status()).isEqualTo(413);
   }
 
   @Test
-  void metricsCountWhatWentThroughClosedConnections() throws Exception {
+  void metricsCountBytesOfClosedConnections() throws Exception {
     bed.assumeLabrysServer();
     Backend backend = bed.with(Backend.silent());
     TestProxy proxy = bed.proxy(backend);
@@ -210,7 +210,7 @@ final class HttpRulesTest {
   }
 
   @Test
-  void metricsAreNotFoundUnlessAskedFor() throws IOException {
+  void metricsAreDisabledByDefault() throws IOException {
     try (ToxiproxyServer plain =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(_ -> new java.util.SplittableRandom(1)))) {
       Peer client = bed.with(Peer.connect(plain.address().getPort()));

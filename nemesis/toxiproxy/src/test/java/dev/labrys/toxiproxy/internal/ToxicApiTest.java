@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Adding, showing, changing and removing toxics.
+/// Tests adding, reading, updating and removing toxics.
 final class ToxicApiTest {
   private final TestBed bed = TestBed.open();
   private final TestProxy proxy = bed.proxy("127.0.0.1:1");
@@ -70,10 +70,10 @@ final class ToxicApiTest {
         "reset_peer 'timeout':20",
         "noop ''"
       })
-  void attributesAreShownAsTheyWereGiven(String type, String attributes) {
+  void returnsAttributesAsGiven(String type, String attributes) {
     String given = attributes.equals("''") ? "" : attributes;
 
-    Reply reply = proxy.ask(type, "upstream", given);
+    Reply reply = proxy.requestToxic(type, "upstream", given);
 
     assertThat(reply.object().get("attributes")).isEqualTo(json("{" + given + "}"));
     assertThat(reply.object().get("name").getAsString()).isEqualTo(type + "_upstream");
@@ -84,16 +84,16 @@ final class ToxicApiTest {
       delimiter = ' ',
       quoteCharacter = '"',
       value = {"hold 'refuse':1", "delay 'delay':2,'buffer':3"})
-  void soAreThoseThatAreOurs(String type, String attributes) {
+  void returnsAttributesOfExtraToxics(String type, String attributes) {
     bed.assumeLabrysServer();
 
-    Reply reply = proxy.ask(type, "upstream", attributes);
+    Reply reply = proxy.requestToxic(type, "upstream", attributes);
 
     assertThat(reply.object().get("attributes")).isEqualTo(json("{" + attributes + "}"));
   }
 
   @Test
-  void theStreamIsKeptAsItWasWritten() {
+  void preservesSpellingOfStream() {
     Reply reply = add("{'type':'noop','stream':'UpStream','toxicity':0.3}");
 
     assertThat(reply.object().get("name").getAsString()).isEqualTo("noop_UpStream");
@@ -102,7 +102,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void upstreamComesFirstAndEachStreamInItsOrder() {
+  void listsUpstreamFirstInInsertionOrder() {
     add("{'type':'noop','name':'d1'}");
     add("{'type':'noop','name':'u1','stream':'upstream'}");
     add("{'type':'noop','name':'d2'}");
@@ -112,7 +112,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void aNameIsTakenOnceWhateverTheStream() {
+  void rejectsDuplicateNameAcrossStreams() {
     add("{'type':'noop','name':'x','stream':'upstream'}");
 
     Reply reply = add("{'type':'latency','name':'x'}");
@@ -123,7 +123,7 @@ final class ToxicApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{'type':'nosuch'}", "{}", "{'type':''}", "{'type':'Latency'}"})
-  void anUnknownTypeIsRefused(String body) {
+  void rejectsUnknownType(String body) {
     Reply reply = add(body);
 
     assertThat(reply.status()).isEqualTo(400);
@@ -132,7 +132,7 @@ final class ToxicApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"sideways", "", "both"})
-  void anUnknownStreamIsRefused(String stream) {
+  void rejectsUnknownStream(String stream) {
     Reply reply = add("{'type':'noop','stream':'%s'}".formatted(stream));
 
     assertThat(reply.status()).isEqualTo(400);
@@ -140,7 +140,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void complaintsComeInTheirOrder() {
+  void reportsErrorsInPrecedenceOrder() {
     add("{'type':'noop','name':'x'}");
 
     assertThat(bed.post("/proxies/none/toxics", "}{").error()).isEqualTo("proxy not found");
@@ -172,7 +172,7 @@ final class ToxicApiTest {
         "{'type':'latency','attributes':5}",
         "{'type':'latency','attributes':[]}"
       })
-  void aBodyThatIsNoneAddsNothing(String body) {
+  void malformedBodyAddsNothing(String body) {
     Reply reply = add(body);
 
     assertThat(reply.status()).isEqualTo(400);
@@ -191,7 +191,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void anUpdateChangesWhatItNames() {
+  void updatesOnlyGivenFields() {
     add("{'type':'latency','name':'x','toxicity':0.5,'attributes':{'latency':10,'jitter':2}}");
 
     Reply first = change("x", "{'attributes':{'jitter':5},'name':'y','type':'noop'}");
@@ -218,7 +218,7 @@ final class ToxicApiTest {
         "{'attributes':5}",
         "{'attributes':{'latency':'1'}}"
       })
-  void aBrokenUpdateIsRefused(String body) {
+  void rejectsMalformedUpdate(String body) {
     add("{'type':'latency','name':'x','attributes':{'latency':1}}");
 
     Reply reply = change("x", body);
@@ -228,7 +228,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void anUpdateIsMadeWholeOrNotAtAll() {
+  void updateIsAtomic() {
     bed.assumeLabrysServer();
     add("{'type':'latency','name':'x','attributes':{'latency':1}}");
 
@@ -240,7 +240,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void aRemovedToxicIsGone() {
+  void removesToxic() {
     add("{'type':'noop','name':'x'}");
 
     Reply reply = bed.delete(proxy.path() + "/toxics/x");
@@ -260,7 +260,7 @@ final class ToxicApiTest {
   }
 
   @Test
-  void thereAreNoMoreThanThereMayBe() {
+  void limitsToxicCount() {
     bed.assumeLabrysServer();
     for (int i = 0; i < Limits.TOXICS_PER_PROXY; i++) {
       add("{'type':'noop','name':'t%d'}".formatted(i));

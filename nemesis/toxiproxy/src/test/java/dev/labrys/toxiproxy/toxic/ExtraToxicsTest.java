@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What our server can do and Toxiproxy can't, and what Toxiproxy does wrong.
+/// Tests the toxics that Toxiproxy lacks, and the cases in which this server avoids its bugs.
 final class ExtraToxicsTest {
   private static final int MIB = 1 << 20;
 
@@ -41,7 +41,7 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void holdKeepsBytesUntilItIsRemoved() throws Exception {
+  void holdBuffersDataUntilRemoved() throws Exception {
     Peer client = client();
     Peer server = backend.next();
     client.send("before");
@@ -54,12 +54,12 @@ final class ExtraToxicsTest {
     proxy.remove(hold);
 
     assertThat(wasSilent).isTrue();
-    assertThat(client.hear(9)).isEqualTo("other way");
-    assertThat(server.hear(14)).isEqualTo("while it lasts");
+    assertThat(client.receiveText(9)).isEqualTo("other way");
+    assertThat(server.receiveText(14)).isEqualTo("while it lasts");
   }
 
   @Test
-  void holdKeepsTheEndToo() throws Exception {
+  void holdDefersClose() throws Exception {
     Peer client = client();
     Peer server = backend.next();
     String hold = proxy.add("hold", "upstream", "");
@@ -73,14 +73,14 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void holdStopsTheSender() throws Exception {
+  void holdBlocksSender() throws Exception {
     Peer client = client();
     Peer server = backend.next();
     String hold = proxy.add("hold", "upstream", "");
     byte[] bytes = TestBed.bytes(64 * MIB, 1);
 
     CompletableFuture<Void> sent = DataPathTest.sending(client, bytes);
-    boolean wasHeldUp = server.isHeldUp(sent);
+    boolean wasHeldUp = server.isBackpressured(sent);
     proxy.remove(hold);
 
     assertThat(wasHeldUp).isTrue();
@@ -90,7 +90,7 @@ final class ExtraToxicsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"hold", "blackhole"})
-  void aNewConnectionIsMuteAndDoesNotGetThrough(String type) throws Exception {
+  void holdStallsNewConnections(String type) throws Exception {
     proxy.add(type, "upstream", "");
 
     Peer client = client();
@@ -101,18 +101,18 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void aNewConnectionGetsThroughWhenHoldIsRemoved() throws Exception {
+  void holdReleasesNewConnectionsWhenRemoved() throws Exception {
     String hold = proxy.add("hold", "upstream", "");
     Peer client = client();
     client.send("hello");
 
     proxy.remove(hold);
 
-    assertThat(backend.next().hear(5)).isEqualTo("hello");
+    assertThat(backend.next().receiveText(5)).isEqualTo("hello");
   }
 
   @Test
-  void aNewConnectionIsRefusedOnRequest() throws Exception {
+  void refusesNewConnectionsIfConfigured() throws Exception {
     Peer before = client();
     Peer server = backend.next();
     String hold = proxy.add("hold", "upstream", "'refuse':1");
@@ -122,11 +122,11 @@ final class ExtraToxicsTest {
     proxy.remove(hold);
 
     assertThat(isReset).isTrue();
-    assertThat(server.hear(11)).isEqualTo("still there");
+    assertThat(server.receiveText(11)).isEqualTo("still there");
   }
 
   @Test
-  void delayMovesEveryByteAndTheEnd() throws Exception {
+  void delayAppliesToDataAndClose() throws Exception {
     proxy.add("delay", "downstream", "'delay':300");
     Peer client = client();
     Peer server = backend.next();
@@ -143,13 +143,13 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void delayHoldsUpTheSenderWhenItsRoomIsFull() throws Exception {
+  void delayBlocksSenderWhenBufferIsFull() throws Exception {
     String delay = proxy.add("delay", "downstream", "'delay':100000000,'buffer':100000");
     Peer client = client();
     byte[] bytes = TestBed.bytes(64 * MIB, 2);
 
     CompletableFuture<Void> sent = DataPathTest.sending(backend.next(), bytes);
-    boolean wasHeldUp = client.isHeldUp(sent);
+    boolean wasHeldUp = client.isBackpressured(sent);
     proxy.remove(delay);
 
     assertThat(wasHeldUp).isTrue();
@@ -158,14 +158,14 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void blackholeSwallowsAndResetsWhenItIsRemoved() throws Exception {
+  void blackholeDiscardsDataAndResetsOnRemoval() throws Exception {
     Peer client = client();
     Peer server = backend.next();
     String blackhole = proxy.add("blackhole", "upstream", "");
     client.send("lost");
     server.send("other way");
     boolean wasSilent = server.isSilent();
-    String other = client.hear(9);
+    String other = client.receiveText(9);
 
     proxy.remove(blackhole);
 
@@ -176,7 +176,7 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void blackholeLeavesAloneWhatItDidNotActOn() throws Exception {
+  void blackholeSparesUnaffectedConnections() throws Exception {
     Peer client = client();
     Peer server = backend.next();
     bed.post(
@@ -187,7 +187,7 @@ final class ExtraToxicsTest {
     proxy.remove("b");
     client.send("lost");
 
-    assertThat(server.hear(8)).isEqualTo("not lost");
+    assertThat(server.receiveText(8)).isEqualTo("not lost");
   }
 
   @Test
@@ -203,12 +203,12 @@ final class ExtraToxicsTest {
 
   @Test
   void toxicsChangeWhileTheReceiverDoesNotRead() throws Exception {
-    Peer client = bed.with(Peer.connectNarrow(proxy.port()));
+    Peer client = bed.with(Peer.connectWithSmallBuffer(proxy.port()));
     byte[] bytes = TestBed.bytes(64 * MIB, 3);
     proxy.add("latency", "downstream", "'latency':1");
     proxy.add("slicer", "downstream", "'average_size':1000");
     CompletableFuture<Void> sent = DataPathTest.sending(backend.next(), bytes);
-    assertThat(client.isHeldUp(sent)).isTrue();
+    assertThat(client.isBackpressured(sent)).isTrue();
 
     for (int i = 0; i < 20; i++) {
       proxy.set("latency_downstream", "{'attributes':{'latency':%d}}".formatted(i));
@@ -233,7 +233,7 @@ final class ExtraToxicsTest {
         "{'type':'limit_data','attributes':{'bytes':9223372036854775807}}",
         "{'type':'delay','attributes':{'delay':-1,'buffer':-1}}"
       })
-  void noNumberDoesHarm(String toxic) throws Exception {
+  void toleratesExtremeAttributeValues(String toxic) throws Exception {
     bed.post(proxy.path() + "/toxics", toxic.replace('\'', '"'));
     byte[] bytes = TestBed.bytes(2_000, 4);
     Peer client = client();
@@ -244,7 +244,7 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void aRateBelowNothingIsNothing() throws Exception {
+  void treatsNegativeRateAsZero() throws Exception {
     String bandwidth = proxy.add("bandwidth", "downstream", "'rate':-1");
     Peer client = client();
     backend.next().send("held");
@@ -253,11 +253,11 @@ final class ExtraToxicsTest {
     proxy.remove(bandwidth);
 
     assertThat(wasSilent).isTrue();
-    assertThat(client.hear(4)).isEqualTo("held");
+    assertThat(client.receiveText(4)).isEqualTo("held");
   }
 
   @Test
-  void removingAResetThatIsUnderWayResetsAtOnce() throws Exception {
+  void removingPendingResetResetsImmediately() throws Exception {
     String reset = proxy.add("reset_peer", "upstream", "'timeout':100000000");
     Peer client = client();
     Peer server = backend.next();
@@ -271,7 +271,7 @@ final class ExtraToxicsTest {
   }
 
   @Test
-  void theSameSeedSlicesTheSame() {
+  void slicerIsDeterministicForSeed() {
     Attributes attributes =
         new Attributes(
             java.util.Map.of("average_size", 10L, "size_variation", 5L, "delay", 0L),

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Where streams are cut, however their bytes come.
+/// Tests that streams are split into the same messages however their bytes are chunked.
 final class FramingTest {
   private static Framing framing(String name) {
     return Framing.named(name).orElseThrow();
@@ -22,7 +22,7 @@ final class FramingTest {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /// A frame of our own protocol.
+  /// Returns a frame of the labrys-raft protocol.
   static byte[] frame(int... payload) {
     byte[] bytes = new byte[payload.length];
     for (int i = 0; i < payload.length; i++) {
@@ -62,7 +62,7 @@ final class FramingTest {
     return bytes;
   }
 
-  /// What a stream is cut into if it comes in pieces of that size, as text.
+  /// Feeds a stream to the decoder in chunks of the given size, and returns the messages as text.
   private static List<String> cut(Framing.Decoder cutter, byte[] stream, int first, int others) {
     List<String> cuts = new ArrayList<>();
     int start = 0;
@@ -109,7 +109,7 @@ final class FramingTest {
   }
 
   @Test
-  void ourProtocolIsCutIntoFrames() {
+  void splitsNativeProtocolIntoFrames() {
     byte[] hello = frame(1, 'h', 'i');
     byte[] vote = frame(4, 1, 1, 9, 9, 9);
     byte[] accepted = frame(4, 1, 4, 7);
@@ -128,7 +128,7 @@ final class FramingTest {
   }
 
   @Test
-  void linesAreCut() {
+  void splitsLines() {
     isCut(
         "lines",
         "{\"type\":\"a\"}\n\n{\"src\":[{\"type\":1}],\"body\":{\"n\":1,\"type\":\"b\"}}\r\nno json\n{\"ty"
@@ -148,13 +148,13 @@ final class FramingTest {
     "length:8:little,8,9,85",
     "length:4:big:8,12,13,89"
   })
-  void lengthsAreCut(String name, String first, String second, String third) {
+  void splitsLengthPrefixedMessages(String name, String first, String second, String third) {
     isCut(
         name, lengths(framing(name)), "message " + first, "message " + second, "message " + third);
   }
 
   @Test
-  void aLengthCanCountItself() {
+  void supportsLengthThatIncludesPrefix() {
     isCut("length:2:big:-2", new byte[] {0, 3, 'x', 0, 2}, "message 3", "message 2");
     isCut("length:2:big:-2", new byte[] {0, 1}, "nonsense");
     isCut("length:8:big", new byte[] {-1, 0, 0, 0, 0, 0, 0, 0}, "nonsense");
@@ -163,12 +163,12 @@ final class FramingTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "labrys2", "length", "length:3:big", "length:4:mixed", "length:4:big:x"})
-  void othersAreNotKnown(String name) {
+  void rejectsUnknownFraming(String name) {
     assertThat(Framing.named(name)).isEmpty();
   }
 
   @Test
-  void whoJoinsOurProtocolFindsAFrameAndHoldsNothingBack() {
+  void joinsNativeProtocolMidStreamWithoutBuffering() {
     byte[] stream =
         join(frame(4, 1, 3, 0, 0, 0, 0, 0, 0, 1), frame(4, 1, 1, 9), frame(5), frame(4, 1, 2, 9));
     byte[] after = join(frame(4, 1, 5), frame(4, 1, 6));
@@ -185,7 +185,7 @@ final class FramingTest {
   }
 
   @Test
-  void whoJoinsLinesBeginsWithTheNext() {
+  void joinsLinesAtNextLine() {
     byte[] stream = latin("est\n{\"type\":\"a\"}\n");
     for (int first = 1; first < stream.length; first++) {
       assertThat(cut(framing("lines").midStream().orElseThrow(), stream, first, 1))
@@ -196,7 +196,7 @@ final class FramingTest {
   }
 
   @Test
-  void aFramingWithoutMarkersCannotStartMidStream() {
+  void framingWithoutMarkersCannotStartMidStream() {
     assertThat(framing("length:4:big").midStream()).isEmpty();
   }
 }

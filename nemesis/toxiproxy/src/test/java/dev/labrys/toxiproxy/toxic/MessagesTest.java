@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of messages, exactly: on a clock that the test moves.
+/// Tests message toxics deterministically, with a manual clock.
 final class MessagesTest {
   private static final long MILLI = 1_000_000;
   private static final int ALWAYS = 1_000_000;
@@ -30,16 +30,16 @@ final class MessagesTest {
         new Attributes(values, Map.of("framing", framing)), new SplittableRandom(1));
   }
 
-  private void arrives(String text, long atMillis) {
+  private void feed(String text, long atMillis) {
     in.put(Chunk.copyOf(StandardCharsets.ISO_8859_1.encode(text), atMillis * MILLI));
   }
 
-  private void arrives(byte[] bytes) {
+  private void feed(byte[] bytes) {
     in.put(Chunk.copyOf(ByteBuffer.wrap(bytes), 0));
   }
 
-  /// What has left, and a full stop at the end.
-  private String left() {
+  /// Returns the output so far, with a period for EOF.
+  private String output() {
     StringBuilder text = new StringBuilder();
     while (!out.pipe().isEmpty()) {
       text.append(StandardCharsets.ISO_8859_1.decode(out.pipe().take().bytes()));
@@ -47,7 +47,7 @@ final class MessagesTest {
     return text.append(out.pipe().isEnded() ? "." : "").toString();
   }
 
-  private byte[] leftBytes() {
+  private byte[] outputBytes() {
     List<Byte> bytes = new ArrayList<>();
     while (!out.pipe().isEmpty()) {
       ByteBuffer chunk = out.pipe().take().bytes();
@@ -71,7 +71,7 @@ final class MessagesTest {
   }
 
   @Test
-  void withoutChancesAllPassesHoweverItIsCut() {
+  void passesEverythingAtZeroProbability() {
     byte[] stream =
         FramingTest.join(
             FramingTest.frame(1, 2, 3),
@@ -81,16 +81,16 @@ final class MessagesTest {
     for (int size = 1; size <= stream.length; size++) {
       Messages messages = messages("labrys");
       for (int at = 0; at < stream.length; at += size) {
-        arrives(Arrays.copyOfRange(stream, at, Math.min(stream.length, at + size)));
+        feed(Arrays.copyOfRange(stream, at, Math.min(stream.length, at + size)));
         messages.flow(in, out, 0);
       }
 
-      assertThat(leftBytes()).as("%d at a time", size).isEqualTo(stream);
+      assertThat(outputBytes()).as("%d at a time", size).isEqualTo(stream);
     }
   }
 
   @Test
-  void allMessagesAreLostAndGreetingsPass() {
+  void dropsAllMessagesButHandshakes() {
     byte[] hello = FramingTest.frame(1, 2, 3);
     byte[] ping = FramingTest.frame(5);
     byte[] stream =
@@ -98,22 +98,22 @@ final class MessagesTest {
     for (int size = 1; size <= stream.length; size++) {
       Messages messages = messages("labrys", "drop", ALWAYS);
       for (int at = 0; at < stream.length; at += size) {
-        arrives(Arrays.copyOfRange(stream, at, Math.min(stream.length, at + size)));
+        feed(Arrays.copyOfRange(stream, at, Math.min(stream.length, at + size)));
         messages.flow(in, out, 0);
       }
 
-      assertThat(leftBytes()).as("%d at a time", size).isEqualTo(FramingTest.join(hello, ping));
+      assertThat(outputBytes()).as("%d at a time", size).isEqualTo(FramingTest.join(hello, ping));
     }
   }
 
   @Test
-  void onlyWholeMessagesAreLostAndAsManyAsAskedFor() {
-    arrives(lines(0, 10_000), 0);
+  void dropsWholeMessagesAtConfiguredRate() {
+    feed(lines(0, 10_000), 0);
     in.end(0);
 
     messages("lines", "drop", ALWAYS / 10).flow(in, out, 0);
 
-    List<String> left = left().lines().toList();
+    List<String> left = output().lines().toList();
     assertThat(left).hasSizeBetween(8_800, 9_200).last().isEqualTo(".");
     List<Integer> numbers =
         left.subList(0, left.size() - 1).stream().map(Integer::valueOf).toList();
@@ -121,23 +121,23 @@ final class MessagesTest {
   }
 
   @Test
-  void eachComesTwice() {
-    arrives("a\nb\n", 0);
+  void duplicatesMessages() {
+    feed("a\nb\n", 0);
     in.end(0);
 
     messages("lines", "duplicate", ALWAYS).flow(in, out, 0);
 
-    assertThat(left()).isEqualTo("a\na\nb\nb\n.");
+    assertThat(output()).isEqualTo("a\na\nb\nb\n.");
   }
 
   @Test
-  void someAreOvertaken() {
-    arrives(lines(0, 1_000), 0);
+  void reordersMessages() {
+    feed(lines(0, 1_000), 0);
     in.end(0);
 
     messages("lines", "reorder", ALWAYS / 5).flow(in, out, 0);
 
-    List<String> left = left().lines().filter(line -> !line.equals(".")).toList();
+    List<String> left = output().lines().filter(line -> !line.equals(".")).toList();
     List<Integer> numbers = left.stream().map(Integer::valueOf).toList();
     assertThat(numbers)
         .hasSize(1_000)
@@ -149,31 +149,31 @@ final class MessagesTest {
   }
 
   @Test
-  void aMessageThatIsNeverOvertakenIsEventuallyDelivered() {
+  void eventuallyDeliversMessageHeldForReordering() {
     Messages messages = messages("lines", "reorder", ALWAYS);
-    arrives("a\n", 0);
+    feed("a\n", 0);
 
     long wake = messages.flow(in, out, 0);
-    String early = left();
+    String early = output();
     messages.flow(in, out, 100 * MILLI);
 
     assertThat(wake).isEqualTo(100 * MILLI);
     assertThat(early).isEmpty();
-    assertThat(left()).isEqualTo("a\n");
+    assertThat(output()).isEqualTo("a\n");
   }
 
   @Test
-  void eachHasADelayOfItsOwnAndTheEndWaitsForAll() {
+  void delaysMessagesIndependentlyAndClosesLast() {
     Messages messages = messages("lines", "delay", 10, "delay_max", 20);
-    arrives(lines(0, 100), 5);
+    feed(lines(0, 100), 5);
     in.end(5 * MILLI);
 
     long wake = messages.flow(in, out, 14 * MILLI);
-    String before = left();
+    String before = output();
     messages.flow(in, out, 18 * MILLI);
-    String some = left();
+    String some = output();
     messages.flow(in, out, 25 * MILLI);
-    String rest = left();
+    String rest = output();
 
     assertThat(wake).isBetween(15 * MILLI, 18 * MILLI);
     assertThat(before).isEmpty();
@@ -185,28 +185,28 @@ final class MessagesTest {
   }
 
   @Test
-  void tooManyDelayedMessagesHoldUpTheSender() {
+  void blocksSenderIfTooManyMessagesAreDelayed() {
     Messages messages = messages("lines", "delay", 1_000);
     String line = "x".repeat(1 << 20) + "\n";
     for (int i = 0; i < 40; i++) {
-      arrives(line, 0);
+      feed(line, 0);
     }
 
     messages.flow(in, out, 0);
 
     assertThat(in.isEmpty()).isFalse();
-    assertThat(left()).isEmpty();
+    assertThat(output()).isEmpty();
   }
 
   @Test
-  void nonsensePassesAndAllBehindIt() {
+  void passesThroughAfterMalformedData() {
     Messages messages = messages("length:8:big", "drop", ALWAYS);
-    arrives("\u00ffnonsense", 0);
-    arrives(" more", 0);
+    feed("\u00ffnonsense", 0);
+    feed(" more", 0);
 
     messages.flow(in, out, 0);
 
-    assertThat(left()).isEqualTo("\u00ffnonsense more");
+    assertThat(output()).isEqualTo("\u00ffnonsense more");
   }
 
   @Test
@@ -217,7 +217,7 @@ final class MessagesTest {
     ByteBuffer small = ByteBuffer.allocate(5).putInt(1).rewind();
     in.put(Chunk.copyOf(large.slice(0, 1_000), 0));
     messages.flow(in, out, 0);
-    int atOnce = leftBytes().length;
+    int atOnce = outputBytes().length;
     in.put(Chunk.copyOf(large.slice(1_000, 3 + length - 1_000), 0));
     in.put(Chunk.copyOf(large.slice(3 + length, 1), 0));
     in.put(Chunk.copyOf(small, 0));
@@ -225,60 +225,60 @@ final class MessagesTest {
     messages.flow(in, out, 0);
 
     assertThat(atOnce).isEqualTo(1_000);
-    assertThat(leftBytes()).hasSize(4 + length - 1_000);
+    assertThat(outputBytes()).hasSize(4 + length - 1_000);
   }
 
   @Test
-  void aLineWithoutAnEndPasses() {
+  void passesUnterminatedLine() {
     Messages messages = messages("lines", "drop", ALWAYS);
-    arrives("x".repeat(Limits.MESSAGE + 1), 0);
-    arrives("y\n", 0);
+    feed("x".repeat(Limits.MESSAGE + 1), 0);
+    feed("y\n", 0);
 
     messages.flow(in, out, 0);
 
-    assertThat(left()).hasSize(Limits.MESSAGE + 3);
+    assertThat(output()).hasSize(Limits.MESSAGE + 3);
   }
 
   @Test
-  void anIncompleteMessageTimesOut() {
+  void incompleteMessageTimesOut() {
     Messages messages = messages("lines", "drop", ALWAYS);
-    arrives("lost\nhal", 0);
+    feed("lost\nhal", 0);
 
     long wake = messages.flow(in, out, 0);
-    String early = left();
+    String early = output();
     messages.flow(in, out, wake);
-    String then = left();
-    arrives("f\nlost too\n", 2_000);
+    String then = output();
+    feed("f\nlost too\n", 2_000);
     messages.flow(in, out, 2_000 * MILLI);
 
     assertThat(wake).isEqualTo(1_000 * MILLI);
     assertThat(early).isEmpty();
     assertThat(then).isEqualTo("hal");
-    assertThat(left()).isEqualTo("f\n");
+    assertThat(output()).isEqualTo("f\n");
   }
 
   @Test
-  void halfAMessageAtTheEndPasses() {
-    arrives("lost\nhal", 0);
+  void flushesPartialMessageOnClose() {
+    feed("lost\nhal", 0);
     in.end(0);
 
     messages("lines", "drop", ALWAYS).flow(in, out, 0);
 
-    assertThat(left()).isEqualTo("hal.");
+    assertThat(output()).isEqualTo("hal.");
   }
 
   @Test
-  void anUpdateLetsGoInOrderAndGoesOnWithinAMessage() {
+  void updateFlushesInOrderAndResumesMidMessage() {
     Messages before = messages("lines", "delay", 1_000, "delay_max", 9_000);
-    arrives(lines(0, 20) + "2", 0);
+    feed(lines(0, 20) + "2", 0);
     before.flow(in, out, 0);
 
     before.beforeUpdate(in, out);
     Messages after = messages("lines", "drop", ALWAYS);
     after.inheritState(before);
-    arrives("0\n21\n", 0);
+    feed("0\n21\n", 0);
     after.flow(in, out, 0);
 
-    assertThat(left()).isEqualTo(lines(0, 20));
+    assertThat(output()).isEqualTo(lines(0, 20));
   }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/// What each toxic does to a stream, exactly: on a clock that the test moves.
+/// Tests each toxic deterministically, with a manual clock.
 final class StageTest {
   private static final long MILLI = 1_000_000;
   private static final long AMPLE = 1L << 40;
@@ -25,12 +25,12 @@ final class StageTest {
         new Attributes(values, type.defaultAttributes().strings()), new SplittableRandom(1));
   }
 
-  private void arrives(String text, long atMillis) {
+  private void feed(String text, long atMillis) {
     in.put(Chunk.copyOf(StandardCharsets.UTF_8.encode(text), atMillis * MILLI));
   }
 
-  /// What has left, with a bar between pieces, and a full stop at the end.
-  private String left() {
+  /// Returns the output so far, with a bar between chunks and a period for EOF.
+  private String output() {
     StringBuilder text = new StringBuilder();
     while (!out.pipe().isEmpty()) {
       text.append(text.isEmpty() ? "" : "|");
@@ -40,31 +40,31 @@ final class StageTest {
   }
 
   @Test
-  void latencyKeepsTheDistanceBetweenChunks() {
+  void latencyPreservesChunkSpacing() {
     Stage latency = stage(ToxicType.LATENCY, "latency", 10);
-    arrives("a", 0);
-    arrives("b", 7);
+    feed("a", 0);
+    feed("b", 7);
     in.end(7 * MILLI);
 
     long first = latency.flow(in, out, 9 * MILLI);
-    String early = left();
+    String early = output();
     long second = latency.flow(in, out, 10 * MILLI);
-    String then = left();
+    String then = output();
     latency.flow(in, out, 17 * MILLI);
 
     assertThat(first).isEqualTo(10 * MILLI);
     assertThat(early).isEmpty();
     assertThat(second).isEqualTo(17 * MILLI);
     assertThat(then).isEqualTo("a");
-    assertThat(left()).isEqualTo("b.");
+    assertThat(output()).isEqualTo("b.");
   }
 
   @Test
-  void twoLatenciesAddUpHoweverLateTheyAreAsked() {
+  void latenciesAddUpEvenIfPolledLate() {
     Stage first = stage(ToxicType.LATENCY, "latency", 10);
     Stage second = stage(ToxicType.LATENCY, "latency", 20);
     Pipe between = new Pipe();
-    arrives("a", 0);
+    feed("a", 0);
 
     first.flow(in, new Outlet(between, AMPLE), 13 * MILLI);
 
@@ -86,41 +86,41 @@ final class StageTest {
   }
 
   @Test
-  void latencyBelowNothingIsNothing() {
-    arrives("a", 5);
+  void treatsNegativeLatencyAsZero() {
+    feed("a", 5);
 
     stage(ToxicType.LATENCY, "latency", -10).flow(in, out, 5 * MILLI);
 
-    assertThat(left()).isEqualTo("a");
+    assertThat(output()).isEqualTo("a");
   }
 
   @Test
-  void anUpdateLetsGoOfTheChunkInHand() {
+  void updateReleasesCurrentChunk() {
     Stage latency = stage(ToxicType.LATENCY, "latency", 10);
-    arrives("a", 0);
-    arrives("b", 0);
+    feed("a", 0);
+    feed("b", 0);
     latency.flow(in, out, 0);
 
     latency.beforeUpdate(in, out);
 
-    assertThat(left()).isEqualTo("a");
+    assertThat(output()).isEqualTo("a");
     assertThat(in.isEmpty()).isFalse();
   }
 
   @Test
-  void delayIsForTheEndToo() {
+  void delayAppliesToClose() {
     Stage delay = stage(ToxicType.DELAY, "delay", 10);
-    arrives("a", 0);
+    feed("a", 0);
     in.end(7 * MILLI);
 
     delay.flow(in, out, 10 * MILLI);
-    String then = left();
+    String then = output();
     long end = delay.flow(in, out, 16 * MILLI);
     delay.flow(in, out, 17 * MILLI);
 
     assertThat(then).isEqualTo("a");
     assertThat(end).isEqualTo(17 * MILLI);
-    assertThat(left()).isEqualTo(".");
+    assertThat(output()).isEqualTo(".");
   }
 
   @Test
@@ -130,40 +130,40 @@ final class StageTest {
   }
 
   @Test
-  void bandwidthHoldsAChunkForAsLongAsItsBytesTake() {
+  void bandwidthDelaysChunkByTransmissionTime() {
     Stage bandwidth = stage(ToxicType.BANDWIDTH, "rate", 2);
-    arrives("0123456789", 0);
+    feed("0123456789", 0);
 
     long due = bandwidth.flow(in, out, 3 * MILLI);
     bandwidth.flow(in, out, 8 * MILLI);
 
     assertThat(due).isEqualTo(8 * MILLI);
-    assertThat(left()).isEqualTo("0123456789");
+    assertThat(output()).isEqualTo("0123456789");
   }
 
   @Test
   void bandwidthTrickles() {
     Stage bandwidth = stage(ToxicType.BANDWIDTH, "rate", 1);
-    arrives("x".repeat(250), 0);
+    feed("x".repeat(250), 0);
     in.end(0);
 
     bandwidth.flow(in, out, 0);
     bandwidth.flow(in, out, 100 * MILLI);
-    String first = left();
+    String first = output();
     bandwidth.flow(in, out, 200 * MILLI);
-    String second = left();
+    String second = output();
     bandwidth.flow(in, out, 250 * MILLI);
 
     assertThat(first).hasSize(100);
     assertThat(second).hasSize(100);
-    assertThat(left()).isEqualTo("x".repeat(50) + ".");
+    assertThat(output()).isEqualTo("x".repeat(50) + ".");
   }
 
   @Test
-  void bandwidthMakesUpForLostTime() {
+  void bandwidthCompensatesForLateWakeups() {
     Stage bandwidth = stage(ToxicType.BANDWIDTH, "rate", 1);
-    arrives("x".repeat(20), 0);
-    arrives("y".repeat(20), 0);
+    feed("x".repeat(20), 0);
+    feed("y".repeat(20), 0);
     bandwidth.flow(in, out, 0);
 
     long second = bandwidth.flow(in, out, 25 * MILLI);
@@ -172,155 +172,155 @@ final class StageTest {
   }
 
   @Test
-  void bandwidthOfNothingKeepsEverythingEvenAtAnUpdate() {
+  void zeroBandwidthRetainsDataAcrossUpdate() {
     for (int rate : new int[] {0, -5}) {
       Stage bandwidth = stage(ToxicType.BANDWIDTH, "rate", rate);
-      arrives("a", 0);
+      feed("a", 0);
       in.end(0);
 
       long due = bandwidth.flow(in, out, 1000 * MILLI);
       bandwidth.beforeUpdate(in, out);
 
       assertThat(due).isEqualTo(Stage.NEVER);
-      assertThat(left()).isEmpty();
+      assertThat(output()).isEmpty();
     }
   }
 
   @Test
-  void slowCloseHoldsOnlyTheEnd() {
+  void slowCloseDelaysOnlyClose() {
     Stage slow = stage(ToxicType.SLOW_CLOSE, "delay", 10);
-    arrives("a", 0);
+    feed("a", 0);
 
     slow.flow(in, out, 0);
-    String before = left();
+    String before = output();
     in.end(5 * MILLI);
     long due = slow.flow(in, out, 5 * MILLI);
     slow.flow(in, out, 14 * MILLI);
-    String early = left();
+    String early = output();
     slow.flow(in, out, 15 * MILLI);
 
     assertThat(before).isEqualTo("a");
     assertThat(due).isEqualTo(15 * MILLI);
     assertThat(early).isEmpty();
-    assertThat(left()).isEqualTo(".");
+    assertThat(output()).isEqualTo(".");
   }
 
   @Test
-  void timeoutCountsFromTheLastDataItSwallowed() {
+  void timeoutRestartsOnDiscardedData() {
     Stage timeout = stage(ToxicType.TIMEOUT, "timeout", 10);
 
     long first = timeout.flow(in, out, 0);
-    arrives("a", 4);
+    feed("a", 4);
     long second = timeout.flow(in, out, 4 * MILLI);
     long third = timeout.flow(in, out, 13 * MILLI);
-    String early = left();
+    String early = output();
     timeout.flow(in, out, 14 * MILLI);
 
     assertThat(first).isEqualTo(10 * MILLI);
     assertThat(second).isEqualTo(14 * MILLI);
     assertThat(third).isEqualTo(14 * MILLI);
     assertThat(early).isEmpty();
-    assertThat(left()).isEqualTo(".");
+    assertThat(output()).isEqualTo(".");
   }
 
   @Test
-  void timeoutOfNothingLastsForEver() {
+  void zeroTimeoutNeverExpires() {
     Stage timeout = stage(ToxicType.TIMEOUT);
-    arrives("a", 0);
+    feed("a", 0);
 
     assertThat(timeout.flow(in, out, 0)).isEqualTo(Stage.NEVER);
-    assertThat(left()).isEmpty();
+    assertThat(output()).isEmpty();
     in.end(0);
     timeout.flow(in, out, 0);
-    assertThat(left()).isEqualTo(".");
+    assertThat(output()).isEqualTo(".");
   }
 
   @Test
-  void slicerCutsUntilNoPieceIsTooLong() {
+  void slicerBoundsChunkSize() {
     Stage slicer = stage(ToxicType.SLICER, "average_size", 4, "size_variation", 1);
-    arrives("abcdefghijklmnopqrstuvwxyz", 0);
-    arrives("short", 0);
+    feed("abcdefghijklmnopqrstuvwxyz", 0);
+    feed("short", 0);
 
     slicer.flow(in, out, 0);
 
-    String pieces = left();
+    String pieces = output();
     assertThat(pieces.replace("|", "")).isEqualTo("abcdefghijklmnopqrstuvwxyzshort");
     assertThat(pieces.split("\\|", -1)).allMatch(piece -> piece.length() <= 5);
     assertThat(pieces).endsWith("|short");
   }
 
   @Test
-  void slicerRestsAfterEachPiece() {
+  void slicerPausesAfterEachChunk() {
     Stage slicer = stage(ToxicType.SLICER, "average_size", 2, "delay", 7);
-    arrives("abcd", 0);
+    feed("abcd", 0);
     in.end(0);
 
     long first = slicer.flow(in, out, 0);
-    String one = left();
+    String one = output();
     long second = slicer.flow(in, out, 7_000);
-    String two = left();
+    String two = output();
     slicer.flow(in, out, 14_000);
 
     assertThat(first).isEqualTo(7_000);
     assertThat(one).isEqualTo("ab");
     assertThat(second).isEqualTo(14_000);
     assertThat(two).isEqualTo("cd");
-    assertThat(left()).isEqualTo(".");
+    assertThat(output()).isEqualTo(".");
   }
 
   @Test
-  void slicerTakesEveryNumber() {
+  void slicerAcceptsAnyAttributeValues() {
     int[][] numbers = {
       {0, 0}, {-1, -1}, {10, 100}, {1, Integer.MAX_VALUE}, {Integer.MAX_VALUE, Integer.MAX_VALUE}
     };
     for (int[] number : numbers) {
       Stage slicer =
           stage(ToxicType.SLICER, "average_size", number[0], "size_variation", number[1]);
-      arrives("x".repeat(1000), 0);
+      feed("x".repeat(1000), 0);
 
       slicer.flow(in, out, 0);
 
-      assertThat(left().replace("|", "")).hasSize(1000);
+      assertThat(output().replace("|", "")).hasSize(1000);
     }
   }
 
   @Test
-  void limitDataEndsAtExactlyThatManyBytes() {
+  void limitDataClosesAtExactByteCount() {
     Stage limit = stage(ToxicType.LIMIT_DATA, "bytes", 5);
-    arrives("abc", 0);
-    arrives("defg", 0);
+    feed("abc", 0);
+    feed("defg", 0);
 
     limit.flow(in, out, 0);
 
-    assertThat(left()).isEqualTo("abc|de.");
+    assertThat(output()).isEqualTo("abc|de.");
     assertThat(in.isEmpty()).isTrue();
   }
 
   @Test
-  void limitDataOfNothingEndsAtTheFirstData() {
+  void zeroDataLimitClosesOnFirstData() {
     Stage limit = stage(ToxicType.LIMIT_DATA);
 
     limit.flow(in, out, 0);
-    String before = left();
-    arrives("a", 0);
+    String before = output();
+    feed("a", 0);
     limit.flow(in, out, 0);
 
     assertThat(before).isEmpty();
-    assertThat(left()).isEqualTo(".");
+    assertThat(output()).isEqualTo(".");
   }
 
   @Test
-  void limitDataGoesOnCountingAfterAnUpdate() {
+  void limitDataKeepsCountAfterUpdate() {
     Stage limit = stage(ToxicType.LIMIT_DATA, "bytes", 5);
-    arrives("abc", 0);
+    feed("abc", 0);
     limit.flow(in, out, 0);
     Stage updated = stage(ToxicType.LIMIT_DATA, "bytes", 4);
     updated.inheritState(limit);
-    arrives("def", 0);
+    feed("def", 0);
 
     updated.flow(in, out, 0);
 
-    assertThat(left()).isEqualTo("abc|d.");
+    assertThat(output()).isEqualTo("abc|d.");
   }
 
   @Test
@@ -328,7 +328,7 @@ final class StageTest {
     Stage reset = stage(ToxicType.RESET_PEER, "timeout", 10);
 
     long before = reset.flow(in, out, 0);
-    arrives("a", 5);
+    feed("a", 5);
     long due = reset.flow(in, out, 5 * MILLI);
     boolean early = out.pipe().isReset();
     reset.flow(in, out, 15 * MILLI);
@@ -340,32 +340,32 @@ final class StageTest {
   }
 
   @Test
-  void holdKeepsEverythingAndTheEnd() {
+  void holdBuffersDataAndClose() {
     Stage hold = stage(ToxicType.HOLD);
-    arrives("a", 0);
+    feed("a", 0);
     in.end(0);
 
     assertThat(hold.flow(in, out, 1000 * MILLI)).isEqualTo(Stage.NEVER);
-    assertThat(left()).isEmpty();
+    assertThat(output()).isEmpty();
     assertThat(in.isEmpty()).isFalse();
     assertThat(in.isFull(hold.capacity())).isTrue();
   }
 
   @Test
-  void blackholeSwallowsEverythingAndTheEnd() {
+  void blackholeDiscardsDataAndClose() {
     Stage blackhole = stage(ToxicType.BLACKHOLE);
-    arrives("a", 0);
+    feed("a", 0);
     in.end(0);
 
     blackhole.flow(in, out, 0);
 
-    assertThat(left()).isEmpty();
+    assertThat(output()).isEmpty();
     assertThat(in.isEmpty()).isTrue();
     assertThat(blackhole.hasDroppedData()).isTrue();
   }
 
   @Test
-  void aStageWaitsForRoom() {
+  void waitsForDownstreamCapacity() {
     for (ToxicType type : ToxicType.values()) {
       Pipe narrow = new Pipe();
       narrow.put(Chunk.copyOf(StandardCharsets.UTF_8.encode("full"), 0));
@@ -380,7 +380,7 @@ final class StageTest {
   }
 
   @Test
-  void anOverflowingDelayNeverExpires() {
+  void overflowingDelayNeverExpires() {
     assertThat(Stage.after(5, Long.MAX_VALUE)).isEqualTo(Stage.NEVER);
     assertThat(Stage.after(5, -1)).isEqualTo(5);
     assertThat(Stage.after(5, 1)).isEqualTo(1_000_005);

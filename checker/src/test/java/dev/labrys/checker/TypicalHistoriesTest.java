@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Histories typical of real runs, which must not remain undecided.
-final class EverydayHistoriesTest {
+final class TypicalHistoriesTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -35,7 +35,7 @@ final class EverydayHistoriesTest {
     "set, 2000, 25, 0.01",
     "multi-register, 2000, 25, 0.01"
   })
-  void theyAreDecided(String object, int operations, int clients, double unknown) {
+  void decidesTypicalHistories(String object, int operations, int clients, double unknown) {
     ObjectKind kind = ObjectKind.named(object);
     History history =
         Recipe.of(kind)
@@ -51,7 +51,7 @@ final class EverydayHistoriesTest {
     assertThat(checker.check(history)).isInstanceOf(Verdict.Valid.class);
   }
 
-  private static Recipe everyday(ObjectKind kind, long seed) {
+  private static Recipe typical(ObjectKind kind, long seed) {
     return Recipe.of(kind)
         .withOperations(4_000)
         .withClients(25)
@@ -61,8 +61,8 @@ final class EverydayHistoriesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"BANK", "COUNTER", "MULTI_REGISTER", "QUEUE", "SET", "STACK"})
-  void theirViolationsAreFoundWithoutSearch(ObjectKind kind) {
-    History valid = everyday(kind, 1).make().history();
+  void findsViolationsWithoutSearch(ObjectKind kind) {
+    History valid = typical(kind, 1).make().history();
     LinearizabilityChecker checker =
         LinearizabilityChecker.of(Models.named(kind.model())).using(Algorithm.SPECIALIZED);
 
@@ -75,7 +75,7 @@ final class EverydayHistoriesTest {
   @ParameterizedTest
   @CsvSource({"BANK, WRONG_TOTAL", "COUNTER, LOST_UPDATE", "SET, LOST_SET_ELEMENT"})
   void explanationOfAWrongReadOmitsUnrelatedElements(ObjectKind kind, Corruption damage) {
-    History valid = everyday(kind, 2).make().history();
+    History valid = typical(kind, 2).make().history();
     History damaged = damage.apply(kind, valid, new Seed(2)).history();
 
     Verdict verdict = LinearizabilityChecker.of(Models.named(kind.model())).check(damaged);
@@ -86,11 +86,11 @@ final class EverydayHistoriesTest {
         .isNotEqualTo(valid.operations().get(found.culprit().index()).output());
   }
 
-  /// Each register by itself is linearizable.
+  /// Each register is linearizable in isolation.
   @Test
-  void halfOfATransactionIsNoticedAfterThousandsOfOthers() {
+  void detectsPartialTransactionInLongHistory() {
     HistoryBuilder history = new HistoryBuilder();
-    everyday(ObjectKind.MULTI_REGISTER, 3).events().forEachRemaining(history::add);
+    typical(ObjectKind.MULTI_REGISTER, 3).events().forEachRemaining(history::add);
     Value x = Value.of("x");
     Value y = Value.of("y");
     long end = Long.MAX_VALUE / 2;
@@ -105,11 +105,11 @@ final class EverydayHistoriesTest {
         .isEqualTo(Status.INVALID);
   }
 
-  /// A refusal is only possible while the balance is low, which may be between two reads.
+  /// A transfer is only rejected while the balance is low, which may be between two reads.
   @Test
-  void aBankWithRejectedTransfersIsDecided() {
+  void decidesBankWithRejectedTransfers() {
     HistoryBuilder history = new HistoryBuilder();
-    everyday(ObjectKind.BANK, 4)
+    typical(ObjectKind.BANK, 4)
         .events()
         .forEachRemaining(event ->
             history.add(
@@ -124,12 +124,12 @@ final class EverydayHistoriesTest {
         .isInstanceOf(Verdict.Valid.class);
   }
 
-  /// The stack has an element that lies on one of several others. Dequeues of unknown outcome leave
-  /// the queue in more states than can be listed.
+  /// A stack element lies on one of several others. Dequeues of unknown outcome leave the queue
+  /// with too many possible states to enumerate.
   @ParameterizedTest
   @CsvSource({"STACK, 10", "UNORDERED_QUEUE, 7"})
-  void removalsOfUnknownOutcomeAreProved(ObjectKind kind, long seed) {
-    History history = everyday(kind, seed).withOperations(20_000).make().history();
+  void provesHistoriesWithUnknownRemovals(ObjectKind kind, long seed) {
+    History history = typical(kind, seed).withOperations(20_000).make().history();
 
     assertThat(
             LinearizabilityChecker.of(Models.named(kind.model()))
@@ -164,7 +164,7 @@ final class EverydayHistoriesTest {
   }
 
   @Test
-  void aLostAdditionIsExplained() {
+  void explainsLostAddition() {
     HistoryBuilder history = new HistoryBuilder();
     addCall(history, "add", Value.of(3), Value.nil());
     addCall(history, "read", Value.nil(), Value.of(3));
@@ -197,9 +197,9 @@ final class EverydayHistoriesTest {
         .isInstanceOf(Verdict.Valid.class);
   }
 
-  /// The totals contradict the order of the reads, and something that changes nothing is between.
+  /// The totals contradict the order of the reads, which are separated by a no-op.
   @Test
-  void aDecreasingTotalIsInvalid() {
+  void rejectsDecreasingTotal() {
     HistoryBuilder history = new HistoryBuilder();
     history.add(new Event.Invoked(1, "add", Value.nil(), Value.of(1), 0));
     addCall(history, "read", Value.nil(), Value.of(1));
@@ -212,7 +212,7 @@ final class EverydayHistoriesTest {
   }
 
   @Test
-  void anAdditionOfUnknownOutcomeNeedNotHappen() {
+  void unknownAdditionMayNotTakeEffect() {
     HistoryBuilder history = new HistoryBuilder();
     history.add(new Event.Invoked(1, "read", Value.nil(), Value.nil(), 0));
     addCall(history, "add", Value.of(-2), Value.nil());

@@ -18,13 +18,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Handwritten judgements for use as test fixtures.
-final class Judgements {
+/// Handwritten check results for use as test fixtures.
+final class CheckResults {
   static final String CHECKER = "linearizable register";
 
   private static final long PER_MICRO = 1000L;
 
-  private Judgements() {}
+  private CheckResults() {}
 
   /// Five clients on one register. After a partition heals, a client reads a stale value.
   static CheckResult staleRead() {
@@ -330,7 +330,7 @@ final class Judgements {
       builder.add(new Event.FaultHealed(id, now, Value.MapOf.empty()));
     }
 
-    /// Two writes and a read of the first, one after the other.
+    /// Returns two sequential writes, followed by a read of the first value.
     Operation[] staleRead() {
       int first = count;
       Value old = alone(0, Value.of(++written));
