@@ -37,7 +37,7 @@ final class AdminLogTest {
   }
 
   @Test
-  void retriesOfAMembershipChangeAreSampledUntilItSucceeds() {
+  void samplesRetriesOfMembershipChangeUntilSuccess() {
     cluster.refuse(30);
 
     List<AdminAttempt> attempts = attemptsOf("5s.. remove:target=n3");
@@ -51,7 +51,7 @@ final class AdminLogTest {
   }
 
   @Test
-  void ofSuccessfulTransfersOnlyTheFirstAfterAFailureIsRecorded() {
+  void recordsOnlyFirstSuccessfulTransferAfterFailure() {
     cluster.refuse(1);
 
     List<AdminAttempt> attempts =

@@ -33,7 +33,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void withoutFaultsNothingIsUnusual() {
+  void isHealthyWithoutFaults() {
     assertThat(desired().links()).isEmpty();
     assertThat(desired().nodes())
         .containsOnlyKeys(N1, N2, N3)
@@ -41,7 +41,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void theWorstThatIsWishedForANodeCounts() {
+  void mostSevereProcessStateWins() {
     assertThat(process(N1, "pause:target=n1")).isEqualTo(DesiredState.ProcessState.PAUSED);
     assertThat(process(N1, "pause:target=n1+n2", "kill:target=n1"))
         .isEqualTo(DesiredState.ProcessState.KILLED);
@@ -52,7 +52,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void nodesWithFreeLinksAreUntouched() {
+  void countsUnaffectedNodes() {
     assertThat(desired().untouched()).isEqualTo(3);
     assertThat(desired("pause:target=n1").untouched()).isEqualTo(2);
     assertThat(desired("isolate:target=n1").untouched()).isEqualTo(2);
@@ -61,7 +61,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void theOrderOfFaultsMeansNothing() {
+  void isIndependentOfFaultOrder() {
     assertThat(
             desired("kill:target=n1", "latency:target=n2,delay=5ms,jitter=0s", "cut:links=n2>n1"))
         .isEqualTo(
@@ -69,7 +69,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void messagesOfTheTargetAreLost() {
+  void dropsMessagesOfTarget() {
     LinkState.Unreliable state =
         new LinkState.Unreliable(new LinkState.Chances(100_000, 50_000, 0), 5_000_000, 31_000_000);
 
@@ -83,7 +83,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void packetsOfTheTargetAreLost() {
+  void dropsPacketsOfTarget() {
     LinkState some = new LinkState.Lossy(200_000, 0, 0);
     LinkState more = new LinkState.Lossy(500_000, 5_000_000, 1_000_000);
 
@@ -101,7 +101,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void isolationHasDirections() {
+  void isolationIsDirectional() {
     assertThat(desired("isolate:target=n1,direction=inbound").links().keySet())
         .containsExactlyInAnyOrder(DirectedLink.between(N2, N1), DirectedLink.between(N3, N1));
     assertThat(desired("isolate:target=n1,direction=outbound").links().keySet())
@@ -115,7 +115,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void delaysAddUpAndACutIsACut() {
+  void delaysAddUpAndCutOverridesThem() {
     String slow = "latency:target=n1,delay=5ms,jitter=1ms";
 
     assertThat(desired(slow, slow, "cut:links=n1>n2").links())
@@ -155,7 +155,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void theWorstOfADiskCountsAndDelaysAddUp() {
+  void mostSevereDiskFaultWinsAndDelaysAddUp() {
     DesiredState desired =
         desired(
             "disk-stall:target=n1",
@@ -170,7 +170,7 @@ final class DesiredStateTest {
   }
 
   @Test
-  void faultsMustNameNodesThatAreThere() {
+  void rejectsUnknownNodes() {
     assertThatIllegalArgumentException().isThrownBy(() -> desired("kill:target=leader"));
     assertThatIllegalArgumentException().isThrownBy(() -> desired("split:layout=halves"));
   }

@@ -30,7 +30,7 @@ final class FeasibleTest {
   }
 
   @Test
-  void whereNothingIsCutOneWayOtherCutsAreKept() {
+  void keepsTwoWayCutsIfOneWayCutsAreUnsupported() {
     Capabilities kernel = Capabilities.all().without(Capability.CUT_ONE_WAY, "TCP needs both");
     List<Fault> mutual =
         List.of(
@@ -51,7 +51,7 @@ final class FeasibleTest {
   }
 
   @Test
-  void ofAKindThatIsPossibleInPartThePartIsKept() {
+  void keepsSupportedVariantsOfKind() {
     RandomFaults mixed =
         new RandomFaults(
             "kill",
@@ -70,7 +70,7 @@ final class FeasibleTest {
   }
 
   @Test
-  void aClusterWhoseNodesCanOnlyBeEndedHasTwoKindsOfFaults() {
+  void killCapabilityAllowsOnlyKillAndStop() {
     List<RandomFaults> all = RandomFaults.parse(RandomFaults.ALL);
 
     assertThat(Feasible.of(all, Capabilities.all()).unsupported()).isEmpty();
@@ -80,7 +80,7 @@ final class FeasibleTest {
   }
 
   @Test
-  void aPlanIsRefusedForWhatItNeeds() {
+  void rejectsPlanThatNeedsMissingCapability() {
     Plan plan =
         Plan.parse(
             """

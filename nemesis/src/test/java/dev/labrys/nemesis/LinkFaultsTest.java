@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Faults of links hit the messages that they name, and no others. The delays are so long that
-/// nothing that is late arrives.
+/// Tests that link faults affect only the messages that they select. The delays are so long that no
+/// delayed message arrives.
 final class LinkFaultsTest {
   private static final long SECOND = 1_000_000_000L;
 
@@ -83,7 +83,7 @@ final class LinkFaultsTest {
     "'latency:target=L,delay=1h,direction=inbound', A>L B>L C>L D>L",
     "'unreliable:links=L>A,drop=100%', L>A"
   })
-  void onlyTheNamedDirectionIsHit(String fault, String links) {
+  void affectsOnlyGivenDirection(String fault, String links) {
     simulation.run(5 * SECOND - 1);
     List<String> nodes = nodes();
 
@@ -102,7 +102,7 @@ final class LinkFaultsTest {
 
   @ParameterizedTest
   @CsvSource({"minority-with-leader, 2", "majority-with-leader, 3"})
-  void theLeaderIsCutOffWithSomeOthers(String target, int size) {
+  void partitionsLeaderWithOtherNodes(String target, int size) {
     simulation.run(5 * SECOND - 1);
     String leader = nodes().getFirst();
 

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Leaders that are told to go, and nodes that are no members for a while, in simulation.
+/// Tests leadership transfers and temporary membership changes in simulation.
 final class MembersTest {
   private static final long SECOND = 1_000_000_000L;
 
@@ -43,7 +43,7 @@ final class MembersTest {
   }
 
   @Test
-  void leadershipIsHandedOver() {
+  void transfersLeadership() {
     play("5s..6s transfer:target=one");
 
     simulation.run(5 * SECOND - 1);
@@ -66,7 +66,7 @@ final class MembersTest {
   }
 
   @Test
-  void aRemovedNodeRejoinsWhenHealed() {
+  void removedNodeRejoinsWhenHealed() {
     play("5s..15s remove:target=n1+n2", "8s..12s remove:target=leader");
 
     simulation.run(7 * SECOND);
@@ -87,9 +87,9 @@ final class MembersTest {
     }
   }
 
-  /// Those who are no members from the start know of no cluster.
+  /// Nodes that are not initial members start without a configuration.
   @Test
-  void anAddedNodeLeavesWhenHealed() {
+  void addedNodeLeavesWhenHealed() {
     Simulations.Voters ofLarger = new Simulations.Voters();
     Simulation larger = Simulations.start(Simulations.raft(), 3, 4, new Seed(13), ofLarger);
     SimCluster four = new SimCluster(larger);
@@ -119,7 +119,7 @@ final class MembersTest {
   }
 
   @Test
-  void aClusterIsNeverLeftWithoutMembers() {
+  void neverRemovesAllMembers() {
     play("5s.. remove:target=n1+n2+n3", "8s.. remove:target=n4+n5", "9s.. remove:target=all");
 
     simulation.run(15 * SECOND);
@@ -129,7 +129,7 @@ final class MembersTest {
   }
 
   @Test
-  void aClusterThatIsHurtChangesWhenItCan() {
+  void changeCompletesOnceQuorumReturns() {
     play(
         "5s..30s remove:target=n1",
         "5s..20s isolate:target=n2+n3+n4,direction=both",
@@ -147,7 +147,7 @@ final class MembersTest {
   }
 
   @Test
-  void aLateChangeIsMissed() {
+  void missesChangeThatCannotCompleteInTime() {
     play("5s..30s pause:target=n2+n3+n4", "6s..9s remove:target=n1");
     simulation.run(15 * SECOND);
     assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.BEGINS, Phase.HEALING);
@@ -160,7 +160,7 @@ final class MembersTest {
   }
 
   @Test
-  void allAreMembersAgainInTheEnd() {
+  void restoresFullMembershipAtEnd() {
     play("5s.. remove:target=minority", "6s.. kill:target=majority");
     simulation.run(10 * SECOND);
     List<List<String>> told = new ArrayList<>();
@@ -175,7 +175,7 @@ final class MembersTest {
   }
 
   @Test
-  void aChangeFailsSoonerIfALeaderIsOverdue() {
+  void changeFailsEarlyIfLeaderIsOverdue() {
     play("5s..200s kill:target=all", "6s..190s remove:target=n1");
     simulation.run(10 * SECOND);
 
@@ -188,7 +188,7 @@ final class MembersTest {
   }
 
   @Test
-  void aChangeTimesOutAfterAMinute() {
+  void changeTimesOutAfterOneMinute() {
     play("5s..200s pause:target=n2+n3+n4", "6s..190s remove:target=n1");
     simulation.run(100 * SECOND);
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The published schema of plans, and what of JSON Schema it makes use of.
+/// The published plan schema, with a validator for the subset of JSON Schema that it uses.
 final class PlanSchema {
   private static final Path FILE = Path.of("..", "docs", "plan.schema.json");
 
@@ -19,12 +19,12 @@ final class PlanSchema {
     this.whole = whole;
   }
 
-  /// JSON is YAML.
+  /// Uses the YAML parser, since JSON is a subset of YAML.
   static PlanSchema read() throws IOException {
     return new PlanSchema((Yaml.Mapping) YamlReader.read(Files.readString(FILE)));
   }
 
-  /// The part that a path of names, or of numbers from 0, leads to.
+  /// Returns the element at a path of field names and zero-based indexes.
   Yaml part(String... path) {
     Yaml part = whole;
     for (String name : path) {
@@ -80,7 +80,7 @@ final class PlanSchema {
       case "pattern" -> text(value).matches(text(said));
       case "minimum" -> Long.parseLong(text(value)) >= Long.parseLong(text(said));
       case "maximum" -> Long.parseLong(text(value)) <= Long.parseLong(text(said));
-      default -> throw new AssertionError("the schema says more than is understood: " + rule);
+      default -> throw new AssertionError("unsupported schema keyword: " + rule);
     };
   }
 
@@ -99,7 +99,7 @@ final class PlanSchema {
       case "string" -> value instanceof Yaml.Scalar;
       case "integer" ->
           value instanceof Yaml.Scalar(int _, String text) && text.matches("\\d{1,18}");
-      default -> throw new AssertionError("the schema says more than is understood: " + type);
+      default -> throw new AssertionError("unsupported schema keyword: " + type);
     };
   }
 

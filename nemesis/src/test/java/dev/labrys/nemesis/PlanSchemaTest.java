@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The published schema says what the code says.
+/// Checks that the published schema matches the code.
 final class PlanSchemaTest {
   private final PlanSchema schema;
 
@@ -25,7 +25,7 @@ final class PlanSchemaTest {
     return List.copyOf(((Yaml.Mapping) fields).fields().keySet());
   }
 
-  /// The words that a pattern gives the choice of.
+  /// Returns the alternatives of a pattern.
   private List<String> words(String definition) {
     String pattern = PlanSchema.text(schema.part("$defs", definition, "pattern"));
     return Arrays.stream(pattern.split("[^a-z-]+"))
@@ -34,14 +34,14 @@ final class PlanSchemaTest {
   }
 
   @Test
-  void itNamesAllFaults() {
+  void listsAllFaults() {
     assertThat(words("fault"))
         .containsExactlyInAnyOrderElementsOf(
             Arrays.stream(FaultKind.values()).map(FaultKind::toString).toList());
   }
 
   @Test
-  void itNamesAllConditions() {
+  void listsAllConditions() {
     assertThat(words("condition"))
         .containsExactlyInAnyOrderElementsOf(
             Arrays.stream(Condition.Kind.values())
@@ -51,7 +51,7 @@ final class PlanSchemaTest {
   }
 
   @Test
-  void itNamesAllFieldsOfSteps() {
+  void listsAllStepFields() {
     for (int i = 0; i < PlanReader.TASKS.size(); i++) {
       String task = PlanReader.TASKS.get(i);
       Yaml step = schema.part("$defs", "step", "oneOf", Integer.toString(i), "properties");
@@ -81,7 +81,7 @@ final class PlanSchemaTest {
         "plan: [{wait: 1s}]\nend: {at: 9s, stays: [\"kill:target=n1\", \"kill:target=n2\"]}",
         "plan: [{wait: 1s}]\nend: {stays: \"kill:target=n1\"}"
       })
-  void theSchemaAcceptsValidPlans(String yaml) {
+  void acceptsValidPlans(String yaml) {
     assertThat(Plan.parse(yaml).steps()).isNotEmpty();
     assertThat(schema.allows(YamlReader.read(yaml))).isTrue();
   }
@@ -105,7 +105,7 @@ final class PlanSchemaTest {
         "plan: [{wait: 1s}]\nend: {stays: []}",
         "plan: [{wait: 1s}]\nend: {until: 1s}"
       })
-  void theParserRejectsWhatTheSchemaRejects(String yaml) {
+  void parserRejectsWhatSchemaRejects(String yaml) {
     assertThat(schema.allows(YamlReader.read(yaml))).isFalse();
     assertThatIllegalArgumentException().isThrownBy(() -> Plan.parse(yaml));
   }

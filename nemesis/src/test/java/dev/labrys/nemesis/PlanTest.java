@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What plans mean, on paper.
+/// Tests the semantics of plans without a cluster.
 final class PlanTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Seed SEED = new Seed(7);
@@ -29,7 +29,7 @@ final class PlanTest {
   }
 
   @Test
-  void stepsComeOneAfterAnother() {
+  void runsStepsSequentially() {
     assertMeans(
         """
         plan:
@@ -44,7 +44,7 @@ final class PlanTest {
   }
 
   @Test
-  void aTimeIsWaitedForUnlessItHasPassed() {
+  void waitsForStartTimeUnlessPassed() {
     assertMeans(
         """
         plan:
@@ -131,7 +131,7 @@ final class PlanTest {
   }
 
   @Test
-  void theEndEndsAllButWhatStays() {
+  void endHealsAllButPermanentFaults() {
     assertMeans(
         """
         plan:
@@ -154,7 +154,7 @@ final class PlanTest {
   }
 
   @Test
-  void withoutATimeThePlanEndsWithItsSteps() {
+  void endsWithLastStepByDefault() {
     Plan plan =
         Plan.parse(
             """
@@ -190,7 +190,7 @@ final class PlanTest {
   }
 
   @Test
-  void lengthsAreDrawnFromTheSeed() {
+  void drawsDurationsFromSeed() {
     Plan plan =
         Plan.parse(
             """
@@ -216,7 +216,7 @@ final class PlanTest {
   }
 
   @Test
-  void aMixFollowsItsWeights() {
+  void mixFollowsWeights() {
     Schedule drawn =
         schedule(
             """
@@ -234,7 +234,7 @@ final class PlanTest {
   }
 
   @Test
-  void aStepMoreDoesNotChangeWhatOthersDraw() {
+  void addingStepDoesNotChangeOtherDraws() {
     String drawn = "- {fault: kill:target=one, for: 1s..3s, repeat: 5, quiet: 1s..2s}";
     String alone = "plan:\n  - together:\n    " + drawn + "\n    - wait: 1s";
     String not =
@@ -270,7 +270,7 @@ final class PlanTest {
   }
 
   @Test
-  void theFaultsOfAPlanAreThoseOfAllItsSteps() {
+  void collectsFaultsOfAllSteps() {
     Plan plan =
         Plan.parse(
             """
@@ -301,7 +301,7 @@ final class PlanTest {
   }
 
   @Test
-  void repetitionsThatTakeNoTimeComeToAnEnd() {
+  void instantaneousRepetitionsTerminate() {
     assertThat(
             schedule("plan: [{wait: 0s, repeat: 100000}, {fault: split:layout=star, for: 1s}]")
                 .entries()
@@ -320,7 +320,7 @@ final class PlanTest {
   }
 
   @Test
-  void longFilesAreReadAndDeepOnesRefused() {
+  void acceptsLongFilesAndRejectsDeepNesting() {
     String steps =
         String.join(
             "", IntStream.range(0, 9_999).mapToObj(_ -> "- {wait: 1s, until: 1s}\n").toList());
@@ -347,7 +347,7 @@ final class PlanTest {
         "plan: [{fault: \"isolate:target=one,direction=both\", for: ever}]",
         "{\"plan\": [{\"faults\": \"kill\", \"for\": \"1s\"}], \"end\": {\"at\": \"60s\"}}"
       })
-  void plansAreRead(String yaml) {
+  void parsesPlans(String yaml) {
     Plan plan = Plan.parse(yaml);
 
     assertThat(plan.steps()).hasSize(1);

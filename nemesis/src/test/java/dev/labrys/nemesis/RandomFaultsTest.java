@@ -33,7 +33,7 @@ final class RandomFaultsTest {
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {"CUT", "ADD"})
-  void everyFaultCanBeAskedForByItsName(FaultKind kind) {
+  void selectsEveryFaultByName(FaultKind kind) {
     RandomFaults faults = one(kind.toString());
 
     assertThat(faults.name()).isEqualTo(kind.toString());
@@ -43,7 +43,7 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void everythingMeansEverythingThatARaftHasToBear() {
+  void allIncludesEveryStandardFault() {
     assertThat(RandomFaults.parse(RandomFaults.ALL))
         .flatExtracting(RandomFaults::faults)
         .extracting(Fault::kind)
@@ -61,7 +61,7 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void optionsBelongToTheNameBeforeThem() {
+  void optionsApplyToPrecedingName() {
     List<RandomFaults> all =
         RandomFaults.parse("partition,interval=5s,duration=2s..8s,pause,kill:target=n1+n2");
 
@@ -93,7 +93,7 @@ final class RandomFaultsTest {
 
   @ParameterizedTest
   @CsvSource({"150ms, 1s..5s", "2s, 1s..5s", "4s, 2s..10s"})
-  void faultsLastLongerWhereElectionsDo(String election, String duration) {
+  void scalesDurationsWithElectionTimeout(String election, String duration) {
     Duration timeout = Duration.ofNanos(Durations.parse(election));
 
     List<RandomFaults> all = RandomFaults.parse("kill,pause:duration=1s", timeout);
@@ -137,7 +137,7 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void onlyWhatIsPossibleIsLeft() {
+  void keepsOnlySupportedFaults() {
     RandomFaults kill = one("kill");
     RandomFaults pause = one("pause");
 
@@ -150,7 +150,7 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void oneMoreDoesNotChangeTheTimesOfTheOthers() {
+  void addingFaultDoesNotChangeOtherTimes() {
     Seed seed = new Seed(5);
     String killing = "kill:interval=1s..4s";
     Schedule kills = RandomFaults.draw(RandomFaults.parse(killing), seed, 60 * SECOND);
@@ -165,14 +165,14 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void aShortRunHasAFaultAllTheSame() {
+  void shortRunStillHasFault() {
     Schedule drawn = RandomFaults.draw(RandomFaults.parse("kill,pause"), new Seed(5), SECOND / 2);
 
     assertThat(drawn.entries()).singleElement().matches(each -> each.endNanos() < SECOND / 2);
   }
 
   @Test
-  void theSameKindTwiceComesAtTimesOfItsOwn() {
+  void duplicateKindsHaveIndependentTimes() {
     Schedule twice = RandomFaults.draw(RandomFaults.parse("kill,kill"), new Seed(5), 60 * SECOND);
 
     assertThat(twice.entries()).doesNotHaveDuplicates();

@@ -17,7 +17,7 @@ final class ScheduleTest {
       new Schedule.Timing(new TimeRange(1, 7), new TimeRange(2, 5), 1_000);
 
   @Test
-  void isReadAsItIsWritten() {
+  void roundTripsThroughText() {
     String text =
         """
         5s..13s isolate:target=leader,direction=both
@@ -29,7 +29,7 @@ final class ScheduleTest {
   }
 
   @Test
-  void linesMayBeInAnyOrderAndCarryRemarks() {
+  void acceptsAnyLineOrderAndComments() {
     String text =
         """
         # warm-up first
@@ -56,14 +56,14 @@ final class ScheduleTest {
   }
 
   @Test
-  void manyRepetitionsAreRefusedAsSoonAsTheyAreTooMany() {
+  void rejectsExcessiveRepetitionsEarly() {
     String line = "0s..1m every 1ms for 1us kill:target=n1\n";
 
     assertThatIllegalArgumentException().isThrownBy(() -> Schedule.parse(line.repeat(10_000)));
   }
 
   @Test
-  void healsBeforeItBreaksAtTheSameTime() {
+  void healsBeforeInjectingAtSameTime() {
     Schedule schedule =
         Schedule.parse("1s..2s kill:target=n1\n2s..3s kill:target=n1\n2s.. pause:target=n2");
 
@@ -73,7 +73,7 @@ final class ScheduleTest {
   }
 
   @Test
-  void isAFunctionOfItsSeed() {
+  void isDeterministicForSeed() {
     assertThat(drawn(1)).isEqualTo(drawn(1)).isNotEqualTo(drawn(2));
   }
 
@@ -120,14 +120,14 @@ final class ScheduleTest {
         "5s..6s every 1s for 0s kill:target=n1 | line 1: a repeated fault needs an end",
         "0s..5h every 2ns for 1ns kill:target=n1 | line 1: the fault repeats more than 100000 times"
       })
-  void saysWhatIsWrongAndWhere(String text, String message) {
+  void reportsErrorsWithLocation(String text, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Schedule.parse(text))
         .withMessageContaining(message);
   }
 
   @Test
-  void refusesMoreThanItCanHold() {
+  void rejectsTooManyEntries() {
     Schedule.Entry entry = new Schedule.Entry(0, 1, FAULTS.getFirst());
 
     assertThatIllegalArgumentException()

@@ -49,7 +49,7 @@ final class TargetResolverTest {
     "majority-with-leader, 4, 3",
     "minority-with-leader, 5, 2"
   })
-  void rolesBecomeNodes(String role, int nodes, int hit) throws MissedException {
+  void resolvesRolesToNodes(String role, int nodes, int hit) throws MissedException {
     Set<Set<NodeId>> drawn = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       Fault aimed = take(nodes, "kill:target=" + role, round);
@@ -84,12 +84,12 @@ final class TargetResolverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kill:target=one", "split:layout=halves", "pause:target=n3"})
-  void othersNeedNoLeader(String text) {
+  void otherTargetsNeedNoLeader(String text) {
     assertThat(TargetResolver.needsLeader(Fault.parse(text))).isFalse();
   }
 
   @Test
-  void targetsAreDrawnAsOftenAsTheyWeigh() throws MissedException {
+  void drawsTargetsByWeight() throws MissedException {
     int leaders = 0;
     int pairs = 0;
     for (int round = 0; round < 1_000; round++) {
@@ -105,7 +105,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void leadershipGoesToSomebodyElse() throws MissedException {
+  void transfersLeadershipToAnotherNode() throws MissedException {
     Set<NodeId> led = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       led.addAll(take(5, "transfer:target=one", round).nodes());
@@ -125,8 +125,8 @@ final class TargetResolverTest {
     assertThatThrownBy(() -> take(2, "split:layout=chain", 0)).isInstanceOf(MissedException.class);
   }
 
-  /// By layout and size: how many links are cut, and the sizes of what nodes hear, themselves
-  /// included.
+  /// For each layout and cluster size: the number of cut links, and how many nodes each node can
+  /// hear from, including itself.
   @ParameterizedTest
   @CsvSource({
     "halves, 5, 12, 2 2 3 3 3",
@@ -141,7 +141,7 @@ final class TargetResolverTest {
     "pairs, 5, 4, 4 4 4 4 5",
     "pairs, 3, 2, 2 2 3"
   })
-  void layoutsCutWhatTheySay(String layout, int count, int links, String heard)
+  void layoutsCutExpectedLinks(String layout, int count, int links, String heard)
       throws MissedException {
     for (int round = 0; round < ROUNDS; round++) {
       SortedMap<NodeId, SortedSet<NodeId>> deafTo = split(layout, count, round);

@@ -9,14 +9,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class AddressTest {
   @Test
-  void isWrittenAsInAUrl() {
+  void formatsAsInUrl() {
     assertThat(new Address("localhost", 80)).hasToString("localhost:80");
     assertThat(new Address("::1", 65_535)).hasToString("[::1]:65535");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 65_536})
-  void refusesPortsThatDoNotExist(int port) {
+  void rejectsInvalidPorts(int port) {
     assertThatIllegalArgumentException().isThrownBy(() -> new Address("localhost", port));
   }
 }

@@ -17,7 +17,7 @@ final class CapabilitiesTest {
           .probed(Capability.DELAY_LINKS, Optional.empty());
 
   @Test
-  void whatIsDeniedIsExplained() {
+  void explainsDeniedCapability() {
     assertThat(SOME.has(Capability.PAUSE)).isFalse();
     assertThat(SOME.found()).containsExactly(Capability.CUT_LINKS, Capability.DELAY_LINKS);
     assertThat(SOME.unsupportedReason(Capability.CUT_LINKS)).isEmpty();
@@ -29,7 +29,7 @@ final class CapabilitiesTest {
   }
 
   @Test
-  void nothingIsThereUnlessItWasSeen() {
+  void supportsNothingByDefault() {
     assertThat(Capability.values()).noneMatch(Capabilities.none()::has);
     assertThat(Capability.values())
         .allMatch(each -> Capabilities.none().unsupportedReason(each).isPresent());
@@ -37,7 +37,7 @@ final class CapabilitiesTest {
   }
 
   @Test
-  void whatIsMissingIsRefusedWithTheReason() {
+  void rejectsMissingCapabilityWithReason() {
     assertThatCode(() -> SOME.require(Capability.CUT_LINKS)).doesNotThrowAnyException();
     assertThatThrownBy(() -> SOME.require(Capability.SHIFT_CLOCK))
         .isInstanceOf(UnsupportedOperationException.class)
@@ -48,14 +48,14 @@ final class CapabilitiesTest {
   }
 
   @Test
-  void theLastWordCounts() {
+  void lastDeclarationWins() {
     assertThat(SOME.with(Capability.PAUSE).unsupportedReason(Capability.PAUSE)).isEmpty();
     assertThat(SOME.without(Capability.CUT_LINKS, "no").found())
         .containsExactly(Capability.DELAY_LINKS);
   }
 
   @Test
-  void refusesADenialWithoutAReasonAndAContradiction() {
+  void rejectsContradictionAndDenialWithoutReason() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SOME.without(Capability.FILL_DISK, " "))
         .withMessageContaining("FILL_DISK");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeIdTest {
   @Test
-  void countsLikePeople() {
+  void sortsNumerically() {
     List<NodeId> sorted =
         List.of(NodeId.numbered(10), NodeId.numbered(2), NodeId.numbered(1)).stream()
             .sorted()
@@ -21,14 +21,14 @@ final class NodeIdTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "N1", "1n", "a b", "a+b", "a/b", "..", "-a"})
-  void refusesNamesThatAreNoHostNames(String name) {
+  void rejectsInvalidHostNames(String name) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new NodeId(name))
         .withMessageContaining('"' + name + '"');
   }
 
   @Test
-  void refusesNumbersBelowOne() {
+  void rejectsNumbersBelowOne() {
     assertThatIllegalArgumentException().isThrownBy(() -> NodeId.numbered(0));
   }
 }

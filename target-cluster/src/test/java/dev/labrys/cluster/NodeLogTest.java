@@ -27,7 +27,7 @@ final class NodeLogTest {
   }
 
   @Test
-  void aTrimKeepsTheHeadTheTailAndWhatTheMiddleMeant() throws IOException {
+  void trimKeepsHeadTailAndMarkersFromMiddle() throws IOException {
     NodeLog log = log();
     log.begin(READY);
     append(log, "first\n", FLOOD, "READY\n12:00 panic: lost\n", FLOOD, "last\n");
@@ -48,7 +48,7 @@ final class NodeLogTest {
   }
 
   @Test
-  void theOutputOfTheLastStartIsFoundAfterATrim() throws IOException {
+  void findsOutputOfLastStartAfterTrim() throws IOException {
     NodeLog log = log();
     append(log, "READY\n", FLOOD, FLOOD, "READY\n");
     log.begin(READY);

@@ -31,7 +31,7 @@ final class RealTimelineTest {
   }
 
   @Test
-  void tasksHappenInOrderOfTimeAndNotBeforeIt() throws InterruptedException {
+  void runsTasksInTimeOrderAndNeverEarly() throws InterruptedException {
     long start = timeline.nowNanos();
     // Overdue tasks run in submission order, so only the distant task is submitted out of order.
     timeline.at(start + TimeUnit.HOURS.toNanos(1), () -> told.add("much later"));
@@ -44,7 +44,7 @@ final class RealTimelineTest {
   }
 
   @Test
-  void allIsToldOnOneThread() throws InterruptedException {
+  void runsCallbacksOnOneThread() throws InterruptedException {
     timeline.at(0, () -> told.add(Thread.currentThread()));
     timeline.perform("lane", TIMEOUT, () -> {}, _ -> told.add(Thread.currentThread()));
 
@@ -52,7 +52,7 @@ final class RealTimelineTest {
   }
 
   @Test
-  void aLaneKeepsItsOrderAndNoOtherWaiting() throws InterruptedException {
+  void laneIsOrderedAndDoesNotBlockOthers() throws InterruptedException {
     CountDownLatch latch = new CountDownLatch(1);
     timeline.perform("slow", TIMEOUT, () -> await(latch), _ -> told.add("slow"));
     timeline.perform("slow", TIMEOUT, () -> {}, _ -> told.add("after it"));
@@ -72,7 +72,7 @@ final class RealTimelineTest {
   }
 
   @Test
-  void failuresAreTold() throws InterruptedException {
+  void reportsFailures() throws InterruptedException {
     IOException failure = new IOException("no such node");
     timeline.perform(
         "lane",
@@ -86,7 +86,7 @@ final class RealTimelineTest {
   }
 
   @Test
-  void nobodyWaitsForEverForALaneThatIsStuck() throws InterruptedException {
+  void doesNotWaitForeverForStuckLane() throws InterruptedException {
     CountDownLatch never = new CountDownLatch(1);
     timeline.perform("lane", TIMEOUT, () -> awaitStubbornly(never), told::add);
     timeline.perform("lane", MILLI, () -> told.add("this is not to happen"), told::add);
@@ -105,7 +105,7 @@ final class RealTimelineTest {
       try {
         isOpen = latch.await(TIMEOUT, TimeUnit.NANOSECONDS);
       } catch (InterruptedException _) {
-        // Does not want to hear of it.
+        // Deliberately ignores the interrupt.
       }
     }
   }
@@ -123,7 +123,7 @@ final class RealTimelineTest {
   }
 
   @Test
-  void afterTheEndNothingHappens() {
+  void runsNothingAfterClose() {
     timeline.close();
     timeline.at(0, () -> told.add("too late"));
     timeline.close();

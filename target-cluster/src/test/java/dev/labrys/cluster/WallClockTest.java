@@ -9,7 +9,7 @@ final class WallClockTest {
   private static final long SECOND = 1_000_000_000L;
 
   @Test
-  void aDriftGrowsWithTime() {
+  void driftGrowsWithTime() {
     WallClock fast = WallClock.drifting(200_000);
 
     assertThat(fast.aheadNanos(0)).isZero();
@@ -19,7 +19,7 @@ final class WallClockTest {
   }
 
   @Test
-  void aStrobeIsRightForHalfOfItsPeriod() {
+  void strobeIsCorrectForHalfOfPeriod() {
     WallClock strobe = WallClock.strobing(-7, 2 * SECOND);
 
     assertThat(strobe.aheadNanos(SECOND - 1)).isZero();
@@ -29,7 +29,7 @@ final class WallClockTest {
   }
 
   @Test
-  void whatIsWrongWithAClockAddsUp() {
+  void clockFaultsAddUp() {
     WallClock all =
         WallClock.ahead(5)
             .and(WallClock.ahead(-7))
@@ -45,7 +45,7 @@ final class WallClockTest {
   }
 
   @Test
-  void whatNoClockDoesIsRefused() {
+  void rejectsImpossibleClocks() {
     assertThatIllegalArgumentException().isThrownBy(() -> WallClock.ahead(Long.MIN_VALUE));
     assertThatIllegalArgumentException().isThrownBy(() -> WallClock.drifting(1_000_000));
     assertThatIllegalArgumentException().isThrownBy(() -> WallClock.strobing(1, 1));

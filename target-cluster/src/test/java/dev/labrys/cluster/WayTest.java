@@ -9,21 +9,21 @@ final class WayTest {
   private static final NodeId N1 = NodeId.numbered(1);
 
   @Test
-  void itIsWrittenAsAnArrow() {
+  void formatsAsArrow() {
     assertThat(DirectedLink.between(N1, NodeId.numbered(2))).hasToString("n1>n2");
     assertThat(DirectedLink.toNode(N1)).hasToString("clients>n1");
     assertThat(DirectedLink.toClients(N1)).hasToString("n1>clients");
   }
 
   @Test
-  void itLeadsSomewhereElse() {
+  void rejectsSelfLink() {
     assertThatIllegalArgumentException().isThrownBy(() -> DirectedLink.between(N1, N1));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new DirectedLink(new Party.Clients(), new Party.Clients()));
   }
 
   @Test
-  void ofSeveralPassagesTheWorstCounts() {
+  void mostSevereStateWins() {
     LinkState late = new LinkState.Delayed(5, 1);
 
     assertThat(late.and(new LinkState.Delayed(7, 0))).isEqualTo(new LinkState.Delayed(12, 1));
@@ -36,7 +36,7 @@ final class WayTest {
   }
 
   @Test
-  void chancesDontAddUpButDelaysDo() {
+  void delaysAddUpButProbabilitiesDoNot() {
     LinkState one = new LinkState.Unreliable(new LinkState.Chances(7, 2, 0), 5, 9);
     LinkState other = new LinkState.Unreliable(new LinkState.Chances(3, 4, 1), 0, 2);
     LinkState late = new LinkState.Delayed(10, 1);
@@ -53,7 +53,7 @@ final class WayTest {
   }
 
   @Test
-  void ofPacketsTheGreaterPartIsLost() {
+  void higherPacketLossWins() {
     LinkState one = new LinkState.Lossy(300, 0, 0);
     LinkState other = new LinkState.Lossy(200, 10, 2);
     LinkState late = new LinkState.Delayed(5, 1);
@@ -68,7 +68,7 @@ final class WayTest {
   }
 
   @Test
-  void whoLosesMessagesLosesNoPackets() {
+  void messageLossOverridesPacketLoss() {
     LinkState.Chances chances = new LinkState.Chances(7, 2, 0);
     LinkState messages = new LinkState.Unreliable(chances, 5, 9);
     LinkState packets = new LinkState.Lossy(300, 10, 2);
@@ -79,14 +79,14 @@ final class WayTest {
   }
 
   @Test
-  void someOfAMillionPacketsAreLost() {
+  void validatesPacketLossRate() {
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Lossy(0, 0, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Lossy(1_000_001, 0, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Lossy(1, 2, 3));
   }
 
   @Test
-  void chancesAreOfAMillion() {
+  void validatesProbabilities() {
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Chances(1_000_001, 0, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Chances(0, 0, -1));
     LinkState.Chances none = new LinkState.Chances(0, 0, 0);
@@ -94,7 +94,7 @@ final class WayTest {
   }
 
   @Test
-  void aDelayIsPositiveAndItsJitterNoLonger() {
+  void requiresPositiveDelayAndBoundedJitter() {
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Delayed(0, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Delayed(5, 6));
     assertThatIllegalArgumentException().isThrownBy(() -> new LinkState.Delayed(5, -1));

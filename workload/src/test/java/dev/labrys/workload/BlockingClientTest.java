@@ -38,7 +38,7 @@ final class BlockingClientTest {
   }
 
   @Test
-  void aClientThatExceedsItsTimeoutIsInterrupted() {
+  void interruptsClientThatExceedsTimeout() {
     invoke(() -> {
       time.runUntil(5 * SECOND / 2);
       assertThat(Thread.currentThread().isInterrupted()).isFalse();
@@ -52,14 +52,14 @@ final class BlockingClientTest {
   }
 
   @Test
-  void aClientThatIgnoresTheInterruptIsAbandoned() {
+  void abandonsClientThatIgnoresInterrupt() {
     invoke(() -> time.runUntil(4 * SECOND));
 
     assertThat(replies).singleElement().extracting(Reply::outcome).isEqualTo(Outcome.unknown());
   }
 
   @Test
-  void aClientIsNotBlamedForAHostStall() {
+  void doesNotBlameClientForHostStall() {
     invoke(() -> {
       time.standStill(3_600 * SECOND);
       time.runUntil(time.nowNanos() + SECOND / 2);

@@ -46,7 +46,7 @@ final class ClientPoolTest {
   }
 
   @Test
-  void theHistoryIsWhatClientsSaw() {
+  void historyMatchesClientObservations() {
     Seed seed = new Seed(5);
     AtomicInteger ids = new AtomicInteger();
     List<Diarist> clients =
@@ -118,7 +118,7 @@ final class ClientPoolTest {
   }
 
   @Test
-  void aClientThatIgnoresInterruptsIsAbandonedUntilItReturns() {
+  void abandonsUninterruptibleClientUntilItReturns() {
     CountDownLatch late = new CountDownLatch(1);
     List<Client> clients = new ArrayList<>(clients(1, _ -> waitAnyhow(late)));
     clients.addAll(clients(1, _ -> Reply.failed("no")));
@@ -146,7 +146,7 @@ final class ClientPoolTest {
   }
 
   @Test
-  void anEndlessGeneratorIsStopped() throws InterruptedException {
+  void stopsInfiniteGenerator() throws InterruptedException {
     CountDownLatch some = new CountDownLatch(100);
 
     try (ClientPool pool =
@@ -161,7 +161,7 @@ final class ClientPoolTest {
   }
 
   @Test
-  void aFailureOfTheGeneratorEndsTheWork() {
+  void generatorFailureEndsLoad() {
     Generator broken =
         (_, _) -> {
           throw new IllegalStateException("broken");

@@ -23,7 +23,7 @@ final class GeneratorDriver {
     return new GeneratorDriver(clients, new Seed(seed));
   }
 
-  /// The first `max` actions, one after the other, each client in turn.
+  /// Returns the first `max` actions, taken by the clients in turn.
   List<Given> given(Generator generator, int max) {
     List<Given> given = new ArrayList<>();
     Generator rest = generator;

@@ -87,7 +87,7 @@ final class GeneratorTest {
   }
 
   @Test
-  void groupsHaveClientsOfTheirOwn() {
+  void groupsHaveDedicatedClients() {
     Generator generator = Generator.groups(List.of(named("a").limit(2), named("b").limit(30)));
 
     List<GeneratorDriver.Given> given = GeneratorDriver.of(4, 1).given(generator, 50);

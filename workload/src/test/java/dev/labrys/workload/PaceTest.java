@@ -15,7 +15,7 @@ final class PaceTest {
   private static final Action READ = new Action("register", "read", Value.nil(), Value.nil());
 
   @Test
-  void aFixedPaceIsEven() {
+  void fixedPaceIsUniform() {
     assertThat(times(Pace.fixed(4), 5)).containsExactly(0L, 250L, 500L, 750L, 1_000L);
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class RotationTest {
   @Test
-  void aKeyIsRetiredAfterItsActions() {
+  void retiresKeyAfterActionLimit() {
     Map<Value, Long> counts =
         given(KeyPlan.of(3, 2, 10), 6, 1_000).stream()
             .collect(Collectors.groupingBy(each -> each.action().key(), Collectors.counting()));
@@ -40,7 +40,7 @@ final class RotationTest {
   }
 
   @Test
-  void aKeyIsRetiredAfterItsLifetime() {
+  void retiresKeyAfterLifetime() {
     Generator generator =
         Generator.keyed(
                 KeyPlan.of(1, KeyPlan.ALL, 1_000).withLifetime(1_000_000_000L), Scripts.set())
@@ -86,7 +86,7 @@ final class RotationTest {
   }
 
   @Test
-  void zipfChoosesTheFirstMostOften() {
+  void zipfFavorsFirstKey() {
     RandomGenerator random = new Seed(1).stream("skew");
     int[] counts = new int[10];
     for (int i = 0; i < 29_290; i++) {

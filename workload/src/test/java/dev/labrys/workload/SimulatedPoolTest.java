@@ -30,7 +30,7 @@ final class SimulatedPoolTest {
   private final Recorder recorder = Recorder.inMemory(time::nowNanos);
 
   @Test
-  void theSameSeedMakesTheSameHistory() {
+  void isDeterministicForSeed() {
     assertThat(journal(3)).isEqualTo(journal(3)).isNotEqualTo(journal(4)).hasSizeGreaterThan(100);
   }
 
@@ -66,7 +66,7 @@ final class SimulatedPoolTest {
   }
 
   @Test
-  void clientsThatReplyAtOnceGrowNoStack() {
+  void synchronousRepliesDoNotGrowStack() {
     ClientPool pool = pool(2, (_, then) -> then.accept(Reply.failed("no")));
 
     CompletableFuture<Void> work = work(pool, new Always(_ -> READ).limit(100_000));
@@ -93,7 +93,7 @@ final class SimulatedPoolTest {
   }
 
   @Test
-  void aGeneratorThatWaitsIsAskedAtItsTime() {
+  void pollsWaitingGeneratorAtItsDeadline() {
     time.runUntil(50);
     ClientPool pool = pool(3, (_, then) -> then.accept(Reply.failed("no")));
 
@@ -130,7 +130,7 @@ final class SimulatedPoolTest {
 
   /// The first client times out on its first action, but its call returns only 50 ns later.
   @Test
-  void aClientThatDoesNotReturnGetsNoActionUntilItDoes() {
+  void blockedClientGetsNoActionUntilItReturns() {
     AtomicInteger calls = new AtomicInteger();
     AsyncClient late =
         (action, then) -> {

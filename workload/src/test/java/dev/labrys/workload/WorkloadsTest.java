@@ -20,7 +20,7 @@ final class WorkloadsTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void aRunIsAFunctionOfItsSeed(String name) {
+  void isDeterministicForSeed(String name) {
     assertThat(actions(name, 7)).isEqualTo(actions(name, 7));
     assertThat(actions(Workloads.DEFAULT, 7)).isNotEqualTo(actions(Workloads.DEFAULT, 8));
   }
@@ -31,7 +31,7 @@ final class WorkloadsTest {
 
   @ParameterizedTest
   @MethodSource("names")
-  void allActionsAreOfModelsThatAreJudged(String name) {
+  void everyActionHasCheckedModel(String name) {
     Workload workload = Workloads.named(name);
 
     assertThat(actions(name, 7))

@@ -28,10 +28,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Links between two nodes and clients, through the embedded Toxiproxy, with bytes on them.
+/// Tests links between two nodes and their clients with real traffic, through the embedded
+/// Toxiproxy.
 ///
-/// They are driven as those of our server and as those of the real one are. With the system
-/// property `toxiproxy.url` they are at the server that listens there.
+/// They are controlled both with and without the extensions of the Labrys server. The system
+/// property `toxiproxy.url` selects an external server.
 @ParameterizedClass
 @EnumSource(Implementation.class)
 final class LinkProxiesTest {
@@ -64,7 +65,7 @@ final class LinkProxiesTest {
             : LinkProxies.at(api, run).withImplementation(driven);
   }
 
-  /// Skips the test of what the real server can't do.
+  /// Skips the test if it needs an extension that the original Toxiproxy lacks.
   private void assumeLabrysServer() {
     Assumptions.assumeTrue(
         driven == Implementation.LABRYS && server.url().endsWith(":" + api.port()),
@@ -80,7 +81,7 @@ final class LinkProxiesTest {
     server.close();
   }
 
-  /// A connection that `from` opens to `to`.
+  /// Opens a connection from `from` to `to`.
   private Talk talk(Party from, NodeId to) throws IOException {
     Talk talk = Talk.through(upstream -> links.between(from, to, upstream, LOOPBACK));
     open.add(talk);
@@ -88,7 +89,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void bytesPassWhereNothingIsWanted() throws IOException {
+  void healthyLinksPassData() throws IOException {
     Talk talk = talk(CLIENTS, N1);
 
     links.set(Map.of());
@@ -98,7 +99,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void aCutIsDirectedRegardlessOfWhichSideConnected() throws IOException {
+  void cutIsDirectedRegardlessOfWhichSideConnected() throws IOException {
     Talk opened = talk(new Party.Member(N1), N2);
     Talk accepted = talk(new Party.Member(N2), N1);
 
@@ -117,7 +118,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void otherLinksAreAsTheyWere() throws IOException {
+  void doesNotAffectOtherLinks() throws IOException {
     Talk cut = talk(CLIENTS, N1);
     Talk other = talk(CLIENTS, N2);
 
@@ -133,7 +134,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void lateBytesAreNotThereBeforeTheirTime() throws IOException {
+  void delayedDataDoesNotArriveEarly() throws IOException {
     Talk talk = talk(CLIENTS, N1);
 
     links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Delayed(150 * MILLI, 50 * MILLI)));
@@ -144,7 +145,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void aDelayIsDirectedRegardlessOfWhichSideConnected() throws IOException {
+  void delayIsDirectedRegardlessOfWhichSideConnected() throws IOException {
     Talk opened = talk(new Party.Member(N1), N2);
     Talk accepted = talk(new Party.Member(N2), N1);
 
@@ -190,7 +191,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void whoDiesBehindACutHoldsUpNoHealing() throws IOException {
+  void peerThatDiesBehindCutDoesNotBlockHealing() throws IOException {
     Talk talk = talk(CLIENTS, N1);
     Talk listener = talk(CLIENTS, N2);
     links.set(
@@ -213,7 +214,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void whoReadsNothingHoldsUpNoChange() throws IOException {
+  void stalledReaderDoesNotBlockUpdates() throws IOException {
     Talk talk = talk(CLIENTS, N1);
     talk.up().fill();
 
@@ -226,7 +227,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void aResetEndsConnectionsAndRefusesNewOnes() throws IOException {
+  void resetClosesConnectionsAndRefusesNewOnes() throws IOException {
     Talk talk = talk(CLIENTS, N1);
 
     links.set(Map.of(DirectedLink.toNode(N1), LinkState.Blocked.RESET));
@@ -240,7 +241,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void aCutHidesTheEndOfAConnectionAndKeepsNewOnesOut() throws Exception {
+  void cutHidesCloseAndBlocksNewConnections() throws Exception {
     assumeLabrysServer();
     Talk talk = talk(CLIENTS, N1);
     links.set(
@@ -269,7 +270,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void aToxicRemovedByAnotherClientIsTolerated() throws IOException {
+  void toleratesToxicRemovedByAnotherClient() throws IOException {
     Talk talk = talk(CLIENTS, N1);
     links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Delayed(MILLI, 0)));
     ToxiproxyClient meddler = new ToxiproxyClient(api.host(), api.port());
@@ -283,7 +284,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void aDeletedProxyIsRecreatedAndDoesNotBlockHealing() throws IOException {
+  void recreatesDeletedProxyAndHeals() throws IOException {
     Talk removed = talk(CLIENTS, N1);
     Talk other = talk(CLIENTS, N2);
     links.set(
@@ -304,7 +305,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void theSameLinkKeepsItsAddress() throws IOException {
+  void linkKeepsItsAddress() throws IOException {
     Address upstream = new Address(LOOPBACK, 9);
 
     assertThat(links.between(CLIENTS, N1, upstream, LOOPBACK))
@@ -314,7 +315,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void nothingIsLeftAtTheServer() throws IOException {
+  void leavesNoProxiesOnServer() throws IOException {
     talk(CLIENTS, N1);
     ToxiproxyClient client = new ToxiproxyClient(api.host(), api.port());
     Proxy other = client.createProxy("of-somebody-else", LOOPBACK + ":0", LOOPBACK + ":9");
@@ -330,7 +331,7 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void anUnreachableServerIsReported() {
+  void reportsUnreachableServer() {
     server.close();
 
     assertThatThrownBy(() -> LinkProxies.at(new Address(LOOPBACK, 9), "test"))

@@ -6,13 +6,13 @@ import dev.labrys.cluster.Party;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A runner with a link at a Toxiproxy server, in a JVM of its own, to be killed.
+/// A runner in a separate JVM that creates a link on a Toxiproxy server, and waits to be killed.
 final class LonelyLinks {
   private LonelyLinks() {}
 
-  /// Makes a link, and waits.
+  /// Creates a link and waits.
   ///
-  /// @param arguments host and port of the server's API
+  /// @param arguments the host and port of the server's API
   public static void main(String... arguments) throws IOException {
     LinkProxies links =
         LinkProxies.shared(new Address(arguments[0], Integer.parseInt(arguments[1])));
@@ -25,7 +25,7 @@ final class LonelyLinks {
     }
   }
 
-  /// Starts one, and returns when its link is there.
+  /// Starts a runner, and returns once its link exists.
   static Process start(Address api) throws IOException {
     Process runner =
         new ProcessBuilder(

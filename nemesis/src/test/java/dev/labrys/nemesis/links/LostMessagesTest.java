@@ -26,7 +26,8 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Single messages between nodes are lost if the server is ours, and otherwise it is said why not.
+/// Tests that the Labrys server drops individual messages, and that other servers report why they
+/// cannot.
 final class LostMessagesTest {
   private static final NodeId N1 = NodeId.numbered(1);
   private static final NodeId N2 = NodeId.numbered(2);
@@ -62,7 +63,7 @@ final class LostMessagesTest {
   }
 
   @Test
-  void messagesAreLostOneWayOnConnectionsThatAreOpen() throws IOException {
+  void dropsMessagesOneWayOnOpenConnections() throws IOException {
     try (ToxiproxyServer server = ours();
         LinkProxies links = links(server, "lines");
         ServerSocket node = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -91,7 +92,7 @@ final class LostMessagesTest {
   }
 
   @Test
-  void onNewConnectionsTheFirstMessageIsLostToo() throws IOException {
+  void dropsFirstMessageOfNewConnection() throws IOException {
     try (ToxiproxyServer server = ours();
         LinkProxies links = links(server, "lines");
         ServerSocket node = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
@@ -123,9 +124,9 @@ final class LostMessagesTest {
     }
   }
 
-  /// Such a server answers as the real one does.
+  /// This server responds like the original Toxiproxy.
   @Test
-  void theOriginalServerHasNoMessageFaults() throws IOException {
+  void originalServerHasNoMessageFaults() throws IOException {
     HttpServer foreign =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     foreign.createContext(

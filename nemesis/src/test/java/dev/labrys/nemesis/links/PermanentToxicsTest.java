@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What a server is asked for whose toxics can't be changed at the moment.
+/// Tests the requests to a server whose toxics temporarily cannot be updated.
 @Timeout(120)
 final class PermanentToxicsTest {
   private static final Optional<LinkState> HELD = Optional.of(LinkState.Blocked.HELD);
@@ -62,7 +62,7 @@ final class PermanentToxicsTest {
     threads.close();
   }
 
-  /// Says nothing to who changes a toxic.
+  /// Never responds to a toxic update.
   private void answer(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath();
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
@@ -88,7 +88,7 @@ final class PermanentToxicsTest {
   }
 
   @Test
-  void aProxyIsRecreatedIfAnUpdateTimesOut() throws IOException {
+  void recreatesProxyIfUpdateTimesOut() throws IOException {
     asked.clear();
 
     toxics.set(Map.of(Stream.DOWNSTREAM, HELD));
@@ -113,7 +113,7 @@ final class PermanentToxicsTest {
   }
 
   @Test
-  void enablingARecreatedProxyIsRetried() throws IOException {
+  void retriesEnablingRecreatedProxy() throws IOException {
     LinkProxy proxy = new LinkProxy(api, PLACE, toxics);
     mayEnable = false;
     assertThatThrownBy(() -> proxy.set(Map.of(Stream.DOWNSTREAM, HELD)))
@@ -127,7 +127,7 @@ final class PermanentToxicsTest {
   }
 
   @Test
-  void anUnchangedStateSendsNoRequests() throws IOException {
+  void sendsNoRequestsForUnchangedState() throws IOException {
     asked.clear();
 
     toxics.set(Map.of());
@@ -136,7 +136,7 @@ final class PermanentToxicsTest {
   }
 
   @Test
-  void messagesCannotBeLost() {
+  void doesNotSupportMessageLoss() {
     LinkState unreliable = new LinkState.Unreliable(new LinkState.Chances(1, 0, 0), 0, 0);
 
     assertThatThrownBy(() -> toxics.set(Map.of(Stream.UPSTREAM, Optional.of(unreliable))))

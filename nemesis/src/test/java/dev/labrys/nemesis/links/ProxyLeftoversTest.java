@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Runs at a server that outlives them.
+/// Tests cleanup on a server that outlives the runs that use it.
 @Timeout(120)
 final class ProxyLeftoversTest {
   private static final String LOOPBACK = "127.0.0.1";
@@ -46,7 +46,7 @@ final class ProxyLeftoversTest {
   }
 
   @Test
-  void onlyTheProxiesOfAKilledRunnerAreRemoved() throws IOException {
+  void removesOnlyProxiesOfKilledRunner() throws IOException {
     ToxiproxyClient client = new ToxiproxyClient(LOOPBACK, api.port());
     client.createProxy("of-somebody-else", LOOPBACK + ":0", NOWHERE.toString());
     client.createProxy("labrys.run.clients.n1", LOOPBACK + ":0", NOWHERE.toString());
@@ -88,7 +88,7 @@ final class ProxyLeftoversTest {
   }
 
   @Test
-  void anUnreachableServerIsReported() {
+  void reportsUnreachableServer() {
     server.close();
 
     assertThatThrownBy(() -> leftovers.find(CleanupScope.ORPHANS))

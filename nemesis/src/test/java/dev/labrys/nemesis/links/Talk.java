@@ -14,7 +14,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Two ends of a connection, with something in between.
+/// The two ends of a proxied connection.
 final class Talk implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
   private static final int ROUNDS = 20;
@@ -27,12 +27,12 @@ final class Talk implements AutoCloseable {
   private final Direction up;
   private final Direction down;
 
-  /// Finds the way to an upstream.
+  /// Returns the address through which an upstream is reached.
   interface Route {
     Address to(Address upstream) throws IOException;
   }
 
-  /// Something to do meanwhile.
+  /// An action to run while data is held.
   interface Step {
     void perform() throws IOException;
   }
@@ -54,22 +54,22 @@ final class Talk implements AutoCloseable {
     this.down = new Direction(accepter.getOutputStream(), opener.getInputStream());
   }
 
-  /// What the one who opened the connection sends.
+  /// Returns the direction from the connecting side to the accepting side.
   Direction up() {
     return up;
   }
 
-  /// What the other sends.
+  /// Returns the opposite direction.
   Direction down() {
     return down;
   }
 
-  /// Another connection between the same two.
+  /// Opens another connection between the same endpoints.
   Talk again() throws IOException {
     return new Talk(server, address);
   }
 
-  /// Whether both ends see the end of the connection.
+  /// Returns whether both ends see the connection as closed.
   boolean isOver() throws IOException {
     return isOver(opener) && isOver(accepter);
   }
@@ -82,12 +82,12 @@ final class Talk implements AutoCloseable {
     }
   }
 
-  /// Ends what the one who accepted sends.
+  /// Shuts down the output of the accepting side.
   void endDown() throws IOException {
     accepter.shutdownOutput();
   }
 
-  /// Ends the side that accepted, as if its process had died.
+  /// Closes the accepting side, as if its process had died.
   void endAccepter() throws IOException {
     accepter.close();
   }
@@ -101,7 +101,7 @@ final class Talk implements AutoCloseable {
     }
   }
 
-  /// Opens a connection that nobody need accept.
+  /// Opens a connection without waiting for it to be accepted.
   Socket knock() throws IOException {
     return new Socket(address.host(), address.port());
   }
@@ -123,7 +123,8 @@ final class Talk implements AutoCloseable {
     server.close();
   }
 
-  /// One direction, on which octets count up, so that each one that is lost or moved is noticed.
+  /// One direction of the connection. It carries a counter, so lost and reordered bytes are
+  /// detected.
   static final class Direction {
     private final OutputStream out;
     private final InputStream in;
@@ -141,7 +142,8 @@ final class Talk implements AutoCloseable {
       sent++;
     }
 
-    /// Sends more than is taken from a sender while nobody reads; it is lost with the connection.
+    /// Sends more than the buffers can hold while nobody reads. The data is lost with the
+    /// connection.
     void fill() throws IOException {
       Thread writer = Thread.startVirtualThread(this::sendUntilTheEnd);
       long passed;
@@ -160,7 +162,7 @@ final class Talk implements AutoCloseable {
           filled.addAndGet(many.length);
         }
       } catch (IOException _) {
-        // That was the end.
+        // The connection was closed.
       }
     }
 
@@ -169,7 +171,7 @@ final class Talk implements AutoCloseable {
       bringsWhatWasHeld();
     }
 
-    /// Sends an octet that does not arrive while `meanwhile` happens again and again.
+    /// Sends a byte, and asserts that it does not arrive while `meanwhile` runs repeatedly.
     void isHeldWhile(Step meanwhile) throws IOException {
       send();
       for (int round = 0; round < ROUNDS; round++) {
@@ -178,7 +180,7 @@ final class Talk implements AutoCloseable {
       assertThat(in.available()).isZero();
     }
 
-    /// All that was sent arrives, and in order.
+    /// Asserts that all data arrives in order.
     void bringsWhatWasHeld() throws IOException {
       while (read < sent) {
         assertThat(in.read()).isEqualTo(read & 0xFF);

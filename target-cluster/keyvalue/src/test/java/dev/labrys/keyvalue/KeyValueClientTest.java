@@ -26,7 +26,7 @@ final class KeyValueClientTest {
   private static final int ACTIONS = 2_000;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /// All but the mixture, which is made of others.
+  /// Returns all workloads except the mixed one, which is composed of the others.
   private static Stream<String> workloads() {
     return Workloads.all().stream()
         .filter(workload -> !workload.hasSeveralModels())
@@ -43,7 +43,7 @@ final class KeyValueClientTest {
 
   @ParameterizedTest
   @MethodSource("workloads")
-  void everyWorkloadIsServedThoughRequestsAndRepliesAreLost(String name) {
+  void servesEveryWorkloadDespiteMessageLoss(String name) {
     Workload workload = Workloads.named(name);
     LossyStore store = new LossyStore(workload, IOException::new);
 
@@ -56,9 +56,9 @@ final class KeyValueClientTest {
         .contains(Outcome.unknown(), Outcome.failed());
   }
 
-  /// Without this, the test above might see nothing.
+  /// Shows that the test above can fail.
   @Test
-  void aStoreThatCallsALostReplyAFailureIsFoundOut() {
+  void detectsStoreThatReportsLostReplyAsFailure() {
     Workload workload = Workloads.named("register");
     LossyStore store = new LossyStore(workload, NotDoneException::new);
 
@@ -81,7 +81,7 @@ final class KeyValueClientTest {
   }
 
   @Test
-  void aValueThatWasNeverWrittenIsReturnedAsIs() {
+  void returnsUnwrittenValueAsIs() {
     KeyValueClient client = new KeyValueClient(new BrokenStore());
 
     assertThat(client.invoke(new Action("register", "read", Value.of("a"), Value.nil()), TIMEOUT))
@@ -92,7 +92,7 @@ final class KeyValueClientTest {
         .isEqualTo(Reply.failed("the key has a value that no client wrote"));
   }
 
-  /// Has the same value for every key.
+  /// A store that returns the same value for every key.
   private record BrokenStore() implements KeyValueStore {
     @Override
     public Optional<String> get(String key, Duration timeout) {
@@ -113,7 +113,7 @@ final class KeyValueClientTest {
   }
 
   @Test
-  void whoseTimeIsOverBeforeItBeginsHasFailed() {
+  void failsIfTimeoutHasAlreadyExpired() {
     KeyValueClient client = new KeyValueClient(new LossyStore(Workloads.named("register")));
     Action write = new Action("register", "write", Value.of(1), Value.of(1));
 

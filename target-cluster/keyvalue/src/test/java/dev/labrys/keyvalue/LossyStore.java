@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// A store in memory with clients that do a workload. While one waits for it, others may act; and
-/// requests and replies may be lost, or be so late that nobody waits for them any more. All of that
-/// is in one thread, and drawn from a seed.
+/// An in-memory store with clients that run a workload. Clients interleave while they wait, and
+/// requests and replies may be lost or arrive after the timeout. The store is single-threaded and
+/// deterministic.
 final class LossyStore implements KeyValueStore {
   private static final int CLIENTS = 4;
   private static final long TICK_NANOS = 1_000_000;
@@ -39,7 +39,7 @@ final class LossyStore implements KeyValueStore {
   private int begun;
   private boolean isLossy;
 
-  /// @param loss what a client is told when it gets no reply
+  /// @param loss creates the exception that a client gets instead of a lost reply
   LossyStore(Workload workload, Function<String, IOException> loss) {
     this.loss = loss;
     this.load = workload.load();
@@ -48,12 +48,12 @@ final class LossyStore implements KeyValueStore {
     }
   }
 
-  /// One that loses nothing, as long as there is no work.
+  /// Creates a store that loses nothing until the workload starts.
   LossyStore(Workload workload) {
     this(workload, IOException::new);
   }
 
-  /// Lets the clients do so many actions.
+  /// Runs the given number of actions.
   void work(int actions) {
     isLossy = true;
     while (begun < actions) {
@@ -70,7 +70,7 @@ final class LossyStore implements KeyValueStore {
     return nanos;
   }
 
-  /// Lets an idle client do what is next, if there is one.
+  /// Runs the next action on an idle client, if there is one.
   private void act() {
     if (idle.isEmpty()) {
       return;

@@ -28,7 +28,7 @@ final class ScriptedSystem implements SimulatedSystem {
   private final Map<Long, List<Output>> scripts = new HashMap<>();
   private BiFunction<Integer, Input, List<Output>> handler = (_, _) -> List.of();
 
-  /// An input, and when which node handled it.
+  /// An input, with the time and the node that handled it.
   record Received(long nanos, int node, Input input) {}
 
   /// Starts three nodes.

@@ -47,7 +47,7 @@ final class SimClientTest {
   }
 
   @Test
-  void aClientFollowsARedirectAndRemembersTheLeader() {
+  void followsRedirectAndRemembersLeader() {
     respond(id -> List.of(Output.Reply.redirect(id, 3)));
 
     assertThat(invoke(client, WRITE)).isInstanceOf(Outcome.Ok.class);
@@ -56,7 +56,7 @@ final class SimClientTest {
   }
 
   @Test
-  void aRejectedWriteIsRetriedOnTheNextNode() {
+  void retriesRejectedWriteOnNextNode() {
     respond(id -> List.of(Output.Reply.fail(id, "busy")));
 
     assertThat(invoke(client, WRITE)).isInstanceOf(Outcome.Ok.class);
@@ -65,7 +65,7 @@ final class SimClientTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aWriteIsNeverResentAfterAnUnknownOutcome(boolean isReplyLost) {
+  void neverResendsWriteAfterUnknownOutcome(boolean isReplyLost) {
     respond(id -> isReplyLost ? List.of() : List.of(Output.Reply.unknown(id, "deposed")));
 
     assertThat(invoke(client, WRITE)).isInstanceOf(Outcome.Unknown.class);
@@ -73,7 +73,7 @@ final class SimClientTest {
   }
 
   @Test
-  void aReadIsRetriedAfterATimeout() {
+  void retriesReadAfterTimeout() {
     respond(_ -> List.of());
 
     assertThat(invoke(client, READ)).isInstanceOf(Outcome.Ok.class);
@@ -81,7 +81,7 @@ final class SimClientTest {
   }
 
   @Test
-  void aWriteFailsIfEveryAttemptIsRejected() {
+  void failsWriteIfEveryAttemptIsRejected() {
     system.onInput((_, input) -> List.of(Output.Reply.fail(((Input.Request) input).id(), "busy")));
 
     assertThat(invoke(client, WRITE)).isInstanceOf(Outcome.Failed.class);
@@ -89,7 +89,7 @@ final class SimClientTest {
   }
 
   @Test
-  void aClientEscapesFromNodesThatRedirectToEachOther() {
+  void escapesRedirectLoop() {
     system.onInput((node, input) -> {
       long id = ((Input.Request) input).id();
       return List.of(node == 3 ? Output.Reply.ok(id, "") : Output.Reply.redirect(id, 3 - node));

@@ -40,7 +40,7 @@ final class SimDiskTest {
   }
 
   @Test
-  void aPowerLossKeepsSyncedWritesAndAnyPrefixOfTheOthers() {
+  void powerLossKeepsSyncedWritesAndPrefixOfRest() {
     assertThat(
             afterPowerLoss(
                 0,
@@ -104,7 +104,7 @@ final class SimDiskTest {
   }
 
   @Test
-  void aReplyThatDoesNotWaitForItsSyncIsSentAtOnce() {
+  void sendsReplyImmediatelyIfItDoesNotWaitForSync() {
     system.node(1).disk().set(NodeConditions.Disk.HEALTHY, SECOND);
 
     system.emit(1, append("log", "a"), new Output.Sync(1), send(2, "ack"));
@@ -115,7 +115,7 @@ final class SimDiskTest {
   }
 
   @Test
-  void aCrashDiscardsPendingSyncsAndTheOutputsThatWaitForThem() {
+  void crashDiscardsPendingSyncsAndDependentOutputs() {
     system.emit(1, new Output.Sync(1), FSYNC, send(2, "ack"));
 
     system.node(1).kill();

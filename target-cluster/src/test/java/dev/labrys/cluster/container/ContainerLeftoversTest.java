@@ -31,7 +31,7 @@ final class ContainerLeftoversTest {
         .start();
   }
 
-  /// @return the id of its run
+  /// Returns the ID of the runner's run.
   private static String awaitRun(Process runner) throws IOException {
     BufferedReader said =
         new BufferedReader(new InputStreamReader(runner.getInputStream(), StandardCharsets.UTF_8));
@@ -41,7 +41,7 @@ final class ContainerLeftoversTest {
   }
 
   @Test
-  void whatAKilledRunnerLeavesIsRemoved() throws IOException {
+  void removesLeftoversOfKilledRunner() throws IOException {
     Engine engine = Engine.find();
     ContainerLeftovers leftovers = new ContainerLeftovers(engine);
     Process runner = startRunner();
@@ -66,7 +66,7 @@ final class ContainerLeftoversTest {
   }
 
   @Test
-  void aRunnerThatIsAskedToEndLeavesNothing() throws IOException {
+  void terminatedRunnerLeavesNothing() throws IOException {
     Engine engine = Engine.find();
     Process runner = startRunner();
     try {
@@ -83,7 +83,7 @@ final class ContainerLeftoversTest {
   }
 
   @Test
-  void whatIsNotOursIsLeftAlone() throws IOException {
+  void ignoresForeignResources() throws IOException {
     Engine engine = Engine.find();
     String here = ProcessIdentity.self().place();
     ProcessIdentity gone = new ProcessIdentity(here, 999_999_999, "0");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Against an engine of our own that only speaks HTTP.
+/// Tests the probe against a fake engine that only speaks HTTP.
 @Timeout(60)
 final class EngineProbeTest {
   @TempDir private Path folder;
@@ -56,14 +56,14 @@ final class EngineProbeTest {
   }
 
   @Test
-  void anEngineAnswersAPing() {
+  void acceptsEngineThatAnswersPing() {
     answer("/_ping", 200, "OK");
 
     assertThat(EngineProbe.unavailableReason(host)).isEmpty();
   }
 
   @Test
-  void otherServersAreNoEngines() {
+  void rejectsOtherServers() {
     answer("/_ping", 404, "what?");
 
     assertThat(EngineProbe.unavailableReason(host).orElseThrow())
@@ -71,7 +71,7 @@ final class EngineProbeTest {
   }
 
   @Test
-  void aMissingSocketIsNamed() {
+  void reportsMissingSocket() {
     URI missing = URI.create("unix://" + folder + "/docker.sock");
 
     assertThat(EngineProbe.unavailableReason(missing))
@@ -79,7 +79,7 @@ final class EngineProbeTest {
   }
 
   @Test
-  void aSocketThatNobodyListensOnIsNamed() throws IOException {
+  void reportsSocketWithoutListener() throws IOException {
     Path socket = folder.resolve("docker.sock");
     try (ServerSocketChannel left = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       left.bind(UnixDomainSocketAddress.of(socket));
@@ -90,7 +90,7 @@ final class EngineProbeTest {
   }
 
   @Test
-  void theFirstThatAnswersIsTaken() throws ContainersUnavailable {
+  void usesFirstRespondingEngine() throws ContainersUnavailable {
     answer("/_ping", 200, "OK");
     URI missing = URI.create("unix://" + folder + "/docker.sock");
 
@@ -98,7 +98,7 @@ final class EngineProbeTest {
   }
 
   @Test
-  void ifNoneAnswersTheMessageSaysWhatHelps() {
+  void suggestsFixIfNoEngineResponds() {
     URI missing = URI.create("unix://" + folder + "/docker.sock");
 
     assertThatThrownBy(() -> EngineProbe.first(List.of(missing)))
@@ -109,7 +109,7 @@ final class EngineProbeTest {
   }
 
   @Test
-  void whereTheUserSaysIsTheOnlyPlace() throws ContainersUnavailable {
+  void triesOnlyConfiguredHost() throws ContainersUnavailable {
     Map<String, String> environment = Map.of("XDG_RUNTIME_DIR", "/run/user/1", "HOME", "/h");
 
     assertThat(EngineProbe.candidates(Optional.of("unix:///a/b"), environment))
@@ -123,14 +123,14 @@ final class EngineProbeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "docker", "unix://", "unix:a", "ssh://host", "tcp://", "a b"})
-  void whatIsNoSocketIsRefused(String dockerHost) {
+  void rejectsNonSocket(String dockerHost) {
     assertThatThrownBy(() -> EngineProbe.candidates(Optional.of(dockerHost), Map.of()))
         .isInstanceOf(ContainersUnavailable.class)
         .hasMessageContaining("DOCKER_HOST is \"" + dockerHost + "\"");
   }
 
   @Test
-  void nothingIsDownloadedUnasked() throws ContainersUnavailable {
+  void pullsNothingWithoutConsent() throws ContainersUnavailable {
     answer("/", 404, "{\"message\":\"No such image\"}");
     Map<String, String> here = Map.of(ImplicitDownloads.HOST_OVERRIDE, "127.0.0.1");
 
@@ -142,15 +142,15 @@ final class EngineProbeTest {
   }
 
   @Test
-  void whatIsThereIsNotDownloaded() throws ContainersUnavailable {
+  void doesNotPullPresentImage() throws ContainersUnavailable {
     answer("/", 200, "{\"Id\":\"sha256:1\"}");
 
     ImplicitDownloads.requireNone(host, Map.of());
   }
 
-  /// The name is a constant of the library's, which an update may change.
+  /// The name is a constant of the library, and may change with an upgrade.
   @Test
-  void theImageIsTheOneThatTheLibraryUses() throws IOException {
+  void imageNameMatchesLibrary() throws IOException {
     try (var in =
         ClassLoader.getSystemResourceAsStream("org/testcontainers/utility/RyukContainer.class")) {
       assertThat(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))

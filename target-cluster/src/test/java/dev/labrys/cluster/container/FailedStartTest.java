@@ -36,7 +36,7 @@ final class FailedStartTest {
     image = TestImage.ensure(engine);
   }
 
-  /// Fails at once.
+  /// A program that exits immediately.
   static final class Broken {
 
     private Broken() {}
@@ -48,7 +48,7 @@ final class FailedStartTest {
   }
 
   @Test
-  void whoDoesNotServeIsNamedWithItsLastWords() {
+  void reportsFailedNodeWithLastOutput() {
     assertThatThrownBy(() ->
             ContainerCluster.start(
                 engine,
@@ -62,7 +62,7 @@ final class FailedStartTest {
   }
 
   @Test
-  void whoWaitsForOneThatFailsIsNotWaitedFor() {
+  void doesNotWaitForOthersOnceNodeFails() {
     Program program = new OneFails();
 
     assertThatThrownBy(() ->
@@ -98,7 +98,7 @@ final class FailedStartTest {
   }
 
   @Test
-  void whoIsSilentIsGivenUp() {
+  void timesOutOnSilentNode() {
     ClusterOptions hasty = ClusterOptions.of(folder, 1).withStartTimeout(Duration.ofMillis(100));
 
     assertThatThrownBy(() ->
@@ -110,7 +110,7 @@ final class FailedStartTest {
   }
 
   @Test
-  void aProgramThatIsNotInTheImageIsNamed() {
+  void reportsProgramMissingFromImage() {
     Inhabitant missing = new Inhabitant(List.of("no-such-program"), NEVER);
 
     assertThatThrownBy(
@@ -122,7 +122,7 @@ final class FailedStartTest {
   }
 
   @Test
-  void anImageOfOursIsNeverLookedForElsewhere() {
+  void neverPullsLocallyBuiltImage() {
     Image absent = Image.of("localhost/labrys-test:absent");
 
     assertThatThrownBy(() ->

@@ -7,7 +7,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/// Requests of tests, which wait as long as it takes.
+/// HTTP requests for tests, which wait as long as necessary.
 final class Http {
 
   private Http() {}

@@ -23,7 +23,7 @@ final class ImageBuildTest {
   @TempDir private Path folder;
 
   @Test
-  void anImageIsMadeWhenSomethingHasChanged() throws IOException {
+  void rebuildsImageAfterChange() throws IOException {
     Engine engine = Engine.find();
     ImageBuild images = new ImageBuild(engine);
     Path classes = Files.createDirectory(folder.resolve("classes"));
@@ -58,7 +58,7 @@ final class ImageBuildTest {
   }
 
   @Test
-  void anImageOfAProgramIsMadeWhenTheProgramHasChanged() throws IOException {
+  void rebuildsImageWhenProgramChanges() throws IOException {
     Engine engine = Engine.find();
     ImageBuild images = new ImageBuild(engine);
     Path program = folder.resolve("program");
@@ -76,7 +76,7 @@ final class ImageBuildTest {
   }
 
   @Test
-  void aBaseOfOursIsNeverLookedForElsewhere() throws IOException {
+  void neverPullsLocallyBuiltBase() throws IOException {
     ImageBuild images = new ImageBuild(Engine.find());
 
     assertThatThrownBy(() -> images.ensure(NAME, "localhost/labrys-test:absent", List.of()))
@@ -87,7 +87,7 @@ final class ImageBuildTest {
   }
 
   @Test
-  void theBaseThatIsTakenNeedsNoDownload() throws IOException {
+  void defaultBaseNeedsNoPull() throws IOException {
     Engine engine = Engine.find();
 
     String base = new ImageBuild(engine).base();

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// A class of these tests as the program of nodes.
+/// A test class that runs as the program of each node.
 ///
-/// @param command that runs it, up to where it is told of its site
-/// @param ready how to see that it serves
+/// @param command the command, without the node's own arguments
+/// @param ready the readiness check
 record Inhabitant(List<String> command, Readiness ready) implements Program {
   static final Inhabitant NOTEBOOK =
       Inhabitant.of(Notebook.class, "-Xmx64m", new Readiness.Line("READY"));

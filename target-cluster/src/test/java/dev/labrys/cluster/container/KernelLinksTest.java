@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the kernel does to packets, as containers and their clients feel it. Skipped, with the
-/// reason, where it can't.
+/// Tests kernel packet faults between containers and their clients. Skipped where they are
+/// unsupported.
 @Tag("full")
 @Timeout(300)
 final class KernelLinksTest {
@@ -35,7 +35,7 @@ final class KernelLinksTest {
 
   @TempDir private Path folder;
 
-  /// Whether a client hears from `from` what that hears from `to`.
+  /// Returns whether a client can reach `to` through `from`.
   private static boolean hears(ContainerCluster cluster, NodeId from, NodeId to) {
     return HTTP.succeeds(
         cluster.address(from, new Party.Clients()),
@@ -50,7 +50,7 @@ final class KernelLinksTest {
   }
 
   @Test
-  void aCutPassesNoByteUntilItIsHealed() throws IOException {
+  void cutBlocksAllDataUntilHealed() throws IOException {
     KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS).ifPresent(Assumptions::abort);
     Engine engine = Engine.find();
     try (KernelLinks links = KernelLinks.begin();
@@ -73,7 +73,7 @@ final class KernelLinksTest {
       assertThat(hears(cluster, N1, N2)).isFalse();
       assertThat(links.dropped()).isPositive();
       assertThat(links.used().orElseThrow()).contains(DirectedLink.between(N1, N2));
-      // Whoever asks does nothing else until he is answered: n1 is busy now.
+      // A node blocks until its request is answered, so n1 is busy now.
       awaitHeard(cluster, N3, N2);
 
       cluster.network(
@@ -97,7 +97,7 @@ final class KernelLinksTest {
 
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
-  void packetsAreLostUntilThatIsHealed() throws IOException {
+  void dropsPacketsUntilHealed() throws IOException {
     KernelLinks.probe().unsupportedReason(Capability.DROP_PACKETS).ifPresent(Assumptions::abort);
     Engine engine = Engine.find();
     try (KernelLinks links = KernelLinks.begin();

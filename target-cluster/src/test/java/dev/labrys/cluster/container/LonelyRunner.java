@@ -6,7 +6,7 @@ import dev.labrys.cluster.machine.ClusterOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A runner that starts a cluster, and then waits to be killed or to be told to end.
+/// A runner that starts a cluster, and then waits to be killed or terminated.
 final class LonelyRunner {
 
   private LonelyRunner() {}

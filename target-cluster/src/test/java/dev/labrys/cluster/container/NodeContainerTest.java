@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class NodeContainerTest {
 
   @Test
-  void aStrangerWithTheNumberOfItsProcessIsNoneOfAContainer() {
+  void ignoresProcessWithReusedPid() {
     long stranger = ProcessHandle.current().pid();
 
     assertThatIOException()

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class NodeLifeTest {
   @Test
-  void theLogOfAFloodingContainerIsTrimmed(@TempDir Path folder) throws IOException {
+  void trimsLogOfFloodingContainer(@TempDir Path folder) throws IOException {
     NodeLog log = new NodeLog(folder.resolve("n1.log"), List.of());
     String flood = "spam...\n".repeat(NodeLog.MAX_BYTES / 8);
 

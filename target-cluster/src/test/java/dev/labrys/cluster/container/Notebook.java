@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A server that notes each of its starts in a file, and tells over HTTP what it sees. It runs in
-/// the containers of the tests and needs nothing but the JDK.
+/// A server that records each start in a file, and reports its state over HTTP. It runs in test
+/// containers, and needs only the JDK.
 final class Notebook {
   private final Path notes;
 
@@ -19,9 +19,9 @@ final class Notebook {
     this.notes = notes;
   }
 
-  /// Serves until it is ended.
+  /// Serves until it is terminated.
   ///
-  /// @param arguments its host, its ports, and its folder
+  /// @param arguments the host, the ports and the folder
   public static void main(String... arguments) throws IOException {
     Path notes = Path.of(arguments[3], "starts");
     Files.writeString(notes, "started\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class RunnerTest {
 
   @Test
-  void labelsTellTheRunner() {
+  void labelsIdentifyRunner() {
     Run run = Run.begin();
 
     assertThat(Run.runner(run.labels())).contains(ProcessIdentity.self());
@@ -18,7 +18,7 @@ final class RunnerTest {
   }
 
   @Test
-  void runsDiffer() {
+  void runIdsAreUnique() {
     Run one = Run.begin();
     Run other = Run.begin();
 

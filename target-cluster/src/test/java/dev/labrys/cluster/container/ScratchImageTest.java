@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What goes along with a library of Java that is linked to another, which it does not find where
-/// it is now. Skipped where libraries are not those of Linux.
+/// Tests how the dependencies of a JDK native library are resolved after it is copied. Runs only on
+/// Linux.
 @Timeout(60)
 final class ScratchImageTest {
   private static final String IMAGE = "localhost/scratch";
@@ -29,7 +29,7 @@ final class ScratchImageTest {
   }
 
   @Test
-  void aMissingLibraryIsNamed() {
+  void reportsMissingLibrary() {
     assertThatThrownBy(() -> ScratchImage.libraries(IMAGE, root))
         .isInstanceOf(ContainersUnavailable.class)
         .hasMessage(
@@ -38,7 +38,7 @@ final class ScratchImageTest {
   }
 
   @Test
-  void aLibraryThatIsElsewhereInTheImageIsNotMissing() throws IOException {
+  void findsLibraryElsewhereInImage() throws IOException {
     ScratchImage.copy(LIBRARIES.resolve("server/libjvm.so"), root.resolve("server/libjvm.so"));
 
     assertThat(ScratchImage.libraries(IMAGE, root))

@@ -5,7 +5,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The image of the nodes of these tests: the classes of these tests on our own base.
+/// The node image for these tests: the test classes on the Labrys base image.
 final class TestImage {
 
   private TestImage() {}

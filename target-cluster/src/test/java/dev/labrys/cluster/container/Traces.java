@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// What an engine has of runs, found in another way than by the code that removes it.
+/// Lists the resources of runs on an engine, independently of the cleanup code.
 final class Traces {
 
   private Traces() {}
 
-  /// The names of all that is called after the run.
+  /// Returns the names of all resources that are named after the run.
   static List<String> of(Engine engine, String run) {
     DockerClient client = engine.client();
     List<String> names = new ArrayList<>();
@@ -24,7 +24,7 @@ final class Traces {
     return names.stream().filter(name -> name.contains(run)).toList();
   }
 
-  /// The runs that this process has containers, networks or volumes of.
+  /// Returns the runs of a process that have containers, networks or volumes.
   static List<String> runsOf(Engine engine, long pid) {
     DockerClient client = engine.client();
     String label = Run.PID + "=" + pid;

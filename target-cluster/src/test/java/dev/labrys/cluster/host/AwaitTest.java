@@ -33,7 +33,7 @@ final class AwaitTest {
   }
 
   @Test
-  void anInterruptAbortsTheWaitAndStaysSet() {
+  void interruptAbortsWaitAndStaysSet() {
     Thread.currentThread().interrupt();
 
     assertThat(Await.sleep(LONG)).isFalse();

@@ -19,7 +19,7 @@ final class BestEffortTest {
   }
 
   @Test
-  void allAreTriedThoughSomeFail() {
+  void triesAllDespiteFailures() {
     assertThatThrownBy(() -> BestEffort.forEach(List.of(2, 3, 4, 5), this::tryAnEvenOne))
         .isInstanceOf(IOException.class)
         .hasMessage("3 is odd")
@@ -28,7 +28,7 @@ final class BestEffortTest {
   }
 
   @Test
-  void nothingIsThrownWhereNoneFails() throws IOException {
+  void throwsNothingIfAllSucceed() throws IOException {
     BestEffort.forEach(List.of(2, 4), this::tryAnEvenOne);
 
     assertThat(tried).containsExactly(2, 4);

@@ -29,7 +29,7 @@ final class FileTreesTest {
   }
 
   @Test
-  void aCopyHoldsTheSameAndNothingElse() throws IOException {
+  void copyMatchesSourceExactly() throws IOException {
     Path copy = Files.createDirectories(folder.resolve("copy"));
     Files.writeString(copy.resolve("old"), "old");
 
@@ -41,14 +41,14 @@ final class FileTreesTest {
   }
 
   @Test
-  void aCopyOfNothingIsEmpty() throws IOException {
+  void copyOfMissingFolderIsEmpty() throws IOException {
     FileTrees.copy(folder.resolve("nothing"), tree);
 
     assertThat(tree).isEmptyDirectory();
   }
 
   @Test
-  void whatALinkLeadsToStays() throws IOException {
+  void keepsTargetOfSymbolicLink() throws IOException {
     FileTrees.delete(tree);
 
     assertThat(tree).doesNotExist();
@@ -56,7 +56,7 @@ final class FileTreesTest {
   }
 
   @Test
-  void aLinkItselfIsDeletedAndNotFollowed() throws IOException {
+  void deletesSymbolicLinkWithoutFollowingIt() throws IOException {
     Path link = Files.createSymbolicLink(folder.resolve("link"), elsewhere);
 
     FileTrees.delete(link);
@@ -65,10 +65,10 @@ final class FileTreesTest {
     assertThat(elsewhere.resolve("kept")).hasContent("kept");
   }
 
-  /// In a mount namespace of its own, which is gone with the process.
+  /// Runs in a separate mount namespace, which disappears with the process.
   @Test
   @Tag("full")
-  void whatIsMountedInAFolderStays() throws Exception {
+  void doesNotDeleteAcrossMountPoints() throws Exception {
     Path place = Files.createDirectory(tree.resolve("a place"));
     String mount = "mount --bind \"$1\" \"$2\" || { echo SKIP; exit; }; shift 2; exec \"$@\"";
     List<String> command =
@@ -102,11 +102,11 @@ final class FileTreesTest {
     try {
       return new ProcessBuilder(command).redirectErrorStream(true).start();
     } catch (IOException e) {
-      return Assumptions.abort("mounting takes unshare (util-linux): " + e.getMessage());
+      return Assumptions.abort("mounting requires unshare (util-linux): " + e.getMessage());
     }
   }
 
-  /// Deletes a tree, and says why it can't.
+  /// Deletes a tree, and prints the reason if it fails.
   static final class Feller {
     private Feller() {}
 
@@ -120,7 +120,7 @@ final class FileTreesTest {
   }
 
   @Test
-  void whatIsNotThereNeedsNoDeletion() throws IOException {
+  void ignoresMissingTree() throws IOException {
     FileTrees.delete(folder.resolve("nothing"));
 
     assertThat(folder).isDirectoryContaining("glob:**tree");

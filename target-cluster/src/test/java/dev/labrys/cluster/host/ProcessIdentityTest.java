@@ -11,7 +11,7 @@ final class ProcessIdentityTest {
   private static final ProcessIdentity SELF = ProcessIdentity.self();
 
   @Test
-  void aProcessIsFoundAsLongAsItRuns() throws IOException {
+  void findsProcessWhileItRuns() throws IOException {
     Process process = new ProcessBuilder("sleep", "1000").start();
     ProcessIdentity known = ProcessIdentity.of(process.toHandle());
     try {
@@ -26,7 +26,7 @@ final class ProcessIdentityTest {
   }
 
   @Test
-  void aProcessWithAUsedNumberIsAnother() {
+  void detectsReusedPid() {
     ProcessIdentity earlier = new ProcessIdentity(SELF.place(), SELF.pid(), "the day before");
 
     assertThat(earlier.find()).isEmpty();
@@ -34,16 +34,16 @@ final class ProcessIdentityTest {
   }
 
   @Test
-  void aProcessElsewhereIsNeitherFoundNorGone() {
+  void remoteProcessIsNeitherFoundNorGone() {
     ProcessIdentity elsewhere = new ProcessIdentity("another machine", SELF.pid(), SELF.started());
 
     assertThat(elsewhere.find()).isEmpty();
     assertThat(elsewhere.isGone()).isFalse();
   }
 
-  /// Its parent is a shell that does not look after its children any more.
+  /// Its parent is a shell that no longer reaps its children.
   @Test
-  void whatHasEndedUnnoticedIsGone() throws IOException {
+  void treatsZombieAsGone() throws IOException {
     Process parent =
         new ProcessBuilder("sh", "-c", "sleep 1000 & echo $!; exec sleep 1000").start();
     try {

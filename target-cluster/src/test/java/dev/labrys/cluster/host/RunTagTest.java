@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Timeout;
 final class RunTagTest {
 
   @Test
-  void noTwoRunsHaveTheSame() {
+  void tagsAreUnique() {
     assertThat(RunTag.next()).isNotEqualTo(RunTag.next());
     assertThat(RunTag.next().text()).matches("[a-z0-9_]+");
   }
 
   @Test
-  void itIsReadAgain() {
+  void roundTripsThroughText() {
     RunTag mark = RunTag.next();
 
     assertThat(RunTag.parse(mark.text())).contains(mark);
@@ -27,7 +27,7 @@ final class RunTagTest {
   }
 
   @Test
-  void aRunIsOverWhenItsRunnerHasEnded() throws IOException {
+  void runIsOverOnceRunnerExits() throws IOException {
     Process process = new ProcessBuilder("sleep", "1000").start();
     RunTag mark = RunTag.of(ProcessIdentity.of(process.toHandle()), 1);
     try {
@@ -43,7 +43,7 @@ final class RunTagTest {
   }
 
   @Test
-  void aRunnerWhoseNumberIsUsedAgainIsGone() {
+  void runnerWithReusedPidIsGone() {
     ProcessIdentity self = ProcessIdentity.self();
 
     assertThat(RunTag.of(self, 1).isGone()).isFalse();
@@ -52,7 +52,7 @@ final class RunTagTest {
   }
 
   @Test
-  void nobodyHereKnowsOfARunElsewhere() {
+  void stateOfRemoteRunIsUnknown() {
     ProcessIdentity self = ProcessIdentity.self();
     RunTag mark = RunTag.of(new ProcessIdentity("another machine", self.pid(), "then"), 1);
 

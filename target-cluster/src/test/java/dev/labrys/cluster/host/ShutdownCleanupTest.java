@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class ShutdownCleanupTest {
 
-  /// A program that is asked to end, and takes its time.
+  /// A program that shuts down slowly when it is terminated.
   static final class Ending {
     public static void main(String... arguments) throws InterruptedException {
       ShutdownCleanup.registerGracefulShutdown(
@@ -39,7 +39,7 @@ final class ShutdownCleanupTest {
     }
   }
 
-  /// A program whose end and whose cleanup both block.
+  /// A program whose shutdown and cleanup both block.
   static final class Blocked {
     public static void main(String... arguments) throws InterruptedException {
       Semaphore never = new Semaphore(0);
@@ -53,7 +53,7 @@ final class ShutdownCleanupTest {
   }
 
   @Test
-  void aBlockedProgramCleansUpWhatItCanAndHalts() throws IOException, InterruptedException {
+  void blockedProgramCleansUpPartiallyAndHalts() throws IOException, InterruptedException {
     Process program = start(Blocked.class);
     try (BufferedReader said = program.inputReader()) {
       assertThat(said.readLine()).isEqualTo("running");
@@ -80,7 +80,7 @@ final class ShutdownCleanupTest {
   }
 
   @Test
-  void nothingIsRemovedBeforeWhatIsGoingOnHasEnded() throws IOException {
+  void cleanupWaitsForRunningWork() throws IOException {
     Process program = start(Ending.class);
     try (BufferedReader said = program.inputReader();
         Writer input = program.outputWriter()) {

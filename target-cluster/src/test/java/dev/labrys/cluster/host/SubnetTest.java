@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class SubnetTest {
 
   @Test
-  void aClusterMayChooseFromTheRangeForTests() {
+  void allocatesFromBenchmarkingRange() {
     List<Subnet> choice = Subnet.candidates(-7);
 
     assertThat(choice).hasSize(512).doesNotHaveDuplicates();
@@ -20,7 +20,7 @@ final class SubnetTest {
   }
 
   @Test
-  void rangesOverlapIfOneHasAnAddressOfTheOther() {
+  void detectsOverlappingRanges() {
     assertThat(one("10.0.0.0/8").overlaps(one("10.1.2.0/24"))).isTrue();
     assertThat(one("10.1.2.0/24").overlaps(one("10.0.0.0/8"))).isTrue();
     assertThat(one("10.1.2.0/24").overlaps(one("10.1.3.0/24"))).isFalse();
@@ -29,14 +29,14 @@ final class SubnetTest {
   }
 
   @Test
-  void othersAreNoRanges() {
+  void rejectsInvalidRanges() {
     assertThat(Subnet.parse("fe80::/10")).isEmpty();
     assertThat(Subnet.parse("")).isEmpty();
     assertThat(Subnet.parse("1.2.3.4")).isEmpty();
   }
 
   @Test
-  void theLoopbackIsOfThisMachine() {
+  void loopbackIsLocal() {
     assertThat(Subnet.ofThisMachine()).anyMatch(each -> each.overlaps(one("127.0.0.1/32")));
   }
 

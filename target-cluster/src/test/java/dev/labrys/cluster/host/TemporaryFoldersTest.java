@@ -12,7 +12,7 @@ final class TemporaryFoldersTest {
   @TempDir private Path parent;
 
   @Test
-  void foldersOfKilledRunsAreFoundAndNoOthers() throws IOException {
+  void findsOnlyFoldersOfKilledRuns() throws IOException {
     TemporaryFolders folders = new TemporaryFolders(parent);
     Path own = folders.create("test");
     ProcessIdentity self = ProcessIdentity.self();

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A [LonelyRunner] with a disk that stands still.
+/// A [LonelyRunner] with a stalled disk.
 final class LonelyDisk {
 
   private LonelyDisk() {}

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// A [LonelyRunner] with links by the kernel in the network namespace that is its argument.
+/// A [LonelyRunner] with a packet filter in the network namespace that its argument names.
 final class LonelyFilter {
   private LonelyFilter() {}
 

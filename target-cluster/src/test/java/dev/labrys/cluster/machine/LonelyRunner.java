@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A runner in a JVM of its own, to be killed.
+/// A runner in a separate JVM that waits to be killed.
 final class LonelyRunner {
   private static final String MADE = "RUNNING";
 
   private LonelyRunner() {}
 
-  /// Starts the `main` of a program, and returns when it has made what it makes.
+  /// Starts the `main` of a program, and returns once it has created its resources.
   static Process start(Class<?> program, String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(
@@ -33,7 +33,7 @@ final class LonelyRunner {
     return runner;
   }
 
-  /// Says in the program that everything is made, and waits for its end.
+  /// Called by the program to report that its resources exist, and to wait until it is killed.
   static void waitForTheEnd() throws IOException {
     System.out.println(MADE);
     System.out.flush();

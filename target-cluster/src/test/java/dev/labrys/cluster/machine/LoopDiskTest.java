@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Skipped, saying why, where there can be no such disks.
+/// Skipped where loop devices are unavailable.
 @Tag("full")
 @Timeout(120)
 final class LoopDiskTest {
@@ -66,9 +66,9 @@ final class LoopDiskTest {
         disk.folder().resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /// With another disk in the place of the machine's own file system: that must never be at stake.
+  /// A second disk stands in for the host's file system, which must never be put at risk.
   @Test
-  void onceUnmountedNothingIsDoneToWhatIsBelow() throws IOException {
+  void neverTouchesUnderlyingFileSystemAfterUnmount() throws IOException {
     Path below = disk.folder();
     LoopDisk upper = new LoopDisk(below, N1, RunTag.next());
     upper.create();
@@ -91,7 +91,7 @@ final class LoopDiskTest {
   }
 
   @Test
-  void aLossOfPowerLosesExactlyWhatWasNotSynced() throws IOException {
+  void powerLossDiscardsExactlyUnsyncedData() throws IOException {
     try (FileChannel synced = open("synced");
         FileChannel half = open("half")) {
       for (int record = 0; record < 1_000; record++) {
@@ -108,7 +108,7 @@ final class LoopDiskTest {
     disk.losePower();
 
     assertThat(disk.folder().resolve("synced")).hasSize(8_000);
-    // In whole blocks, as disks write: what follows the synced part is no record.
+    // Disks write whole blocks, so the bytes after the synced part are not a valid record.
     assertThat(Files.readString(disk.folder().resolve("half"), StandardCharsets.ISO_8859_1))
         .startsWith("0000000\n")
         .contains("0000499\n")
@@ -136,7 +136,7 @@ final class LoopDiskTest {
   }
 
   @Test
-  void aFullDiskTakesNothingUntilThereIsRoom() throws IOException {
+  void fullDiskRejectsWritesUntilHealed() throws IOException {
     disk.fill();
     try (FileChannel file = open("more")) {
       assertThatThrownBy(
@@ -154,7 +154,7 @@ final class LoopDiskTest {
   }
 
   @Test
-  void whoWritesToADiskThatStandsStillWaits() throws IOException {
+  void stalledDiskBlocksWriters() throws IOException {
     CompletableFuture<Path> written;
     try {
       disk.freeze();
@@ -178,7 +178,7 @@ final class LoopDiskTest {
   }
 
   @Test
-  void ofALivingRunnerItIsNoLeftover() throws IOException {
+  void diskOfLiveRunnerIsNotLeftover() throws IOException {
     DiskLeftovers leftovers = new DiskLeftovers();
 
     assertThat(leftovers.find(CleanupScope.ALL)).anyMatch(name -> name.contains(folder.toString()));
@@ -186,9 +186,9 @@ final class LoopDiskTest {
         .noneMatch(name -> name.contains(folder.toString()));
   }
 
-  /// Even one that stands still, with its files deleted, and unmounted in despair.
+  /// Includes a stalled disk whose files were deleted and which was forcibly unmounted.
   @Test
-  void whatAKilledRunnerLeavesIsRemoved() throws IOException {
+  void removesLeftoversOfKilledRunner() throws IOException {
     Path killed = folder.resolve("killed");
     Process runner = LonelyRunner.start(LonelyDisk.class, killed.toString());
     DiskLeftovers leftovers = new DiskLeftovers(folder.toRealPath());

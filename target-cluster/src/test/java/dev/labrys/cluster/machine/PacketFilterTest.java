@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The packet filter of a runner in another process, in a network namespace that is there for
-/// nothing else. Skipped, with the reason, where there can be none.
+/// Tests the packet filter of a runner in another process, in a dedicated network namespace.
+/// Skipped where that is unsupported.
 @Tag("full")
 @Timeout(120)
 final class PacketFilterTest {
@@ -47,14 +47,14 @@ final class PacketFilterTest {
   }
 
   @Test
-  void nobodyElseRemovesIt() throws IOException {
+  void survivesFlushByOtherProcess() throws IOException {
     nft("flush", "ruleset");
 
     assertThat(nft("list", "tables")).startsWith("table bridge labrys_").hasLineCount(1);
   }
 
   @Test
-  void itIsGoneWithAKilledRunner() throws IOException {
+  void disappearsWithKilledRunner() throws IOException {
     List<ProcessHandle> owners = runner.descendants().toList();
 
     runner.destroyForcibly().onExit().join();

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/// A process that has ended, and whose number another may have by now.
+/// A process that has exited, and whose PID may have been reused.
 record FormerProcess(long pid) implements ProcessHandle {
 
   @Override

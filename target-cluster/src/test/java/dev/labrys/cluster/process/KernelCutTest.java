@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Cuts by the kernel, as nodes feel them. Skipped, with the reason, where there can be none.
+/// Tests kernel-level partitions between nodes. Skipped where they are unsupported.
 @Tag("full")
 @Timeout(300)
 final class KernelCutTest {
@@ -46,7 +46,7 @@ final class KernelCutTest {
   }
 
   @Test
-  void aCutPassesNoByteUntilItIsHealed() throws IOException {
+  void cutBlocksAllDataUntilHealed() throws IOException {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster =
             ProcessCluster.start(
@@ -73,7 +73,7 @@ final class KernelCutTest {
   }
 
   @Test
-  void whatItCannotDoIsRefusedWithTheReason() throws IOException {
+  void rejectsUnsupportedFaultWithReason() throws IOException {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster =
             ProcessCluster.start(
@@ -96,7 +96,7 @@ final class KernelCutTest {
   }
 
   @Test
-  void nodesThatShareAnAddressCannotBeToldApart() throws IOException {
+  void cannotDistinguishNodesWithSameAddress() throws IOException {
     try (KernelLinks links = KernelLinks.begin()) {
       assertThatThrownBy(() -> ProcessCluster.start(options().withLinks(links), new Talker()))
           .isInstanceOf(IOException.class)

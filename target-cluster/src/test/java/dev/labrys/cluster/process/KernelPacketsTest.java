@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Packets that the kernel loses, as nodes feel it. Skipped, with the reason, where it can't.
+/// Tests kernel-level packet loss between nodes. Skipped where it is unsupported.
 @Tag("full")
 @Timeout(300)
 final class KernelPacketsTest {
@@ -45,7 +45,7 @@ final class KernelPacketsTest {
   }
 
   @Test
-  void lostPacketsAreSentAgainAndNoneIsLostAfterTheHeal() throws IOException {
+  void retransmitsLostPacketsAndStopsDroppingOnceHealed() throws IOException {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster = start(links)) {
       Talker.awaitHeard(cluster, N1, N2);

@@ -8,7 +8,7 @@ final class LonelyRunner {
 
   private LonelyRunner() {}
 
-  /// Folder of the run, registry, network of the cluster, and script of its nodes.
+  /// Takes the run folder, the registry, the network mode and the node script as arguments.
   public static void main(String... arguments) throws IOException {
     ProcessCluster.start(
         ProcessOptions.of(Path.of(arguments[0]), 2, Path.of(arguments[1]))
@@ -21,13 +21,13 @@ final class LonelyRunner {
     }
   }
 
-  /// Starts one as a process of its own, and returns when its nodes serve.
+  /// Starts a runner in a separate process, and returns once its nodes are ready.
   static Process start(Path folder, Path registry, ProcessOptions.Network network)
       throws IOException {
     return start(folder, registry, network, Sleeper.GOOD);
   }
 
-  /// Starts one whose nodes run another script.
+  /// Starts a runner whose nodes run the given script.
   static Process start(Path folder, Path registry, ProcessOptions.Network network, Sleeper program)
       throws IOException {
     Process runner =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Skipped, with the reason, where nobody may make network namespaces.
+/// Skipped where network namespaces cannot be created.
 @Tag("full")
 @Timeout(120)
 final class NamespacesTest {
@@ -44,8 +44,7 @@ final class NamespacesTest {
     }
   }
 
-  /// The names of all namespaces and links of this machine that are called after the only network
-  /// in the registry.
+  /// Returns the names of all namespaces and links that belong to the only network in the registry.
   private static List<String> remains(String id) throws IOException {
     try (Stream<Path> namespaces = Files.list(Path.of("/var/run/netns"));
         Stream<Path> links = Files.list(Path.of("/sys/class/net"))) {
@@ -68,7 +67,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void everyNodeHasAnAddressOfItsOwn() throws IOException {
+  void assignsAddressToEachNode() throws IOException {
     String id;
     try (ProcessCluster cluster = ProcessCluster.start(options(), Sleeper.LOOKING_AROUND)) {
       id = id();
@@ -93,7 +92,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void whatAKilledRunnerLeavesIsRemoved() throws IOException {
+  void removesLeftoversOfKilledRunner() throws IOException {
     Process runner =
         LonelyRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
     String id = id();
@@ -113,7 +112,7 @@ final class NamespacesTest {
   }
 
   @Test
-  void aRunnerThatIsAskedToEndLeavesNoNetwork() throws IOException {
+  void terminatedRunnerLeavesNoNetwork() throws IOException {
     Process runner =
         LonelyRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
     String id;

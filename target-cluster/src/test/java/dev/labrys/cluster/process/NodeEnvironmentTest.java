@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class NodeEnvironmentTest {
-  /// What shells set by themselves.
+  /// The variables that shells set themselves.
   private static final List<String> OF_THE_SHELL = List.of("PWD", "OLDPWD", "SHLVL", "_");
 
   @TempDir private Path folder;
@@ -29,18 +29,18 @@ final class NodeEnvironmentTest {
         "GOMAXPROCS",
         "HTTP_PROXY"
       })
-  void whatChangesProgramsIsNotPassedOn(String variable) {
+  void dropsVariablesThatAlterPrograms(String variable) {
     assertThat(NodeEnvironment.isDefault(variable)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PATH", "HOME", "TMPDIR", "LANG", "LC_ALL", "LC_TIME"})
-  void whereThingsAreIs(String variable) {
+  void keepsLocationVariables(String variable) {
     assertThat(NodeEnvironment.isDefault(variable)).isTrue();
   }
 
   @Test
-  void aNodeHasNothingElse() throws IOException {
+  void nodeInheritsNoOtherVariables() throws IOException {
     Sleeper talkative = new Sleeper("env >environment; echo READY; exec sleep 1000");
     try (ProcessCluster _ =
         ProcessCluster.start(

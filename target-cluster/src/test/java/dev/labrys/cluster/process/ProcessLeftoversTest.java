@@ -48,13 +48,13 @@ final class ProcessLeftoversTest {
   }
 
   @Test
-  void thereIsNothingWhereNobodyNotedAnything() throws IOException {
+  void findsNothingInEmptyRegistry() throws IOException {
     assertThat(leftovers().find(CleanupScope.ORPHANS)).isEmpty();
     assertThat(leftovers().remove(CleanupScope.ALL)).isEmpty();
   }
 
   @Test
-  void orphansAreEndedAndNothingElse() throws IOException {
+  void killsOnlyOrphans() throws IOException {
     Process orphan = asleep();
     Process bystander = asleep();
     try {
@@ -79,7 +79,7 @@ final class ProcessLeftoversTest {
   }
 
   @Test
-  void aProcessWithAUsedNumberIsNotTakenForTheNode() throws IOException {
+  void ignoresProcessWithReusedPid() throws IOException {
     Process other = asleep();
     try {
       note(new ProcessIdentity(SELF.place(), other.pid(), "the day before"), GONE);
@@ -95,7 +95,7 @@ final class ProcessLeftoversTest {
   }
 
   @Test
-  void allMeansAlsoThoseWhoseRunnerLives() throws IOException {
+  void allIncludesNodesOfLiveRunners() throws IOException {
     Process node = asleep();
     try {
       note(ProcessIdentity.of(node.toHandle()), SELF);
@@ -112,7 +112,7 @@ final class ProcessLeftoversTest {
   }
 
   @Test
-  void nodesEndWithARunnerThatIsKilledAndTheirNotesAreRemoved() throws IOException {
+  void nodesExitWithKilledRunnerAndAreUnregistered() throws IOException {
     Process runner =
         LonelyRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.LOOPBACK);
     List<ProcessHandle> nodes;

@@ -14,7 +14,7 @@ final class RegistryTest {
   private static final Path HOME = Path.of("/people/somebody");
 
   @Test
-  void isWhereTheUserKeepsState() {
+  void usesUserStateDirectory() {
     assertThat(Registry.of(Map.of("XDG_STATE_HOME", "/state"), HOME))
         .isEqualTo(Path.of("/state/labrys/nodes"));
     assertThat(Registry.of(Map.of(), HOME))

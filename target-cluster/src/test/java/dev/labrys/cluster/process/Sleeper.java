@@ -7,11 +7,11 @@ import dev.labrys.cluster.Readiness;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Runs a shell script that says READY and then does nothing for long.
+/// Runs a shell script that prints READY and then sleeps.
 record Sleeper(String script) implements Program {
   static final Sleeper GOOD = new Sleeper("echo started >>starts; echo READY; exec sleep 1000");
 
-  /// One that first says which interfaces it sees.
+  /// A sleeper that first prints its network interfaces.
   static final Sleeper LOOKING_AROUND = new Sleeper("ip addr show; echo READY; exec sleep 1000");
 
   @Override

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Starts a [TalkingNode], and asks it.
+/// Starts and queries a [TalkingNode].
 record Talker() implements Program {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -39,7 +39,7 @@ record Talker() implements Program {
     }
   }
 
-  /// On the same connection as before: TCP tries again by and by.
+  /// Waits on the existing connection, since TCP eventually retransmits.
   static void awaitHeard(ProcessCluster cluster, NodeId from, NodeId to) throws IOException {
     long deadline = System.nanoTime() + TIMEOUT_NANOS;
     while (!hears(cluster, from, to)) {

@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/// A node that sends a byte to another when it is asked to, and tells whether it comes back. Has
-/// one connection to each other, and keeps it.
+/// A node that sends a byte to a peer on request, and reports whether it is echoed. It keeps one
+/// connection to each peer.
 final class TalkingNode {
   private static final int TIMEOUT_MILLIS = 500;
   private static final int MAX_SENT = 120;
@@ -22,9 +22,9 @@ final class TalkingNode {
 
   private TalkingNode() {}
 
-  /// Serves until it is ended.
+  /// Serves until it is terminated.
   ///
-  /// @param arguments host, port for clients, port for other nodes
+  /// @param arguments the host, the client port and the peer port
   public static void main(String... arguments) throws IOException {
     try (ServerSocket clients = listen(arguments[0], arguments[1]);
         ServerSocket peers = listen(arguments[0], arguments[2])) {
@@ -89,7 +89,7 @@ final class TalkingNode {
     OutputStream out = socket.getOutputStream();
     out.write(sent);
     try {
-      // What was held back before comes first.
+      // Data that was held arrives first.
       int heard = socket.getInputStream().read();
       while (heard >= 0 && heard != sent) {
         heard = socket.getInputStream().read();

@@ -35,7 +35,7 @@ final class ClusterFileTest {
       """;
 
   @Test
-  void clientsAreOnlyCutOffWhereTheAddressOfTheRunnerIsKnown() {
+  void cuttingOffClientsRequiresRunnerAddress() {
     String text =
         TEXT.replace("2]:2379\",", "2]:2379\", peer: 10.0.0.2,")
             .replace("host:1\"", "host:1\", peer: 10.0.0.3");
@@ -50,7 +50,7 @@ final class ClusterFileTest {
   }
 
   @Test
-  void aFileIsParsed() {
+  void parsesFile() {
     ClusterFile file = ClusterFile.parse(FILE, TEXT);
 
     assertThat(file.system()).isEqualTo("/etc/mystore.yaml");
@@ -68,7 +68,7 @@ final class ClusterFileTest {
   }
 
   @Test
-  void commandsRunAsTheyStandAtTheirPlace() {
+  void runsCommandsVerbatimOnTheirHost() {
     ClusterFile file = ClusterFile.parse(FILE, TEXT);
 
     assertThat(file.command(NodeCommand.KILL, new NodeId("web-1")))
@@ -96,7 +96,7 @@ final class ClusterFileTest {
         "resume: \"b '{print $1}'\" | log: c            | requires a 'resume' command",
         "system: mystore.yaml    | more: x              | unknown field 'more'"
       })
-  void anErrorNamesTheLineAndTheCure(String right, String wrong, String message) {
+  void errorNamesLineAndFix(String right, String wrong, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ClusterFile.parse(FILE, TEXT.replace(right, wrong)))
         .withMessageStartingWith("/etc/staging.yaml: line ")
@@ -104,7 +104,7 @@ final class ClusterFileTest {
   }
 
   @Test
-  void aFileThatNamesOnlySomeProxiesIsRefused() {
+  void rejectsIncompleteProxyList() {
     String text =
         """
         name: staging

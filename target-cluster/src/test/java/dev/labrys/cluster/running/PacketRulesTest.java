@@ -30,7 +30,7 @@ final class PacketRulesTest {
   }
 
   @Test
-  void aCutDropsWhatTheOtherSends() throws IOException {
+  void cutDropsPacketsFromPeer() throws IOException {
     Map<DirectedLink, LinkState> cut =
         Map.of(
             DirectedLink.between(FIRST, SECOND), LinkState.Blocked.HELD,
@@ -44,7 +44,7 @@ final class PacketRulesTest {
   }
 
   @Test
-  void onlyTheClientsOfTheRunnerAreCutOff() throws IOException {
+  void cutsOffOnlyRunnerClients() throws IOException {
     String script =
         rules(FIRST, Map.of(DirectedLink.toNode(FIRST), LinkState.Blocked.HELD)).script();
 
@@ -52,7 +52,7 @@ final class PacketRulesTest {
   }
 
   @Test
-  void aDelayIsAddedWherePacketsLeave() throws IOException {
+  void delaysOutgoingPackets() throws IOException {
     Map<DirectedLink, LinkState> slow =
         Map.of(DirectedLink.between(FIRST, SECOND), new LinkState.Delayed(200_000_000, 10_000_000));
 
@@ -62,7 +62,7 @@ final class PacketRulesTest {
   }
 
   @Test
-  void someOfAMillionPacketsAreLost() throws IOException {
+  void dropsPacketsAtGivenRate() throws IOException {
     Map<DirectedLink, LinkState> lossy =
         Map.of(DirectedLink.between(FIRST, SECOND), new LinkState.Lossy(20_000, 0, 0));
 

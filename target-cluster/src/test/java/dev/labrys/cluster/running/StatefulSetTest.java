@@ -42,7 +42,7 @@ final class StatefulSetTest {
   }
 
   @Test
-  void theNodesOfASavedRunAreKnownWithoutKubernetes() {
+  void knowsNodesOfSavedRunWithoutKubernetes() {
     assertThat(file(TEXT).withReplicas(2).nodes().keySet())
         .containsExactly(new NodeId("etcd-0"), new NodeId("etcd-1"));
   }
@@ -92,13 +92,13 @@ final class StatefulSetTest {
   }
 
   @Test
-  void aHelperThatHasExitedIsReplaced() throws IOException {
+  void replacesExitedHelper() throws IOException {
     assertThat(pod(recorded().replace("running", "terminated")).helper())
         .isEqualTo("labrys-71dc3e2d-1");
   }
 
   @Test
-  void anAmbiguousClientPortIsNotGuessed() throws IOException {
+  void doesNotGuessAmbiguousClientPort() throws IOException {
     PodState pod = pod(recorded().replace("\"client\"", "\"grpc\""));
 
     assertThatIOException().isThrownBy(pod::clientPort).withMessageContaining("add 'port'");

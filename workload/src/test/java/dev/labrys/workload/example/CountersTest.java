@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 final class CountersTest {
   @Test
-  void countersAreCounted() {
+  void runsCounterWorkload() {
     Workload workload =
         Workload.of(
             "read-mostly",

@@ -137,7 +137,7 @@ final class ChildPoolTest {
   }
 
   @Test
-  void aChildThatCannotStartIsExplained() {
+  void explainsWhyChildCannotStart() {
     try (ChildPool missing = new ChildPool(List.of("no-such-program"), Map.of());
         ChildPool newer = new ChildPool(child("labrys 2", "pass"), Map.of())) {
       assertThatThrownBy(missing::open)

@@ -15,11 +15,11 @@ final class EventQueueTest {
   private final EventQueue queue = new EventQueue();
   private final List<Long> happened = new ArrayList<>();
 
-  /// What is planned: its time, and when it was planned.
+  /// The time of a scheduled event, and its sequence number.
   private record Plan(long time, long number) {}
 
   @Test
-  void eventsHappenByTimeAndThenAsPlanned() {
+  void ordersEventsByTimeThenInsertion() {
     SimRandom random = SimRandom.of(new Seed(7), "agenda");
     List<Plan> plans = new ArrayList<>();
     for (long number = 0; number < 5_000; number++) {
@@ -55,7 +55,7 @@ final class EventQueueTest {
   }
 
   @Test
-  void nothingHappensBeforeItIsDue() {
+  void runsNoEventEarly() {
     queue.schedule(10, () -> {});
 
     assertThat(queue.handleNext(9)).isFalse();

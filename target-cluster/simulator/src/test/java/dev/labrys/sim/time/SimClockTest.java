@@ -14,14 +14,14 @@ final class SimClockTest {
   private final SimClock clock = new SimClock(queue, 500, () -> {});
 
   @Test
-  void aClockRunsFromWhatItShows() {
+  void startsAtInitialTime() {
     queue.waitUntil(70);
 
     assertThat(clock.nowNanos()).isEqualTo(570);
   }
 
   @Test
-  void aFastClockGains() {
+  void fastClockGainsTime() {
     clock.drift(1_000);
     queue.waitUntil(10 * SECOND);
 
@@ -29,7 +29,7 @@ final class SimClockTest {
   }
 
   @Test
-  void aSlowClockLoses() {
+  void slowClockLosesTime() {
     clock.drift(-100_000);
     queue.waitUntil(10 * SECOND);
 
@@ -37,7 +37,7 @@ final class SimClockTest {
   }
 
   @Test
-  void driftCountsFromNowOn() {
+  void driftAppliesOnlyFromNowOn() {
     queue.waitUntil(SECOND);
     clock.drift(10_000);
     queue.waitUntil(2 * SECOND);
@@ -47,9 +47,9 @@ final class SimClockTest {
     assertThat(clock.nowNanos()).isEqualTo(500 + 3 * SECOND + SECOND / 100);
   }
 
-  /// By the dumb way: the first of all times.
+  /// Compares the result with a naive search for the earliest such time.
   @Test
-  void aTimeIsFoundToTheNanosecond() {
+  void invertsTimeExactly() {
     SimRandom random = SimRandom.of(new Seed(3), "clock");
     for (int run = 0; run < 300; run++) {
       clock.drift((int) Randoms.between(random, -400_000, 400_000));
@@ -67,7 +67,7 @@ final class SimClockTest {
   }
 
   @Test
-  void aDayLaterItIsStillExact() {
+  void staysExactAfterOneDay() {
     clock.drift(-333);
     long day = 86_400 * SECOND;
 

@@ -43,7 +43,7 @@ final class ElectionPaperTest {
   void aFollowerWithoutALeaderStartsAnElection() {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
 
-    List<Effect> effects = n1.stand();
+    List<Effect> effects = n1.campaign();
 
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
     assertThat(n1.stored().state()).isEqualTo(new HardState(5, N1));
@@ -143,7 +143,7 @@ final class ElectionPaperTest {
   void aServerAloneElectsItself() {
     Subject n1 = Subject.fresh(PLAIN, 1);
 
-    n1.stand();
+    n1.campaign();
 
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
     assertThat(n1.stored().state()).isEqualTo(new HardState(1, N1));
@@ -175,7 +175,7 @@ final class ElectionPaperTest {
   @Test
   void votesOfAnEarlierElectionDoNotCount() {
     Subject n1 = Subject.candidate(PLAIN, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
     assertThat(n1.term()).isEqualTo(6);
 
     n1.receive(N2, new VoteReply(5, 5, Campaign.ELECTION, true));
@@ -239,8 +239,8 @@ final class ElectionPaperTest {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
     RequestVote request = new RequestVote(5, new LogPosition(2, 4), Campaign.ELECTION);
 
-    List<Effect> before = n1.tellWithSlowDisk(new Input.Received(N2, request));
-    List<Effect> after = n1.diskCatchesUp();
+    List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, request));
+    List<Effect> after = n1.completeWrites();
 
     assertThat(Subject.messages(before, N2)).isEmpty();
     assertThat(after)
@@ -268,7 +268,7 @@ final class ElectionPaperTest {
   void aCandidatesOwnVoteIsStoredBeforeItAsksForOthers() {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
 
-    List<Effect> effects = n1.stand();
+    List<Effect> effects = n1.campaign();
 
     assertThat(effects.getFirst()).isEqualTo(new Persist(new HardState(5, N1), List.of()));
     assertThat(effects).anyMatch(Effect.Send.class::isInstance);
@@ -350,7 +350,7 @@ final class ElectionPaperTest {
   void aCandidateThatDoesNotWinRetries() {
     Subject n1 = Subject.candidate(PLAIN, 3, 4, "1,4");
 
-    List<Effect> effects = n1.stand();
+    List<Effect> effects = n1.campaign();
 
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
     assertThat(n1.stored().state()).isEqualTo(new HardState(6, N1));
@@ -367,7 +367,7 @@ final class ElectionPaperTest {
 
     for (int election = 0; election < 100; election++) {
       waits.add(n1.timerInNanos());
-      n1.stand();
+      n1.campaign();
     }
 
     assertThat(waits).hasSizeGreaterThan(95);
@@ -447,7 +447,7 @@ final class ElectionPaperTest {
   void anEarlyTimerDoesNothing() {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
 
-    List<Effect> effects = n1.tell(new Input.TimerFired());
+    List<Effect> effects = n1.handle(new Input.TimerFired());
 
     assertThat(effects).isEmpty();
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);

@@ -70,7 +70,7 @@ final class FlowTest {
     Subject n1 = leader(PLAIN);
 
     List<Effect> effects =
-        n1.tell(
+        n1.handle(
             new Input.Batch(
                 List.of(
                     new Input.Proposed(n1.nextRequest(), Bytes.of("a")),
@@ -90,11 +90,11 @@ final class FlowTest {
   void committedDataIsAnsweredWhateverComesWithIt() {
     Subject n1 = leader(PLAIN);
     RequestId request = n1.nextRequest();
-    List<Effect> sent = n1.tell(new Input.Proposed(request, Bytes.of("a")));
+    List<Effect> sent = n1.handle(new Input.Proposed(request, Bytes.of("a")));
     AppendEntries append = appends(sent, N2).getFirst();
 
     List<Effect> effects =
-        n1.tell(
+        n1.handle(
             new Input.Batch(
                 List.of(
                     new Input.Received(

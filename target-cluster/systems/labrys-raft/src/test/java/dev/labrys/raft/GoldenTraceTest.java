@@ -11,13 +11,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Scripts, each with everything that comes of it. `-Dgolden.rewrite=true` writes down what comes
-/// of them now; read the difference line by line and commit only what you understand.
+/// Compares the traces of scripts with golden files. `-Dgolden.rewrite=true` updates them; review
+/// the diff before committing.
 final class GoldenTraceTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/labrys/raft/traces");
 
   @TestFactory
-  Stream<DynamicTest> everyScriptComesOutAsWritten() throws IOException {
+  Stream<DynamicTest> scriptsMatchGoldenTraces() throws IOException {
     return scripts().stream()
         .map(script -> DynamicTest.dynamicTest(script.getFileName().toString(), () -> run(script)));
   }
@@ -41,7 +41,7 @@ final class GoldenTraceTest {
   }
 
   @Test
-  void thereAreScripts() throws IOException {
+  void findsScripts() throws IOException {
     assertThat(scripts()).hasSizeGreaterThan(10);
   }
 }

@@ -63,7 +63,8 @@ final class LeaderPaperTest {
   void aLeaderSendsWithoutWaitingForItsDisk() {
     Subject n1 = followedLeader(PLAIN, 3);
 
-    List<Effect> effects = n1.tellWithSlowDisk(new Input.Proposed(n1.nextRequest(), Bytes.of("x")));
+    List<Effect> effects =
+        n1.handleWithSlowDisk(new Input.Proposed(n1.nextRequest(), Bytes.of("x")));
 
     assertThat(Subject.messages(effects, N2, AppendEntries.class)).hasSize(1);
     assertThat(effects).allMatch(SendImmediately.class::isInstance);
@@ -93,9 +94,10 @@ final class LeaderPaperTest {
   void aLeaderAloneCommitsWhatItHasStored() {
     Subject n1 = Subject.leader(PLAIN, 1, 4, "1,4");
 
-    List<Effect> before = n1.tellWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
+    List<Effect> before =
+        n1.handleWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
     assertThat(n1.status().commitIndex()).isZero();
-    List<Effect> after = n1.diskCatchesUp();
+    List<Effect> after = n1.completeWrites();
 
     assertThat(before).isEmpty();
     assertThat(after.getFirst()).isInstanceOf(Persist.class);
@@ -106,12 +108,13 @@ final class LeaderPaperTest {
   @Test
   void aLeadersOwnCopyCountsOnceItIsStored() {
     Subject n1 = followedLeader(PLAIN, 3);
-    List<Effect> effects = n1.tellWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
+    List<Effect> effects =
+        n1.handleWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
     AppendEntries append = Subject.messages(effects, N2, AppendEntries.class).getLast();
 
-    n1.tellWithSlowDisk(new Input.Received(N2, Subject.accept(append)));
+    n1.handleWithSlowDisk(new Input.Received(N2, Subject.accept(append)));
     assertThat(n1.status().commitIndex()).isZero();
-    n1.diskCatchesUp();
+    n1.completeWrites();
 
     assertThat(n1.status().commitIndex()).isEqualTo(3);
   }
@@ -121,11 +124,12 @@ final class LeaderPaperTest {
   @Test
   void aMajorityWithoutTheLeaderCommits() {
     Subject n1 = followedLeader(PLAIN, 3);
-    List<Effect> effects = n1.tellWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
+    List<Effect> effects =
+        n1.handleWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
 
     for (ServerId other : List.of(N2, N3)) {
       AppendEntries append = Subject.messages(effects, other, AppendEntries.class).getLast();
-      n1.tellWithSlowDisk(new Input.Received(other, Subject.accept(append)));
+      n1.handleWithSlowDisk(new Input.Received(other, Subject.accept(append)));
     }
 
     assertThat(n1.status().commitIndex()).isEqualTo(3);

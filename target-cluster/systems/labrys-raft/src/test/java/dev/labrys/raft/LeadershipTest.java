@@ -18,12 +18,11 @@ import dev.labrys.raft.Status.RoleName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// How leadership ends other than by a later term: without a majority (thesis §6.2), and by being
-/// handed over (thesis §3.10).
+/// Tests CheckQuorum (thesis §6.2) and leadership transfer (thesis §3.10).
 final class LeadershipTest {
   private static final RaftOptions CHECKED = PLAIN.with("check-quorum", "true");
 
-  /// A leader of term 5 whose other servers have all of its log, 1,4.
+  /// Returns a leader of term 5 whose log, 1,4, is replicated on all servers.
   private static Subject leader(RaftOptions options, int servers) {
     Subject n1 = Subject.follower(options, servers, 4, "1,4");
     List<Effect> beats = n1.win();
@@ -34,12 +33,13 @@ final class LeadershipTest {
   }
 
   private static List<Effect> transfer(Subject n1, ServerId target) {
-    return n1.tell(new Input.TransferRequested(n1.nextRequest(), target));
+    return n1.handle(new Input.TransferRequested(n1.nextRequest(), target));
   }
 
-  /// Thesis §6.2: a leader steps down if an election timeout goes by without a majority answering.
+  /// Thesis §6.2: a leader steps down if an election timeout elapses without replies from a
+  /// majority.
   @Test
-  void aLeaderWithoutAQuorumStepsDown() {
+  void stepsDownWithoutQuorum() {
     Subject n1 = leader(CHECKED, 3);
     n1.propose("x");
 
@@ -53,9 +53,9 @@ final class LeadershipTest {
                 new RequestId(1), new Rejected(RejectReason.LEADERSHIP_LOST, ServerId.NONE)));
   }
 
-  /// One follower of four is no majority, however often it answers.
+  /// One of four followers is not a majority, however often it replies.
   @Test
-  void aLeaderThatHearsAMinorityStepsDown() {
+  void stepsDownIfOnlyMinorityReplies() {
     Subject n1 = leader(CHECKED, 5);
 
     for (int beat = 0; beat < 6 && n1.role() == RoleName.LEADER; beat++) {
@@ -69,7 +69,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void aLeaderThatHearsAMajorityLeadsOn() {
+  void staysLeaderIfMajorityReplies() {
     Subject n1 = leader(CHECKED, 5);
 
     for (int beat = 0; beat < 100; beat++) {
@@ -82,7 +82,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void aLeaderAloneLeadsOn() {
+  void singleServerStaysLeader() {
     Subject n1 = Subject.leader(CHECKED, 1, 4, "1,4");
 
     n1.advance(100 * CHECKED.electionMaxNanos());
@@ -90,9 +90,9 @@ final class LeadershipTest {
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
   }
 
-  /// Answers of an earlier time do not prove that anybody is there.
+  /// Replies to old heartbeats do not prove that a follower is still reachable.
   @Test
-  void oldAnswersDoNotKeepALeader() {
+  void staleRepliesDoNotCountTowardQuorum() {
     Subject n1 = leader(CHECKED, 3);
 
     n1.advance(CHECKED.electionMinNanos() + CHECKED.heartbeatNanos());
@@ -102,7 +102,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void withoutTheCheckALeaderLeadsOn() {
+  void staysLeaderWithoutCheckQuorum() {
     Subject n1 = leader(PLAIN, 3);
 
     n1.advance(100 * PLAIN.electionMaxNanos());
@@ -110,10 +110,10 @@ final class LeadershipTest {
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
   }
 
-  /// §6: within the shortest election time of hearing from a leader, a server does not update its
-  /// term nor grant its vote; a leader always hears itself.
+  /// §6: within the minimum election timeout of hearing from a leader, a server neither updates its
+  /// term nor grants its vote. A leader always hears from itself.
   @Test
-  void aLeaderThatIsHeardIsNotDeposedByRequestsForVotes() {
+  void activeLeaderIsNotDeposedByRequestVote() {
     Subject n1 = leader(CHECKED, 3);
 
     List<Effect> effects =
@@ -124,9 +124,9 @@ final class LeadershipTest {
     assertThat(n1.term()).isEqualTo(5);
   }
 
-  /// But a server of a later term must be able to rejoin: its answer to the leader deposes it.
+  /// A server with a later term must be able to rejoin, so its reply deposes the leader.
   @Test
-  void aLeaderIsDeposedByAnAnswerOfALaterTerm() {
+  void stepsDownOnReplyWithLaterTerm() {
     Subject n1 = leader(CHECKED, 3);
 
     n1.receive(N3, new Message.AppendRejected(9, 3, 2, new Message.Conflict(0, 3, 2)));
@@ -135,9 +135,9 @@ final class LeadershipTest {
     assertThat(n1.term()).isEqualTo(9);
   }
 
-  /// Thesis §3.10: the leader has the target stand at once if it has all of the log.
+  /// Thesis §3.10: the leader sends TimeoutNow immediately if the target's log is up to date.
   @Test
-  void anUpToDateTargetReceivesTimeoutNow() {
+  void sendsTimeoutNowToUpToDateTarget() {
     Subject n1 = leader(PLAIN, 3);
 
     List<Effect> effects = transfer(n1, N3);
@@ -147,7 +147,7 @@ final class LeadershipTest {
 
   /// Thesis §3.10: the target is brought up to date first.
   @Test
-  void aServerThatLacksEntriesGetsThemFirst() {
+  void catchesUpTargetBeforeTransfer() {
     Subject n1 = leader(PLAIN, 3);
     List<Effect> entries = n1.propose("x");
 
@@ -159,9 +159,9 @@ final class LeadershipTest {
     assertThat(Subject.messages(later, N3, TimeoutNow.class)).hasSize(1);
   }
 
-  /// Thesis §3.10: meanwhile, the leader takes no new requests.
+  /// Thesis §3.10: the leader stops accepting client requests during a transfer.
   @Test
-  void aLeaderThatHandsOverTakesNoCommands() {
+  void rejectsCommandsDuringTransfer() {
     Subject n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
@@ -174,7 +174,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void theRequestIsDoneWhenTheTargetStands() {
+  void transferSucceedsWhenTargetCampaigns() {
     Subject n1 = leader(CHECKED, 3);
     transfer(n1, N3);
 
@@ -188,7 +188,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void theRequestFailsWhenAnotherTakesOver() {
+  void transferFailsIfAnotherServerTakesOver() {
     Subject n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
@@ -200,9 +200,9 @@ final class LeadershipTest {
                 new RequestId(1), new Rejected(RejectReason.LEADERSHIP_LOST, ServerId.NONE)));
   }
 
-  /// What got lost is said again; after an election time, the leader leads on.
+  /// Lost messages are resent. After an election timeout, the leader aborts the transfer.
   @Test
-  void aStalledTransferTimesOut() {
+  void stalledTransferTimesOut() {
     Subject n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
@@ -216,7 +216,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void oneTransferAtATime() {
+  void allowsOneTransferAtATime() {
     Subject n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
@@ -226,7 +226,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void onlyAVoterCanBeHandedLeadership() {
+  void transfersOnlyToVoters() {
     Subject n1 = leader(PLAIN, 3);
 
     assertThat(transfer(n1, new ServerId(7)))
@@ -234,8 +234,8 @@ final class LeadershipTest {
     assertThat(transfer(n1, N1)).containsExactly(new Respond(new RequestId(2), new Done()));
   }
 
-  /// Thesis §3.10: whoever is told stands at once, and says why, so that voters who hear the leader
-  /// do not refuse (§4.2.3).
+  /// Thesis §3.10: the target campaigns immediately and flags its requests, so that voters that
+  /// still hear from the leader do not reject them (§4.2.3).
   @Test
   void timeoutNowStartsAnElectionImmediately() {
     RaftOptions options = CHECKED.with("pre-vote", "true");
@@ -250,7 +250,7 @@ final class LeadershipTest {
   }
 
   @Test
-  void aFollowerVotesForTheTransferTarget() {
+  void followerVotesForTransferTarget() {
     Subject n1 = Subject.follower(CHECKED, 3, 5, "1,4");
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 4), List.of(), 0, 1));
 
@@ -259,7 +259,7 @@ final class LeadershipTest {
     assertThat(reply).isEqualTo(new Message.VoteReply(6, 6, Campaign.TRANSFER, true));
   }
 
-  /// Only the leader of the term can say so – not one that has been deposed, nor anybody else.
+  /// TimeoutNow is ignored unless it is from the leader of the current term.
   @Test
   void onlyTheLeaderMaySendTimeoutNow() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,4");
@@ -274,9 +274,9 @@ final class LeadershipTest {
     assertThat(n1.term()).isEqualTo(5);
   }
 
-  /// Told twice, a server stands once.
+  /// A duplicate TimeoutNow does not start a second election.
   @Test
-  void aCandidateIgnoresTimeoutNow() {
+  void candidateIgnoresTimeoutNow() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,4");
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 4), List.of(), 0, 1));
     n1.receive(N2, new TimeoutNow(5));
@@ -287,16 +287,16 @@ final class LeadershipTest {
     assertThat(n1.term()).isEqualTo(6);
   }
 
-  /// Thesis §3.10: a target is elected with what it has stored; entries that only its memory had
-  /// must not have been counted.
+  /// Thesis §3.10: the target must have persisted the whole log; entries that are only in its
+  /// memory do not count.
   @Test
-  void aLaggingTargetReceivesNoTimeoutNow() {
+  void sendsNoTimeoutNowToLaggingTarget() {
     Subject n1 = leader(PLAIN, 3);
     List<Effect> entries = n1.propose("x");
     AppendEntries append = Subject.messages(entries, N3, AppendEntries.class).getLast();
     Subject n3 = Subject.follower(PLAIN, 3, 5, "1,4");
 
-    List<Effect> before = n3.tellWithSlowDisk(new Input.Received(N2, append));
+    List<Effect> before = n3.handleWithSlowDisk(new Input.Received(N2, append));
 
     assertThat(Subject.messages(before, N2)).isEmpty();
   }

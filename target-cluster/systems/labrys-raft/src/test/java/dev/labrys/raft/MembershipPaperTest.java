@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// §6 of the paper and §4 of the thesis: changes of the cluster.
+/// Tests membership changes: §6 of the paper and §4 of the thesis.
 final class MembershipPaperTest {
   private static final Configuration OLD = Configuration.ofVoters(3);
   private static final Configuration NEW =
@@ -28,7 +28,7 @@ final class MembershipPaperTest {
   private static final Configuration JOINT =
       new Configuration(NEW.voters(), OLD.voters(), List.of());
 
-  /// A leader of term 5 of n1, n2 and n3 that has committed an entry of its own.
+  /// Returns a leader of term 5 in the cluster n1, n2, n3 that has committed an entry of its term.
   private static Subject leader() {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
     List<Effect> beats = n1.win();
@@ -42,7 +42,7 @@ final class MembershipPaperTest {
   }
 
   private static List<Effect> change(Subject n1, Configuration target) {
-    return n1.tell(
+    return n1.handle(
         new Input.MembershipRequested(n1.nextRequest(), target.voters(), target.learners()));
   }
 
@@ -50,14 +50,14 @@ final class MembershipPaperTest {
     return new Entry(index, term, new Content.Membership(configuration));
   }
 
-  /// Lets `from` have all that the leader has.
+  /// Replicates the leader's whole log to `from`.
   private static void catchUp(Subject n1, ServerId from) {
     List<Effect> effects = n1.advance(PLAIN.heartbeatNanos());
     AppendEntries beat = Subject.messages(effects, from, AppendEntries.class).getLast();
     n1.receive(from, Subject.accept(beat));
   }
 
-  /// A follower of term 5 whose log ends with these memberships, of which none is committed.
+  /// Returns a follower in term 5 whose log ends with these uncommitted configurations.
   private static Subject follower(Configuration... memberships) {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1");
     for (int i = 0; i < memberships.length; i++) {
@@ -71,7 +71,7 @@ final class MembershipPaperTest {
 
   /// §6: the cluster first switches to joint consensus, of the old configuration and the new one.
   @Test
-  void aChangeBeginsWithBothClustersTogether() {
+  void changeStartsWithJointConsensus() {
     Subject n1 = leader();
 
     change(n1, NEW);
@@ -82,20 +82,20 @@ final class MembershipPaperTest {
 
   /// §6: a server uses the latest configuration in its log at once, committed or not.
   @Test
-  void aConfigurationIsInForceOnceItIsInTheLog() {
+  void usesConfigurationOnceAppended() {
     Subject n1 = follower(JOINT);
 
     assertThat(n1.status().commitIndex()).isEqualTo(1);
     assertThat(n1.status().configuration()).isEqualTo(JOINT);
-    List<Effect> effects = n1.stand();
+    List<Effect> effects = n1.campaign();
     for (ServerId other : List.of(N2, N3, N4, N5)) {
       assertThat(Subject.messages(effects, other, RequestVote.class)).hasSize(1);
     }
   }
 
-  /// What is in force is what the log says – also when a conflict has deleted it.
+  /// If a conflict truncates a configuration entry, the server falls back to the previous one.
   @Test
-  void aConfigurationThatIsDeletedIsInForceNoMore() {
+  void revertsTruncatedConfiguration() {
     Subject n1 = follower(JOINT);
 
     n1.receive(N3, new AppendEntries(6, new LogPosition(1, 1), List.of(Logs.entry(2, 6)), 1, 1));
@@ -105,9 +105,9 @@ final class MembershipPaperTest {
     assertThat(n1.status().configuration()).isEqualTo(OLD);
   }
 
-  /// A configuration in the stored log is in force after a restart.
+  /// A persisted configuration is used after a restart.
   @Test
-  void aConfigurationOutlivesACrash() {
+  void configurationSurvivesCrash() {
     Subject n1 = follower(JOINT);
 
     n1.restart();
@@ -117,7 +117,7 @@ final class MembershipPaperTest {
 
   /// §6: log entries are replicated to all servers in both configurations.
   @Test
-  void theServersOfBothClustersGetEntries() {
+  void replicatesToBothConfigurations() {
     Subject n1 = leader();
     change(n1, NEW);
 
@@ -128,12 +128,12 @@ final class MembershipPaperTest {
     }
   }
 
-  /// §6: agreement on entries takes separate majorities of both.
+  /// §6: commitment requires separate majorities from both configurations.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        // who has the entry besides n1 | is it committed?
+        // replicas besides n1 | committed
         "2     | false",
         "2,3   | false",
         "4     | false",
@@ -142,7 +142,7 @@ final class MembershipPaperTest {
         "3,5   | true",
         "2,3,5 | true",
       })
-  void aCommitTakesMajoritiesOfBoth(String others, boolean isCommitted) {
+  void commitRequiresBothMajorities(String others, boolean isCommitted) {
     Subject n1 = leader();
     change(n1, NEW);
 
@@ -153,7 +153,7 @@ final class MembershipPaperTest {
     assertThat(n1.status().commitIndex() >= 4).isEqualTo(isCommitted);
   }
 
-  /// §6: elections take separate majorities of both, too.
+  /// §6: elections require separate majorities from both configurations.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -165,9 +165,9 @@ final class MembershipPaperTest {
         "3,5   | true",
         "2,3,4 | true",
       })
-  void anElectionTakesMajoritiesOfBoth(String voters, boolean isElected) {
+  void electionRequiresBothMajorities(String voters, boolean isElected) {
     Subject n1 = follower(JOINT);
-    n1.stand();
+    n1.campaign();
 
     for (String voter : voters.split(",", -1)) {
       n1.receive(new ServerId(Integer.parseInt(voter)), Subject.vote(6, true));
@@ -176,10 +176,9 @@ final class MembershipPaperTest {
     assertThat(n1.role()).isEqualTo(isElected ? RoleName.LEADER : RoleName.CANDIDATE);
   }
 
-  /// §6: once the joint configuration is committed, the leader goes over to the new one – of its
-  /// own accord.
+  /// §6: once the joint configuration is committed, the leader appends the new one.
   @Test
-  void theNewClusterFollowsWhenBothHaveAgreed() {
+  void appendsNewConfigurationOnceJointIsCommitted() {
     Subject n1 = leader();
     change(n1, NEW);
 
@@ -191,10 +190,10 @@ final class MembershipPaperTest {
     assertThat(n1.status().configuration()).isEqualTo(NEW);
   }
 
-  /// §6: when the new configuration is committed under its own rules, the old one does not matter
-  /// any more. Only then is the change done.
+  /// §6: the change is complete once the new configuration is committed under its own rules. The
+  /// old one is then irrelevant.
   @Test
-  void theNewClusterAloneDecidesAboutItself() {
+  void commitsNewConfigurationWithNewMajorityOnly() {
     Subject n1 = leader();
     change(n1, NEW);
     catchUp(n1, N2);
@@ -209,10 +208,9 @@ final class MembershipPaperTest {
     assertThat(done).contains(new Respond(new RequestId(2), new Response.Done()));
   }
 
-  /// Thesis §4.3: whoever leads next finds the joint configuration in its log, and finishes what
-  /// was begun.
+  /// Thesis §4.3: a new leader that finds the joint configuration in its log completes the change.
   @Test
-  void theNextLeaderFinishesAChange() {
+  void nextLeaderCompletesChange() {
     Subject n1 = follower(JOINT);
     n1.win();
     catchUp(n1, N2);
@@ -226,10 +224,10 @@ final class MembershipPaperTest {
     assertThat(n1.log().at(4)).isEqualTo(membership(4, 6, NEW));
   }
 
-  /// §6: a leader that is not in the new configuration leads on until that is committed, does not
-  /// count itself, and then steps down.
+  /// §6: a leader that is not in the new configuration does not count itself, and steps down once
+  /// that configuration is committed.
   @Test
-  void aRemovedLeaderStepsDownWhenItIsDone() {
+  void removedLeaderStepsDownAfterCommit() {
     Subject n1 = leader();
     Configuration others = new Configuration(List.of(N2, N3), List.of(), List.of());
     change(n1, others);
@@ -246,9 +244,9 @@ final class MembershipPaperTest {
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);
   }
 
-  /// A server that knows that it was removed never stands again.
+  /// A server that knows that its removal is committed never campaigns again.
   @Test
-  void aServerThatWasRemovedDoesNotStand() {
+  void removedServerDoesNotCampaign() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1");
     Configuration others = new Configuration(List.of(N2, N3), List.of(), List.of());
     n1.receive(
@@ -260,12 +258,11 @@ final class MembershipPaperTest {
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);
   }
 
-  /// Thesis §4.2.2: a server that is not part of its latest configuration stands all the same while
-  /// that is not committed. It may be the only one with the entry: of n1 and n2, n1 shall be
-  /// removed; n2 has not heard of that, and needs the vote of n1, which is refused to a shorter
-  /// log.
+  /// Thesis §4.2.2: a server that is not in its latest configuration still campaigns until that is
+  /// committed, because it may be the only one with the entry. If n1 is being removed from n1 and
+  /// n2, and n2 lacks the entry, n2 cannot get the vote of n1.
   @Test
-  void aServerCampaignsUntilItsRemovalIsCommitted() {
+  void campaignsUntilRemovalIsCommitted() {
     Configuration both = Configuration.ofVoters(2);
     Configuration other = new Configuration(List.of(N2), List.of(), List.of());
     Configuration joint = new Configuration(other.voters(), both.voters(), List.of());
@@ -277,7 +274,7 @@ final class MembershipPaperTest {
                 Snapshot.initial(both),
                 List.of(membership(1, 5, joint), membership(2, 5, other))));
 
-    List<Effect> effects = n1.stand();
+    List<Effect> effects = n1.campaign();
     assertThat(Subject.messages(effects, N2))
         .containsExactly(new RequestVote(6, new LogPosition(2, 5), Campaign.ELECTION));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
@@ -292,12 +289,12 @@ final class MembershipPaperTest {
     assertThat(n1.advance(100 * PLAIN.electionMaxNanos())).isEmpty();
   }
 
-  /// Its own vote does not count in a cluster to which it does not belong.
+  /// A candidate does not count its own vote in a configuration that excludes it.
   @Test
-  void theVoteOfARemovedServerDoesNotCount() {
+  void removedServerDoesNotCountOwnVote() {
     Configuration joint = new Configuration(List.of(N2, N3), OLD.voters(), List.of());
     Subject n1 = follower(joint, joint.afterChange());
-    n1.stand();
+    n1.campaign();
 
     n1.receive(N2, Subject.vote(6, true));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
@@ -306,10 +303,10 @@ final class MembershipPaperTest {
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
   }
 
-  /// Thesis §4.2.2: who asks for a vote need not be a member as far as the voter knows: the voter's
-  /// log may be the one that is behind.
+  /// Thesis §4.2.2: a candidate need not be in the voter's configuration, since the voter's log may
+  /// be behind.
   @Test
-  void aStrangerGetsAVote() {
+  void grantsVoteToNonMember() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1");
 
     Message reply = n1.reply(N4, new RequestVote(6, new LogPosition(2, 5), Campaign.ELECTION));
@@ -317,10 +314,10 @@ final class MembershipPaperTest {
     assertThat(reply).isEqualTo(Subject.vote(6, true));
   }
 
-  /// Thesis §4.2.2: nor need a leader be a member as far as its follower knows. That is how a new
-  /// server learns of the cluster at all.
+  /// Thesis §4.2.2: a leader need not be in the follower's configuration. This is how a new server
+  /// joins.
   @Test
-  void aNewServerFollowsALeaderItDoesNotKnow() {
+  void newServerFollowsUnknownLeader() {
     Subject n1 = Subject.of(PLAIN, PersistentState.initial(Configuration.NONE));
     assertThat(n1.advance(10 * PLAIN.electionMaxNanos())).isEmpty();
 
@@ -331,10 +328,10 @@ final class MembershipPaperTest {
     assertThat(n1.timerInNanos()).isLessThanOrEqualTo(PLAIN.electionMaxNanos());
   }
 
-  /// §6: new servers join as non-voting members: they get the log, and are not considered for
+  /// §6: new servers join as non-voting members, which receive entries but do not count toward
   /// majorities.
   @Test
-  void aLearnerGetsEverythingAndDecidesNothing() {
+  void learnerReceivesEntriesButIsNotCounted() {
     Subject n1 = leader();
     Configuration learning = new Configuration(OLD.voters(), List.of(), List.of(N4, N5));
     change(n1, learning);
@@ -348,9 +345,9 @@ final class MembershipPaperTest {
     assertThat(n1.status().commitIndex()).isEqualTo(4);
   }
 
-  /// A learner does not stand, and its vote does not count.
+  /// A learner does not campaign, and its vote does not count.
   @Test
-  void aLearnerDoesNotStand() {
+  void learnerDoesNotCampaign() {
     Subject n1 =
         Subject.of(
             PLAIN,
@@ -360,11 +357,10 @@ final class MembershipPaperTest {
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);
   }
 
-  /// A leader does not know which configuration is committed before an entry of its own term is; a
-  /// change that is begun earlier may overlap with another that it has not heard of (found by
-  /// Ongaro in 2015).
+  /// A leader does not know the committed configuration until it commits an entry of its term. An
+  /// earlier change could overlap with one that it has not seen (Ongaro, 2015).
   @Test
-  void aNewLeaderChangesNothingYet() {
+  void newLeaderRejectsChangeBeforeFirstCommit() {
     Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
 
     List<Effect> effects = change(n1, NEW);
@@ -374,9 +370,8 @@ final class MembershipPaperTest {
     assertThat(n1.terms()).isEqualTo("1,4");
   }
 
-  /// One change at a time.
   @Test
-  void aSecondChangeWaitsForTheFirst() {
+  void rejectsConcurrentChange() {
     Subject n1 = leader();
     change(n1, NEW);
 
@@ -391,15 +386,15 @@ final class MembershipPaperTest {
         .contains(new Respond(new RequestId(4), new Rejected(RejectReason.CHANGE_IN_PROGRESS, N1)));
   }
 
-  /// A cluster is not left without voters, and nobody is both a voter and a learner.
+  /// A configuration must have voters, and no server may be both a voter and a learner.
   @Test
-  void anInvalidConfigurationIsRejected() {
+  void rejectsInvalidConfiguration() {
     Subject n1 = leader();
 
     List<Effect> none =
-        n1.tell(new Input.MembershipRequested(new RequestId(8), List.of(), List.of(N1)));
+        n1.handle(new Input.MembershipRequested(new RequestId(8), List.of(), List.of(N1)));
     List<Effect> both =
-        n1.tell(new Input.MembershipRequested(new RequestId(9), List.of(N1, N2), List.of(N2)));
+        n1.handle(new Input.MembershipRequested(new RequestId(9), List.of(N1, N2), List.of(N2)));
 
     assertThat(none)
         .containsExactly(new Respond(new RequestId(8), new Rejected(RejectReason.IMPOSSIBLE, N1)));
@@ -407,10 +402,10 @@ final class MembershipPaperTest {
         .containsExactly(new Respond(new RequestId(9), new Rejected(RejectReason.IMPOSSIBLE, N1)));
   }
 
-  /// A leader that was deposed without knowing it must not say that its members are the cluster's:
-  /// also a change to the same members is done only when it is committed.
+  /// A leader that was deposed without knowing it must not confirm its configuration, so even a
+  /// no-op change needs a quorum.
   @Test
-  void aChangeToTheSameIsDoneOnceItIsCommitted() {
+  void noOpChangeWaitsForQuorum() {
     Subject n1 = leader();
     Respond done = new Respond(new RequestId(2), new Response.Done());
 
@@ -421,10 +416,9 @@ final class MembershipPaperTest {
     assertThat(n1.receive(N2, Subject.accept(beat))).contains(done);
   }
 
-  /// Answers to what was sent to a server before it was removed and added again say nothing about
-  /// the disk it has now.
+  /// Replies from before a server was removed and added again say nothing about its current disk.
   @Test
-  void lateAnswersOfAnEarlierMembershipDoNotCount() {
+  void ignoresRepliesFromEarlierMembership() {
     Subject n1 = leader();
     Configuration learning = new Configuration(OLD.voters(), List.of(), List.of(N4));
     change(n1, learning);
@@ -442,10 +436,9 @@ final class MembershipPaperTest {
     assertThat(n1.status().configuration().isJoint()).isTrue();
   }
 
-  /// Whoever asked for a change learns that nobody knows what becomes of it when the leader is
-  /// deposed.
+  /// The outcome of a pending change is indeterminate once the leader is deposed.
   @Test
-  void aPendingChangeFailsWhenTheLeaderStepsDown() {
+  void pendingChangeFailsWhenLeaderStepsDown() {
     Subject n1 = leader();
     change(n1, NEW);
 
@@ -457,10 +450,10 @@ final class MembershipPaperTest {
                 new RequestId(2), new Rejected(RejectReason.LEADERSHIP_LOST, ServerId.NONE)));
   }
 
-  /// §6: servers disregard requests for votes within the shortest election time of hearing from a
-  /// leader, so that removed servers that don't know it can't disrupt the cluster.
+  /// §6: servers disregard RequestVote within the minimum election timeout of hearing from a
+  /// leader, so that removed servers cannot disrupt the cluster.
   @Test
-  void aServerThatHearsALeaderDisregardsRequestsForVotes() {
+  void ignoresRequestVoteWhileLeaderIsActive() {
     RaftOptions options = PLAIN.with("check-quorum", "true");
     Subject n1 = Subject.follower(options, 3, 5, "1");
     n1.receive(N2, new AppendEntries(5, new LogPosition(1, 1), List.of(), 0, 1));

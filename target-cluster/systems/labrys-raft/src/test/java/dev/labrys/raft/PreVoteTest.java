@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Thesis §9.6: a server asks whether it could win before it disturbs anybody.
+/// Tests Pre-Vote (thesis §9.6): a server checks that it could win before it increments its term.
 final class PreVoteTest {
   private static final RaftOptions OPTIONS = PLAIN.with("pre-vote", "true");
 
@@ -31,10 +31,10 @@ final class PreVoteTest {
   }
 
   @Test
-  void aServerAsksAboutTheNextTermAndStaysInItsOwn() {
+  void requestsPreVoteWithoutIncrementingTerm() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
 
-    List<Effect> effects = n1.stand();
+    List<Effect> effects = n1.campaign();
 
     assertThat(n1.role()).isEqualTo(RoleName.PRE_CANDIDATE);
     assertThat(effects)
@@ -44,9 +44,9 @@ final class PreVoteTest {
   }
 
   @Test
-  void aWonPreVoteStartsAnElection() {
+  void startsElectionAfterWinningPreVote() {
     Subject n1 = Subject.follower(OPTIONS, 5, 4, "1,4");
-    n1.stand();
+    n1.campaign();
 
     n1.receive(N2, answer(4, 5, true));
     n1.receive(N2, answer(4, 5, true));
@@ -60,22 +60,22 @@ final class PreVoteTest {
         .containsExactly(new RequestVote(5, new LogPosition(2, 4), Campaign.ELECTION));
   }
 
-  /// Those who say that they would vote may not have heard of the asker's term yet.
+  /// A server that grants a pre-vote may not have seen the pre-candidate's term yet.
   @Test
-  void aGrantFromAnEarlierTermCounts() {
+  void countsGrantFromEarlierTerm() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
 
     n1.receive(N2, answer(2, 5, true));
 
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
   }
 
-  /// A grant is no vote: it says nothing about another question, and nothing to a candidate.
+  /// A grant applies only to the term that it was requested for.
   @Test
-  void aGrantOfAnotherTermDoesNotCount() {
+  void ignoresGrantForOtherTerm() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
 
     n1.receive(N2, answer(3, 4, true));
     n1.receive(N3, answer(4, 6, true));
@@ -84,9 +84,9 @@ final class PreVoteTest {
   }
 
   @Test
-  void aGrantIsNoVote() {
+  void doesNotCountPreVoteAsVote() {
     Subject n1 = Subject.follower(OPTIONS, 5, 4, "1,4");
-    n1.stand();
+    n1.campaign();
     n1.receive(N2, answer(4, 5, true));
     n1.receive(N3, answer(4, 5, true));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
@@ -99,9 +99,9 @@ final class PreVoteTest {
     assertThat(n1.term()).isEqualTo(5);
   }
 
-  /// A late grant must not make a leader stand again, and so depose itself.
+  /// A late grant must not make a leader campaign again, which would depose it.
   @Test
-  void aLeaderIgnoresALateGrant() {
+  void leaderIgnoresLateGrant() {
     Subject n1 = Subject.leader(OPTIONS, 3, 4, "1,4");
     Status before = n1.status();
 
@@ -111,11 +111,10 @@ final class PreVoteTest {
     assertThat(n1.status()).isEqualTo(before);
   }
 
-  /// Nor whoever follows again.
   @Test
-  void aFollowerIgnoresALateGrant() {
+  void followerIgnoresLateGrant() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
     n1.receive(N2, new AppendEntries(4, new LogPosition(2, 4), List.of(), 0, 1));
     Status before = n1.status();
 
@@ -125,13 +124,14 @@ final class PreVoteTest {
     assertThat(n1.status()).isEqualTo(before);
   }
 
-  /// Who would vote: somebody who has not heard a leader for the shortest election time, and whose
-  /// log is no better. Its own vote does not matter: the question is about a later term.
+  /// A server grants a pre-vote if it has not heard from a leader for the minimum election timeout,
+  /// and its log is not more up-to-date. Its current vote is irrelevant, since the request is for a
+  /// later term.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        // term asked about | last entry of the asker | would it vote?
+        // requested term | last entry of the pre-candidate | granted
         "5 | 2 | 4 | true",
         "9 | 2 | 4 | true",
         "5 | 9 | 4 | true",
@@ -141,7 +141,7 @@ final class PreVoteTest {
         "4 | 2 | 4 | false",
         "3 | 9 | 9 | false",
       })
-  void aPreVoteReplyPredictsTheVote(long term, long index, long lastTerm, boolean isGranted) {
+  void preVoteReplyPredictsVote(long term, long index, long lastTerm, boolean isGranted) {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
     PersistentState before = n1.stored();
     long timer = n1.timerInNanos();
@@ -154,7 +154,7 @@ final class PreVoteTest {
   }
 
   @Test
-  void aFollowerWithALeaderDeniesPreVotes() {
+  void followerWithLeaderDeniesPreVote() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
     n1.receive(N3, new AppendEntries(4, new LogPosition(2, 4), List.of(), 0, 1));
 
@@ -168,19 +168,19 @@ final class PreVoteTest {
   }
 
   @Test
-  void aLeaderWouldNotVote() {
+  void leaderDeniesPreVote() {
     Subject n1 = Subject.leader(OPTIONS, 3, 4, "1,4");
 
     assertThat(n1.reply(N2, question(9, 9, 9))).isEqualTo(answer(5, 9, false));
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
   }
 
-  /// Whoever is refused by somebody of a later term learns of it, or else two servers – one with
-  /// the better log, one with the later term – would refuse each other for ever.
+  /// A pre-candidate adopts the term of a rejection. Otherwise, a server with a newer log and one
+  /// with a later term would reject each other forever.
   @Test
-  void aRefusalTeachesTheLaterTerm() {
+  void adoptsLaterTermFromRejection() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
 
     n1.receive(N2, answer(7, 5, false));
 
@@ -188,11 +188,11 @@ final class PreVoteTest {
     assertThat(n1.stored().state()).isEqualTo(new HardState(7, ServerId.NONE));
   }
 
-  /// Who asks only may vote for another meanwhile, in its own term.
+  /// A pre-candidate may still vote for another server in its current term.
   @Test
-  void aPreCandidateMayVote() {
+  void preCandidateMayVote() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
 
     Message reply = n1.reply(N2, new RequestVote(5, new LogPosition(2, 4), Campaign.ELECTION));
 
@@ -201,9 +201,9 @@ final class PreVoteTest {
   }
 
   @Test
-  void aPreCandidateFollowsANewLeader() {
+  void preCandidateFollowsNewLeader() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
 
     Message reply = n1.reply(N2, new AppendEntries(4, new LogPosition(2, 4), List.of(), 0, 1));
 
@@ -211,9 +211,9 @@ final class PreVoteTest {
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);
   }
 
-  /// Who gets no answers asks again and again, and its term does not rise.
+  /// A server that gets no replies keeps retrying without incrementing its term.
   @Test
-  void aPartitionedServerStaysInItsTerm() {
+  void partitionedServerKeepsItsTerm() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
 
     List<Effect> effects = n1.advance(20 * OPTIONS.electionMaxNanos());
@@ -224,11 +224,11 @@ final class PreVoteTest {
         .containsOnly(question(5, 2, 4));
   }
 
-  /// A candidate that does not win asks before it stands again.
+  /// A candidate that times out runs another pre-vote before it campaigns again.
   @Test
-  void aCandidateThatDoesNotWinAsksAgain() {
+  void candidateRepeatsPreVoteAfterTimeout() {
     Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
-    n1.stand();
+    n1.campaign();
     n1.receive(N2, answer(4, 5, true));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
 
@@ -239,9 +239,8 @@ final class PreVoteTest {
     assertThat(n1.term()).isEqualTo(5);
   }
 
-  /// A server alone asks nobody.
   @Test
-  void aSingleServerSkipsThePreVote() {
+  void singleServerSkipsPreVote() {
     Subject n1 = Subject.fresh(OPTIONS, 1);
 
     n1.advance(OPTIONS.electionMaxNanos());

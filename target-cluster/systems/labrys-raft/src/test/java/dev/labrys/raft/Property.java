@@ -4,10 +4,10 @@ import dev.labrys.history.Seed;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
-/// Runs a check with many seeds and names the first that fails.
+/// Runs a check with many seeds and reports the first that fails.
 ///
-/// Sizes grow from 1, so that is a small one. `-Dproperty.seed=N` runs it alone, and
-/// `-Dproperty.runs=N` so many instead of the usual number.
+/// Sizes grow from 1, so the first failure is a small one. `-Dproperty.seed=N` runs a single seed,
+/// and `-Dproperty.runs=N` sets the number of runs.
 final class Property {
   private Property() {}
 

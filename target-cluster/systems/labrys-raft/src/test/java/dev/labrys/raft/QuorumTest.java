@@ -11,13 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Majorities, compared with an oracle that knows nothing but what a majority is: it enumerates all
-/// sets of servers.
+/// Compares quorums with an oracle that enumerates all sets of servers.
 final class QuorumTest {
   private static final int SERVERS = 7;
 
   @Test
-  void everyMajorityIsRecognisedInEveryConfiguration() {
+  void recognizesEveryMajorityOfEveryConfiguration() {
     for (int voters = 1; voters < 1 << 4; voters++) {
       for (int outgoing = 0; outgoing < 1 << 4; outgoing++) {
         for (int inFavour = 0; inFavour < 1 << 4; inFavour++) {
@@ -33,9 +32,9 @@ final class QuorumTest {
     }
   }
 
-  /// What all the safety arguments rest on (§5.4.3, §6).
+  /// The safety argument depends on this property (§5.4.3, §6).
   @Test
-  void anyTwoQuorumsOfAConfigurationHaveAVoterInCommon() {
+  void anyTwoQuorumsIntersect() {
     Configuration joint =
         new Configuration(servers(0b0011101), servers(0b1110100), List.of(new ServerId(2)));
     List<Set<ServerId>> quorums = new ArrayList<>();
@@ -57,7 +56,7 @@ final class QuorumTest {
   }
 
   @Test
-  void theQuorumValueMatchesTheOracle() {
+  void quorumValueMatchesOracle() {
     Property.forAll(
         5_000,
         (random, _) -> {
@@ -77,7 +76,7 @@ final class QuorumTest {
 
   @ParameterizedTest
   @CsvSource({"1,1", "2,2", "3,2", "4,3", "5,3", "6,4", "7,4"})
-  void aMajorityIsMoreThanHalf(int servers, int majority) {
+  void majorityIsMoreThanHalf(int servers, int majority) {
     Configuration configuration = Configuration.ofVoters(servers);
 
     assertThat(Quorum.isReached(configuration, server -> server.number() <= majority)).isTrue();
@@ -93,7 +92,7 @@ final class QuorumTest {
   }
 
   @Test
-  void anEmptyConfigurationHasNoMajority() {
+  void emptyConfigurationHasNoMajority() {
     assertThat(Quorum.isReached(Configuration.NONE, _ -> true)).isFalse();
   }
 
@@ -103,7 +102,7 @@ final class QuorumTest {
     return new Configuration(servers(voters), servers(outgoing), List.of());
   }
 
-  /// The largest number for which there is a quorum all of whose members have reached it.
+  /// Returns the largest value that all members of some quorum have reached.
   private static long reachedByEnumeration(Configuration configuration, long[] numbers) {
     long best = Long.MIN_VALUE;
     for (int some = 0; some < 1 << SERVERS; some++) {
@@ -130,7 +129,7 @@ final class QuorumTest {
     return inFavour > against;
   }
 
-  /// The servers whose bits are set, n1 the lowest.
+  /// Returns the servers in a bit set, with n1 as the lowest bit.
   private static List<ServerId> servers(int bits) {
     List<ServerId> servers = new ArrayList<>();
     for (int number = 1; number <= SERVERS; number++) {

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RaftOptionsTest {
 
   @Test
-  void theDefaultsAreSane() {
+  void defaultsAreSane() {
     assertThat(RaftOptions.DEFAULTS.isUnsafe()).isFalse();
     assertThat(RaftOptions.DEFAULTS.warnings()).isEmpty();
     assertThat(RaftOptions.parse(List.of())).isEqualTo(RaftOptions.DEFAULTS);
   }
 
   @Test
-  void everyOptionIsPrintedAsItIsWritten() {
+  void printsEveryOptionAsGiven() {
     assertThat(RaftOptions.DEFAULTS.text())
         .isEqualTo(
             "heartbeat=100ms election-min=400ms election-max=800ms pre-vote=true check-quorum=true"
@@ -31,7 +31,7 @@ final class RaftOptionsTest {
   }
 
   @Test
-  void everyOptionIsReadAsItIsPrinted() {
+  void parsesEveryPrintedOption() {
     RaftOptions others =
         new RaftOptions(
             1_500_000,
@@ -57,7 +57,7 @@ final class RaftOptionsTest {
   }
 
   @Test
-  void optionsTogetherAreJudgedOnceAllAreThere() {
+  void validatesCombinationAfterAllOptionsAreSet() {
     RaftOptions slow =
         RaftOptions.parse(List.of("heartbeat=1s", "election-max=10s", "election-min=4s"));
 
@@ -67,7 +67,7 @@ final class RaftOptionsTest {
   }
 
   @Test
-  void ofTwoValuesForOneKeyTheLatterIsTaken() {
+  void lastValueForKeyWins() {
     assertThat(RaftOptions.parse(List.of("pipeline=1", "pipeline=2")).pipeline()).isEqualTo(2);
   }
 
@@ -84,7 +84,7 @@ final class RaftOptionsTest {
     "pre-vote, FALSE, pre-vote=false",
     "waiting-requests, 1, waiting-requests=1",
   })
-  void aValueIsReadAsPeopleWriteIt(String key, String value, String printed) {
+  void parsesHumanReadableValues(String key, String value, String printed) {
     assertThat(RaftOptions.DEFAULTS.with(key, value).keyValues()).contains(printed);
   }
 
@@ -163,7 +163,7 @@ final class RaftOptionsTest {
   }
 
   @Test
-  void theKeysExplainThemselves() {
+  void everyKeyHasDescription() {
     assertThat(RaftOptions.keys()).hasSize(15).containsKeys("heartbeat", "reads", "fsync");
     assertThat(RaftOptions.keys())
         .containsEntry(

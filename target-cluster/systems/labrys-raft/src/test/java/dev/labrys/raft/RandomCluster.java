@@ -2,7 +2,7 @@ package dev.labrys.raft;
 
 import dev.labrys.history.Seed;
 import dev.labrys.raft.Status.RoleName;
-import dev.labrys.raft.TestCluster.Flight;
+import dev.labrys.raft.TestCluster.InFlight;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,15 +24,15 @@ final class RandomCluster implements TestServer.World {
   private final RaftOptions options;
   private final boolean hasFixedMembers;
   private final List<TestServer> servers = new ArrayList<>();
-  private final List<Flight> flights = new ArrayList<>();
+  private final List<InFlight> flights = new ArrayList<>();
   private final SafetyWatch watch = new SafetyWatch();
   private final Deque<Supplier<String>> events = new ArrayDeque<>();
 
   /// Who waits for an answer, by server and number.
-  private final Map<String, Waiting> waiting = new HashMap<>();
+  private final Map<String, Pending> waiting = new HashMap<>();
 
   private final Map<String, Integer> counts = new TreeMap<>();
-  private final List<String> refusedForGood = new ArrayList<>();
+  private final List<String> definitelyRejected = new ArrayList<>();
 
   /// The last entry of which some client has heard, directly or in an answer to a read.
   private long knownToClients;
@@ -44,7 +44,7 @@ final class RandomCluster implements TestServer.World {
   ///
   /// @param command empty for what is no command
   /// @param mustSee what the answer to a read must take into account
-  private record Waiting(String command, long mustSee) {}
+  private record Pending(String command, long mustSee) {}
 
   RandomCluster(RandomGenerator random, RaftOptions options, Rules rules, int size, int members) {
     this.random = random;
@@ -61,12 +61,12 @@ final class RandomCluster implements TestServer.World {
   }
 
   /// From now on, servers are told things when so many have gathered, or time passes.
-  void gather(int max) {
-    servers.forEach(server -> server.gather(max));
+  void setBatchSize(int max) {
+    servers.forEach(server -> server.setBatchSize(max));
   }
 
-  private void tellHeld() {
-    servers.forEach(TestServer::tellHeld);
+  private void flushBatch() {
+    servers.forEach(TestServer::flushBatch);
   }
 
   /// What has happened, as often.
@@ -113,7 +113,7 @@ final class RandomCluster implements TestServer.World {
           watch.appliedWithFixedMembers(servers, entry);
         }
         if (!request.equals(RequestId.NONE)) {
-          Waiting answered = answered(server, request);
+          Pending answered = answered(server, request);
           boolean isOwn =
               entry.content() instanceof Content.Command command
                   && command.bytes().text().equals(answered.command());
@@ -124,7 +124,7 @@ final class RandomCluster implements TestServer.World {
         }
       }
       case Effect.Query(RequestId request, Bytes _) -> {
-        Waiting answered = answered(server, request);
+        Pending answered = answered(server, request);
         if (server.appliedIndex() < answered.mustSee()) {
           throw new AssertionError(
               "a stale read: %d instead of %d"
@@ -134,10 +134,10 @@ final class RandomCluster implements TestServer.World {
         count("read");
       }
       case Effect.Respond(RequestId request, Response response) -> {
-        Waiting answered = answered(server, request);
+        Pending answered = answered(server, request);
         count(Notation.text(response).replaceAll(",.*", ""));
         if (response instanceof Response.Rejected refused && refused.refusal().isDefinite()) {
-          refusedForGood.add(answered.command());
+          definitelyRejected.add(answered.command());
         }
       }
       case Effect.Restore _ -> count("restored");
@@ -145,8 +145,8 @@ final class RandomCluster implements TestServer.World {
     }
   }
 
-  private Waiting answered(TestServer server, RequestId request) {
-    Waiting answered = waiting.remove(server.id + " " + request);
+  private Pending answered(TestServer server, RequestId request) {
+    Pending answered = waiting.remove(server.id + " " + request);
     if (answered == null) {
       throw new AssertionError("%s of %s is answered twice".formatted(request, server.id));
     }
@@ -156,45 +156,45 @@ final class RandomCluster implements TestServer.World {
   private void send(TestServer server, ServerId to, Message message) {
     watch.said(server, to, message);
     if (!cutOff.equals(server.id) && !cutOff.equals(to)) {
-      flights.add(new Flight(server.id, to, message));
+      flights.add(new InFlight(server.id, to, message));
     }
   }
 
   /// Lets so many things happen.
-  void rage(int steps) {
-    Mood mood = Mood.drawn(random);
+  void runSteps(int steps) {
+    Weights weights = Weights.drawn(random);
     for (int step = 0; step < steps; step++) {
-      int dice = random.nextInt(mood.sum());
-      if ((dice -= mood.deliver()) < 0) {
+      int dice = random.nextInt(weights.sum());
+      if ((dice -= weights.deliver()) < 0) {
         deliver();
-      } else if ((dice -= mood.work()) < 0) {
+      } else if ((dice -= weights.work()) < 0) {
         work();
-      } else if ((dice -= mood.time()) < 0) {
+      } else if ((dice -= weights.time()) < 0) {
         passTime();
-      } else if ((dice -= mood.lose()) < 0) {
+      } else if ((dice -= weights.lose()) < 0) {
         lose();
-      } else if ((dice -= mood.ask()) < 0) {
+      } else if ((dice -= weights.ask()) < 0) {
         ask();
-      } else if ((dice -= mood.crash()) < 0) {
+      } else if ((dice -= weights.crash()) < 0) {
         crash();
-      } else if ((dice -= mood.start()) < 0) {
+      } else if ((dice -= weights.start()) < 0) {
         pick(server -> !server.isUp()).forEach(TestServer::start);
       } else {
         cutOff();
       }
     }
-    for (String command : refusedForGood) {
-      watch.refusedForGood(command);
+    for (String command : definitelyRejected) {
+      watch.definitelyRejected(command);
     }
   }
 
   /// How often what happens: each run has a taste of its own, so that one is about elections,
   /// another about crashes, a third about long logs.
-  private record Mood(
+  private record Weights(
       int deliver, int work, int time, int lose, int ask, int crash, int start, int cut) {
 
-    static Mood drawn(RandomGenerator random) {
-      return new Mood(
+    static Weights drawn(RandomGenerator random) {
+      return new Weights(
           400,
           400,
           3 << random.nextInt(5),
@@ -229,14 +229,14 @@ final class RandomCluster implements TestServer.World {
     }
     int place =
         random.nextInt(random.nextInt(4) == 0 ? flights.size() : Math.min(4, flights.size()));
-    Flight flight = flights.get(place);
+    InFlight flight = flights.get(place);
     if (random.nextInt(12) > 0) {
       flights.remove(place);
     }
     receive(flight);
   }
 
-  private void receive(Flight flight) {
+  private void receive(InFlight flight) {
     TestServer receiver = servers.get(flight.to().number() - 1);
     if (receiver.isUp()) {
       receiver.step(new Input.Received(flight.from(), flight.message()));
@@ -245,9 +245,9 @@ final class RandomCluster implements TestServer.World {
 
   private void work() {
     for (TestServer server :
-        pick(server -> !server.undone().isEmpty() || server.hasUnconfirmed())) {
+        pick(server -> !server.pendingEffects().isEmpty() || server.hasUnconfirmed())) {
       boolean confirms = server.hasUnconfirmed() && random.nextBoolean();
-      if (confirms || server.undone().isEmpty()) {
+      if (confirms || server.pendingEffects().isEmpty()) {
         server.confirmNext();
       } else {
         server.performNext();
@@ -257,7 +257,7 @@ final class RandomCluster implements TestServer.World {
 
   /// Clocks run as they please – but alike where leases depend on it.
   private void passTime() {
-    tellHeld();
+    flushBatch();
     if (options.reads() == RaftOptions.Reads.LEASE) {
       long nanos = random.nextLong(options.heartbeatNanos());
       servers.forEach(server -> server.advanceTo(server.nowNanos() + nanos));
@@ -300,7 +300,7 @@ final class RandomCluster implements TestServer.World {
         pick(server ->
             server.isUp() && (!isForLeader || server.status().role() == RoleName.LEADER))) {
       switch (random.nextInt(hasFixedMembers ? 20 : 24)) {
-        case 0, 1 -> server.step(server.account());
+        case 0, 1 -> server.step(server.takeSnapshot());
         case 2 -> transfer(server);
         case 3, 4, 5, 6, 7 -> read(server);
         case 20, 21, 22, 23 -> change(server);
@@ -311,7 +311,7 @@ final class RandomCluster implements TestServer.World {
 
   private RequestId wait(TestServer server, String command) {
     RequestId request = server.nextRequest();
-    waiting.put(server.id + " " + request, new Waiting(command, knownToClients));
+    waiting.put(server.id + " " + request, new Pending(command, knownToClients));
     return request;
   }
 
@@ -345,10 +345,10 @@ final class RandomCluster implements TestServer.World {
 
   /// Ends all trouble, and lets the cluster do what it is there for: commit a new command, and
   /// answer everybody.
-  void calmDown() {
+  void healAndVerify() {
     note(() -> "all is well");
-    gather(1);
-    tellHeld();
+    setBatchSize(1);
+    flushBatch();
     cutOff = ServerId.NONE;
     for (TestServer server : servers) {
       if (!server.isUp()) {
@@ -365,7 +365,7 @@ final class RandomCluster implements TestServer.World {
           }
         }
         settle();
-        if (isAtRest()) {
+        if (isQuiescent()) {
           return;
         }
       }
@@ -375,7 +375,7 @@ final class RandomCluster implements TestServer.World {
   }
 
   /// Whether the last command is committed on all members, and nobody waits.
-  private boolean isAtRest() {
+  private boolean isQuiescent() {
     String last = "c" + commands;
     for (TestServer server : servers) {
       Status status = server.status();

@@ -15,19 +15,18 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Small clusters to which anything may happen keep what Raft promises: nothing bad happens
-/// meanwhile, and good things happen again afterwards. That the watch sees what is bad is tested
-/// with rules that are wrong.
+/// Tests safety under arbitrary interleavings in small clusters, and liveness afterwards. Faulty
+/// rules verify that the monitor detects violations.
 final class RandomInterleavingsTest {
   private static final int RUNS = System.getProperty("nightly") == null ? 1_000 : 10_000;
 
-  /// Enough to find even Figure 8, which takes a long series of misfortunes.
-  private static final int RUNS_WITH_WRONG_RULES = 30_000;
+  /// Enough to find Figure 8, which needs a long sequence of faults.
+  private static final int RUNS_WITH_FAULTY_RULES = 30_000;
 
   private static final int MAX_STEPS = 3_000;
 
   @Test
-  void nothingBadHappensAndGoodThingsHappenAgain() {
+  void preservesSafetyAndLiveness() {
     Map<String, Integer> counts = new TreeMap<>();
 
     Property.forAll(RUNS, (random, size) -> run(Rules.RAFT, random, size, counts));
@@ -40,9 +39,8 @@ final class RandomInterleavingsTest {
     }
   }
 
-  /// Nor does it matter that servers are told many things at once.
   @Test
-  void thingsMayComeTogether() {
+  void preservesSafetyAndLivenessWithBatchedInputs() {
     Map<String, Integer> counts = new TreeMap<>();
 
     Property.forAll(
@@ -56,31 +54,32 @@ final class RandomInterleavingsTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> aRuleThatIsWrongIsNoticed() {
+  Stream<DynamicTest> detectsFaultyRules() {
     Map<String, Rules> wrong = new TreeMap<>();
-    wrong.put("votes for anybody who asks", votesForAnybody());
-    wrong.put("votes for worse logs", votesForWorseLogs());
+    wrong.put("votes for anybody who asks", votesRepeatedly());
+    wrong.put("votes for worse logs", votesForOutdatedLogs());
     wrong.put("needs no majority to lead", electsWithoutMajority());
-    wrong.put("appends after anything", appendsAfterAnything());
-    wrong.put("counts copies of earlier terms", countsCopiesOfEarlierTerms());
+    wrong.put("appends after anything", skipsConsistencyCheck());
+    wrong.put("counts copies of earlier terms", commitsOldTerms());
     wrong.put("counts half as a majority", commitsWithHalf());
-    wrong.put("commits whatever the leader has", commitsWhatTheLeaderHas());
+    wrong.put("commits whatever the leader has", adoptsLeaderCommitUnchecked());
     wrong.put("keeps what follows another entry", keepsAnySuffix());
     wrong.put("reads before it knows what is committed", readsTooEarly());
-    wrong.put("deletes what a late message does not have", deletesAlways());
+    wrong.put("deletes what a late message does not have", alwaysTruncates());
     return wrong.entrySet().stream()
-        .map(each -> DynamicTest.dynamicTest(each.getKey(), () -> assertNoticed(each.getValue())));
+        .map(each -> DynamicTest.dynamicTest(each.getKey(), () -> assertDetected(each.getValue())));
   }
 
-  private static void assertNoticed(Rules rules) {
+  private static void assertDetected(Rules rules) {
     assertThatThrownBy(() ->
             Property.forAll(
-                RUNS_WITH_WRONG_RULES, (random, size) -> run(rules, random, size, new TreeMap<>())))
+                RUNS_WITH_FAULTY_RULES,
+                (random, size) -> run(rules, random, size, new TreeMap<>())))
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith("falsified: -Dproperty.seed=");
   }
 
-  private static Rules votesForAnybody() {
+  private static Rules votesRepeatedly() {
     return new Rules() {
       @Override
       public boolean grantsVote(
@@ -90,7 +89,7 @@ final class RandomInterleavingsTest {
     };
   }
 
-  private static Rules votesForWorseLogs() {
+  private static Rules votesForOutdatedLogs() {
     return new Rules() {
       @Override
       public boolean grantsVote(
@@ -109,7 +108,7 @@ final class RandomInterleavingsTest {
     };
   }
 
-  private static Rules appendsAfterAnything() {
+  private static Rules skipsConsistencyCheck() {
     return new Rules() {
       @Override
       public boolean hasPrevious(LogView log, LogPosition previous) {
@@ -118,7 +117,7 @@ final class RandomInterleavingsTest {
     };
   }
 
-  private static Rules countsCopiesOfEarlierTerms() {
+  private static Rules commitsOldTerms() {
     return new Rules() {
       @Override
       public long leaderCommit(long commitIndex, long replicated, LogView log, long term) {
@@ -138,7 +137,7 @@ final class RandomInterleavingsTest {
     };
   }
 
-  private static Rules commitsWhatTheLeaderHas() {
+  private static Rules adoptsLeaderCommitUnchecked() {
     return new Rules() {
       @Override
       public long followerCommit(long commitIndex, AppendEntries message) {
@@ -165,7 +164,7 @@ final class RandomInterleavingsTest {
     };
   }
 
-  private static Rules deletesAlways() {
+  private static Rules alwaysTruncates() {
     return new Rules() {
       @Override
       public long firstToWrite(LogView log, List<Entry> entries) {
@@ -179,17 +178,17 @@ final class RandomInterleavingsTest {
     run(rules, random, size, 1, counts);
   }
 
-  /// @param together how many things a server is told at once
+  /// @param together the number of inputs per batch
   private static void run(
       Rules rules, RandomGenerator random, int size, int together, Map<String, Integer> counts) {
     int servers = random.nextInt(1, 6);
     int members = random.nextBoolean() ? servers : random.nextInt(1, servers + 1);
     RandomCluster cluster = new RandomCluster(random, options(random), rules, servers, members);
-    cluster.gather(together);
+    cluster.setBatchSize(together);
 
     try {
-      cluster.rage(Math.min(MAX_STEPS, 20 * size));
-      cluster.calmDown();
+      cluster.runSteps(Math.min(MAX_STEPS, 20 * size));
+      cluster.healAndVerify();
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError(
           failure.getMessage() + " after\n" + String.join("\n", cluster.events()), failure);
@@ -197,7 +196,7 @@ final class RandomInterleavingsTest {
     cluster.counts().forEach((what, count) -> counts.merge(what, count, Integer::sum));
   }
 
-  /// Small batches and pieces, so that there are many.
+  /// Uses small batches and chunks, so that there are many of them.
   private static RaftOptions options(RandomGenerator random) {
     String reads = List.of("index", "lease", "log").get(random.nextInt(3));
     boolean hasNoop = !reads.equals("log") || random.nextBoolean();

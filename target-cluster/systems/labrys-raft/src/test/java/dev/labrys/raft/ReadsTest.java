@@ -239,7 +239,7 @@ final class ReadsTest {
   @Test
   void aLeaderThatHandsOverHasNoLease() {
     Subject n1 = leader(LEASE, 3);
-    n1.tell(new Input.TransferRequested(n1.nextRequest(), N3));
+    n1.handle(new Input.TransferRequested(n1.nextRequest(), N3));
 
     assertThat(Subject.only(n1.read("q"), Query.class)).isEmpty();
   }
@@ -248,7 +248,7 @@ final class ReadsTest {
   @Test
   void aTransferThatFailedLeavesNoLease() {
     Subject n1 = leader(LEASE, 3);
-    n1.tell(new Input.TransferRequested(n1.nextRequest(), N3));
+    n1.handle(new Input.TransferRequested(n1.nextRequest(), N3));
     for (int beat = 0; beat < 10; beat++) {
       List<Effect> beats = n1.advance(LEASE.heartbeatNanos());
       n1.acceptLast(N2, beats);
@@ -441,7 +441,7 @@ final class ReadsTest {
   void aReadDuringAChangeIsConfirmedByBothClusters() {
     Subject n1 = leader(INDEX, 3);
     List<ServerId> others = List.of(N1, new ServerId(4), new ServerId(5));
-    n1.tell(new Input.MembershipRequested(n1.nextRequest(), others, List.of()));
+    n1.handle(new Input.MembershipRequested(n1.nextRequest(), others, List.of()));
     List<Effect> effects = n1.read("q");
 
     n1.acceptLast(N2, effects);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// §5.3 of the paper, and the rules of Figure 2 for replication, as far as followers go.
+/// Tests §5.3 of the paper, and the follower's replication rules of Figure 2.
 final class ReplicationPaperTest {
 
   private static AppendEntries append(
@@ -39,8 +39,8 @@ final class ReplicationPaperTest {
     return entries;
   }
 
-  /// §5.3: a follower refuses entries if its log does not have the one before them, with the same
-  /// index and term. It says what it has there instead.
+  /// §5.3: a follower rejects entries unless its log has the previous entry with the same index and
+  /// term. The rejection describes the conflict.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -54,7 +54,7 @@ final class ReplicationPaperTest {
         "1,2,2,2 | 3 | 3 | 2 | 2 | 4",
         "4,4     | 1 | 3 | 4 | 1 | 2",
       })
-  void aFollowerRefusesWhatItCantContinue(
+  void rejectsEntriesIfPreviousEntryDoesNotMatch(
       String log, long index, long term, long conflictTerm, long first, long last) {
     Subject n1 = Subject.follower(PLAIN, 3, 5, log);
     PersistentState before = n1.stored();
@@ -67,13 +67,13 @@ final class ReplicationPaperTest {
     assertThat(n1.stored()).isEqualTo(before);
   }
 
-  /// Figure 2, AppendEntries 3 and 4: where an entry has another term than the leader's, it goes,
-  /// and all that follows it; then what is missing is appended.
+  /// Figure 2, AppendEntries 3 and 4: a conflicting entry and all that follow it are deleted, and
+  /// new entries are appended.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        // log | previous index and term | entries | log after that
+        // log | previous index and term | entries | resulting log
         "''        | 0 | 0 | 1,1     | 1,1",
         "1,1       | 2 | 1 | 5       | 1,1,5",
         "1,1,2     | 2 | 1 | 5       | 1,1,5",
@@ -83,8 +83,7 @@ final class ReplicationPaperTest {
         "2,2       | 0 | 0 | 1,1,1   | 1,1,1",
         "4,4,4     | 0 | 0 | 1       | 1",
       })
-  void aFollowerTakesOverWhatTheLeaderHas(
-      String log, long index, long term, String entries, String after) {
+  void replacesConflictingEntries(String log, long index, long term, String entries, String after) {
     Subject n1 = Subject.follower(PLAIN, 3, 5, log);
 
     Message reply = n1.reply(N2, append(5, new LogPosition(index, term), entries, 0));
@@ -94,13 +93,13 @@ final class ReplicationPaperTest {
     assertThat(n1.stored().entries()).isEqualTo(Logs.ofTerms(after));
   }
 
-  /// Figure 2: only a conflict deletes. A message that came late says nothing about what a later
-  /// one has brought.
+  /// Figure 2: only a conflict truncates the log. A delayed message must not remove entries from a
+  /// later one.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {"0 | 0 | 1,1", "0 | 0 | ''", "2 | 1 | 5", "1 | 1 | 1,5", "2 | 1 | ''"})
-  void aFollowerKeepsWhatALateMessageDoesNotHave(long index, long term, String entries) {
+  void delayedMessageDoesNotTruncateLog(long index, long term, String entries) {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5,5");
 
     List<Effect> effects = n1.receive(N2, append(5, new LogPosition(index, term), entries, 0));
@@ -109,12 +108,12 @@ final class ReplicationPaperTest {
     assertThat(Subject.only(effects, Persist.class)).isEmpty();
   }
 
-  /// What is accepted is what the message vouches for, not what the follower happens to have.
+  /// The follower acknowledges only the prefix that the message has verified, not its whole log.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {"0 | 0 | '' | 0", "1 | 1 | '' | 1", "1 | 1 | 1 | 2", "2 | 1 | 5,5 | 4"})
-  void aFollowerAcceptsNoMoreThanItWasSent(long index, long term, String entries, long match) {
+  void acknowledgesOnlyEntriesSent(long index, long term, String entries, long match) {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
 
     Message reply = n1.reply(N2, append(5, new LogPosition(index, term), entries, 0));
@@ -122,14 +121,14 @@ final class ReplicationPaperTest {
     assertThat(reply).isEqualTo(new AppendAccepted(5, 7, match));
   }
 
-  /// Figure 2, persistent state: entries are on stable storage before they are accepted.
+  /// Figure 2, persistent state: entries are on stable storage before they are acknowledged.
   @Test
-  void aFollowerStoresEntriesBeforeItAcceptsThem() {
+  void persistsEntriesBeforeAcknowledging() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
     AppendEntries append = append(5, new LogPosition(2, 1), "5", 0);
 
-    List<Effect> before = n1.tellWithSlowDisk(new Input.Received(N2, append));
-    List<Effect> after = n1.diskCatchesUp();
+    List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, append));
+    List<Effect> after = n1.completeWrites();
 
     assertThat(Subject.messages(before, N2)).isEmpty();
     assertThat(after)
@@ -138,24 +137,23 @@ final class ReplicationPaperTest {
             new Effect.Send(N2, new AppendAccepted(5, 7, 3)));
   }
 
-  /// The same message again, while the disk still writes what the first one brought, must not be
-  /// accepted any sooner.
+  /// A duplicate that arrives while the original is being written must also wait for the write.
   @Test
-  void aFollowerDoesNotAcceptTwiceWhatIsNotStoredOnce() {
+  void doesNotAcknowledgeDuplicateBeforePersisting() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
     AppendEntries append = append(5, new LogPosition(2, 1), "5", 0);
-    n1.tellWithSlowDisk(new Input.Received(N2, append));
+    n1.handleWithSlowDisk(new Input.Received(N2, append));
 
-    List<Effect> before = n1.tellWithSlowDisk(new Input.Received(N2, append));
-    List<Effect> after = n1.diskCatchesUp();
+    List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, append));
+    List<Effect> after = n1.completeWrites();
 
     assertThat(before).isEmpty();
     assertThat(Subject.messages(after, N2)).hasSize(2).containsOnly(new AppendAccepted(5, 7, 3));
   }
 
-  /// §5.5: a message that comes again does no harm. Entries that are there already are ignored.
+  /// §5.5: RPCs are idempotent. Entries that are already in the log are ignored.
   @Test
-  void aFollowerAnswersTheSameMessageTheSameWay() {
+  void appendEntriesIsIdempotent() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
     AppendEntries append = append(5, new LogPosition(2, 1), "5,5", 3);
     Message first = n1.reply(N2, append);
@@ -167,8 +165,8 @@ final class ReplicationPaperTest {
     assertThat(n1.status()).isEqualTo(before);
   }
 
-  /// Figure 2, AppendEntries 5: a follower's commit index becomes the leader's, but not more than
-  /// the index of the last entry that the message vouches for.
+  /// Figure 2, AppendEntries 5: the commit index becomes the minimum of the leader's commit index
+  /// and the index of the last new entry.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -182,7 +180,7 @@ final class ReplicationPaperTest {
         "1 | 1 | ''  | 9 | 1",
         "0 | 0 | ''  | 9 | 0",
       })
-  void aFollowerCommitsOnlyMatchingEntries(
+  void commitsOnlyMatchingEntries(
       long index, long term, String entries, long leaderCommit, long commit) {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
 
@@ -192,9 +190,9 @@ final class ReplicationPaperTest {
     assertThat(n1.status().lastApplied()).isEqualTo(commit);
   }
 
-  /// A refused message commits nothing: who knows what the log has there.
+  /// A rejected message commits nothing, since the logs may differ.
   @Test
-  void aFollowerCommitsNothingWithAMessageItRefuses() {
+  void rejectedMessageCommitsNothing() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
 
     n1.receive(N2, append(5, new LogPosition(5, 4), "", 5));
@@ -202,9 +200,9 @@ final class ReplicationPaperTest {
     assertThat(n1.status().commitIndex()).isZero();
   }
 
-  /// Figure 2: the commit index only grows.
+  /// Figure 2: the commit index increases monotonically.
   @Test
-  void aFollowersCommitIndexNeverGoesBack() {
+  void commitIndexNeverDecreases() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5");
     n1.receive(N2, append(5, new LogPosition(3, 5), "", 3));
 
@@ -213,10 +211,9 @@ final class ReplicationPaperTest {
     assertThat(n1.status().commitIndex()).isEqualTo(3);
   }
 
-  /// §5.3: a follower applies what it learns to be committed, in the order of the log. It does so
-  /// after the entry is stored.
+  /// §5.3: a follower applies committed entries in log order, once they are persisted.
   @Test
-  void aFollowerAppliesWhatIsCommittedInOrder() {
+  void appliesCommittedEntriesInOrder() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
 
     List<Effect> effects = n1.receive(N2, append(5, new LogPosition(2, 1), "5,5", 3));
@@ -230,10 +227,10 @@ final class ReplicationPaperTest {
     assertThat(n1.executed()).containsExactly("a1", "b1", "c5");
   }
 
-  /// Figure 2: the commit index and what is applied are not stored: a server that starts anew
-  /// learns from its leader.
+  /// Figure 2: the commit index and the last applied index are volatile. A restarted server learns
+  /// them from the leader.
   @Test
-  void aServerStartsWithNothingCommitted() {
+  void startsWithNothingCommitted() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5");
     n1.receive(N2, append(5, new LogPosition(3, 5), "", 3));
 
@@ -246,7 +243,7 @@ final class ReplicationPaperTest {
     assertThat(n1.executed()).containsExactly("a1", "b1", "c5");
   }
 
-  /// What was deleted on account of a conflict does not come back with a restart.
+  /// Truncated entries do not reappear after a restart.
   @Test
   void deletedEntriesStayDeleted() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
@@ -257,14 +254,13 @@ final class ReplicationPaperTest {
     assertThat(n1.terms()).isEqualTo("1,1,5");
   }
 
-  /// §5.3, Figure 7: whichever of these logs a follower has when a leader comes to power, it ends
-  /// up with the leader's – with at most one refusal for each term in which they differ, and one if
-  /// the log ends too early.
+  /// §5.3, Figure 7: each of these logs converges to the leader's, with at most one rejection per
+  /// conflicting term, and one more if the log is too short.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        // the follower's log | most refusals
+        // follower's log | max rejections
         "1,1,1,4,4,5,5,6,6             | 1", // (a)
         "1,1,1,4                       | 1", // (b)
         "1,1,1,4,4,5,5,6,6,6,6         | 0", // (c)
@@ -273,7 +269,7 @@ final class ReplicationPaperTest {
         "1,1,1,2,2,2,3,3,3,3,3         | 3", // (f)
         "''                            | 1", // an empty disk
       })
-  void everyLogOfFigure7ComesToAgreeWithTheLeaders(String followers, int maxRefusals) {
+  void convergesFromEveryLogOfFigure7(String followers, int maxRefusals) {
     Subject leader = Subject.leader(PLAIN, 3, 7, "1,1,1,4,4,5,5,6,6,6");
     List<Effect> effects = leader.propose("x");
     Subject follower = Subject.follower(PLAIN, 3, 7, followers);
@@ -299,8 +295,8 @@ final class ReplicationPaperTest {
     assertThat(refusals).isLessThanOrEqualTo(maxRefusals);
   }
 
-  /// §5.4.1: the one safe way for a follower's log to change is to follow; what it knows to be
-  /// committed can't be replaced, whoever asks for it.
+  /// §5.4.1: entries that a follower knows to be committed are never replaced, regardless of the
+  /// sender.
   @Test
   void committedEntriesAreNotOverwritten() {
     Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5");
@@ -317,9 +313,8 @@ final class ReplicationPaperTest {
     assertThat(n1.stored().entries()).isEqualTo(Logs.ofTerms("1,1,5"));
   }
 
-  /// A follower has no use for what only leaders are told.
   @Test
-  void aFollowerIgnoresAnswers() {
+  void ignoresRepliesMeantForLeader() {
     Subject n1 = Subject.follower(PLAIN, 5, 5, "1,1,5");
     Status before = n1.status();
 

@@ -12,22 +12,22 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Watches a cluster for what must never happen (Figure 3), and for what a shell relies on.
+/// Checks the safety properties of Figure 3, and the contract that the server relies on.
 ///
-/// A second opinion, written without a look at any other: it knows what has ever been in any log,
-/// what was ever applied, and what was ever promised.
+/// It is independent of the simulator's invariants, and remembers every entry, applied command and
+/// vote.
 final class SafetyWatch {
   private final Map<Long, ServerId> leaderOfTerm = new HashMap<>();
-  private final Map<LogPosition, Made> made = new HashMap<>();
+  private final Map<LogPosition, Created> made = new HashMap<>();
   private final Map<Ballot, ServerId> votes = new HashMap<>();
 
-  /// What has been applied anywhere, from index 1 on.
+  /// The entries that any server has applied, from index 1.
   private final List<Entry> committed = new ArrayList<>();
 
-  /// An entry, and the term of the one before it.
-  private record Made(Entry entry, long termBefore) {}
+  /// An entry, and the term of its predecessor.
+  private record Created(Entry entry, long termBefore) {}
 
-  /// Where a server may make one cross.
+  /// A voter and a term, which allow one vote.
   private record Ballot(ServerId voter, long term) {}
 
   private static void require(boolean isSo, String violated, @Nullable Object... details) {
@@ -40,18 +40,23 @@ final class SafetyWatch {
     return committed;
   }
 
-  /// Checks what a step has done.
+  /// Checks the effects of a step.
   void stepped(TestServer server, List<Effect> effects, Status before) {
     Status after = server.status();
-    require(after.term() >= before.term(), "terms never go back", before, after);
-    require(after.commitIndex() >= before.commitIndex(), "nor do commits", before, after);
-    require(after.lastApplied() <= after.commitIndex(), "only commits are applied", after);
-    require(after.commitIndex() <= after.last().index(), "commits are in the log", after);
+    require(after.term() >= before.term(), "the term never decreases", before, after);
+    require(
+        after.commitIndex() >= before.commitIndex(),
+        "the commit index never decreases",
+        before,
+        after);
+    require(
+        after.lastApplied() <= after.commitIndex(), "only committed entries are applied", after);
+    require(after.commitIndex() <= after.last().index(), "committed entries are in the log", after);
     require(
         after.term() > before.term()
             || before.votedFor().equals(ServerId.NONE)
             || before.votedFor().equals(after.votedFor()),
-        "a vote is for a term",
+        "a vote does not change within a term",
         before,
         after);
     if (after.role() == RoleName.LEADER) {
@@ -64,7 +69,7 @@ final class SafetyWatch {
         case Effect.Restore restore -> restored(server, restore.snapshot());
         case Effect.SaveSnapshot save -> {
           restored(server, save.snapshot());
-          seam(server.replica().log());
+          checkSnapshotBoundary(server.replica().log());
         }
         default -> {}
       }
@@ -105,18 +110,18 @@ final class SafetyWatch {
     long termBefore = firstIndex - 1 >= log.snapshot().index() ? log.termAt(firstIndex - 1) : -1;
     for (Entry entry : write.entries()) {
       if (termBefore >= 0) {
-        Made now = new Made(entry, termBefore);
-        Made known = made.putIfAbsent(entry.position(), now);
+        Created now = new Created(entry, termBefore);
+        Created known = made.putIfAbsent(entry.position(), now);
         require(known == null || known.equals(now), "Log Matching", server.id, now, known);
       }
-      require(entry.term() <= write.state().term(), "entries are of the past", write);
+      require(entry.term() <= write.state().term(), "no entry is from a future term", write);
       termBefore = entry.term();
     }
   }
 
   private void applied(TestServer server, Entry entry) {
     int place = (int) entry.index() - 1;
-    require(place <= committed.size(), "nothing is left out", server.id, entry);
+    require(place <= committed.size(), "no entry is skipped", server.id, entry);
     if (place == committed.size()) {
       committed.add(entry);
     }
@@ -129,7 +134,10 @@ final class SafetyWatch {
   }
 
   private void restored(TestServer server, Snapshot snapshot) {
-    require(snapshot.last().index() <= committed.size(), "snapshots are of commits", snapshot);
+    require(
+        snapshot.last().index() <= committed.size(),
+        "snapshots cover only committed entries",
+        snapshot);
     List<String> commands = new ArrayList<>();
     for (Entry entry : committed.subList(0, (int) snapshot.last().index())) {
       if (entry.content() instanceof Content.Command command) {
@@ -144,11 +152,11 @@ final class SafetyWatch {
         commands);
   }
 
-  /// What follows a snapshot was made after what the snapshot ends with.
-  private void seam(LogView log) {
+  /// Checks that the first entry after a snapshot was created after the snapshot's last entry.
+  private void checkSnapshotBoundary(LogView log) {
     long next = log.snapshot().index() + 1;
     if (next <= log.last().index()) {
-      Made known = made.get(log.at(next).position());
+      Created known = made.get(log.at(next).position());
       require(
           known == null || known.termBefore() == log.snapshot().term(),
           "Log Matching",
@@ -157,17 +165,17 @@ final class SafetyWatch {
     }
   }
 
-  /// Checks what is said to others: it must be on the disk by now.
+  /// Checks that the state that a message depends on is already persisted.
   void said(TestServer server, ServerId to, Message message) {
     HardState state = server.disk().state();
     switch (message) {
       case VoteReply vote when vote.isGranted() && vote.campaign() != Campaign.PRE_VOTE -> {
         ServerId other = votes.putIfAbsent(new Ballot(server.id, vote.term()), to);
-        require(other == null || other.equals(to), "one vote a term", server.id, vote, other);
+        require(other == null || other.equals(to), "one vote per term", server.id, vote, other);
         require(
             state.term() > vote.term()
                 || (state.term() == vote.term() && state.votedFor().equals(to)),
-            "a vote is stored before it is given",
+            "a vote is persisted before it is granted",
             vote,
             state);
       }
@@ -180,32 +188,32 @@ final class SafetyWatch {
               server.disk().lastIndex());
       default ->
           require(
-              state.term() >= message.term() || isOfPreVote(message),
-              "a term is stored before it is spoken of",
+              state.term() >= message.term() || isPreVote(message),
+              "a term is persisted before it is sent",
               server.id,
               message,
               state);
     }
   }
 
-  private static boolean isOfPreVote(Message message) {
+  private static boolean isPreVote(Message message) {
     return message instanceof Message.RequestVote request
         && request.campaign() == Campaign.PRE_VOTE;
   }
 
-  /// Checks that a majority of all `servers` has stored what one applies.
+  /// Checks that a majority of `servers` has persisted each applied entry.
   void appliedWithFixedMembers(List<TestServer> servers, Entry entry) {
     long copies = servers.stream().filter(server -> server.disk().has(entry)).count();
-    require(copies > servers.size() / 2, "a majority has stored what is committed", entry, copies);
+    require(copies > servers.size() / 2, "committed entries are on a majority", entry, copies);
   }
 
-  /// What was refused for good must not be done.
-  void refusedForGood(String command) {
+  /// Checks that a definitely rejected command is never applied.
+  void definitelyRejected(String command) {
     for (Entry entry : committed) {
       require(
           !(entry.content() instanceof Content.Command done)
               || !Objects.equals(done.bytes().text(), command),
-          "what was refused for good was done",
+          "a rejected command was applied",
           command);
     }
   }

@@ -103,7 +103,7 @@ final class Script {
       case "messages" -> cluster.flights().forEach(flight -> cluster.note(flight.toString()));
       case "slow" -> cluster.slowDisk(id(rest.getFirst()));
       case "sync" -> cluster.sync(server(rest.getFirst()));
-      case "prompt" -> cluster.promptDisk(id(rest.getFirst()));
+      case "prompt" -> cluster.fastDisk(id(rest.getFirst()));
       case "campaign", "fire", "advance", "run", "elect" -> time(words.getFirst(), rest);
       case "deliver", "duplicate", "drop", "stabilize", "cut", "isolate", "heal" ->
           messages(words.getFirst(), rest);
@@ -152,7 +152,7 @@ final class Script {
   private void crash(String name) {
     TestServer server = server(name);
     if (server.isUp()) {
-      for (Effect effect : server.undone()) {
+      for (Effect effect : server.pendingEffects()) {
         cluster.note("%s never did: %s".formatted(name, Notation.text(effect, server.nowNanos())));
       }
       server.crash();
@@ -238,7 +238,7 @@ final class Script {
   }
 
   private void deliver(List<String> words) {
-    Predicate<TestCluster.Flight> link = on(words.getFirst());
+    Predicate<TestCluster.InFlight> link = on(words.getFirst());
     String which = words.size() > 1 ? words.get(1) : "1";
     if (which.equals("newest")) {
       cluster.deliverNewest(link);
@@ -251,7 +251,7 @@ final class Script {
     }
   }
 
-  private Predicate<TestCluster.Flight> on(String text) {
+  private Predicate<TestCluster.InFlight> on(String text) {
     Matcher link = link(text);
     ServerId from = id(link.group(1));
     ServerId to = id(link.group(2));
@@ -272,15 +272,15 @@ final class Script {
     switch (command) {
       case "propose" ->
           rest.forEach(word ->
-              cluster.tell(server, new Input.Proposed(server.nextRequest(), Bytes.of(word))));
+              cluster.handle(server, new Input.Proposed(server.nextRequest(), Bytes.of(word))));
       case "read" ->
-          cluster.tell(server, new Input.ReadRequested(server.nextRequest(), Bytes.of("all")));
-      case "snapshot" -> cluster.tell(server, server.account());
+          cluster.handle(server, new Input.ReadRequested(server.nextRequest(), Bytes.of("all")));
+      case "snapshot" -> cluster.handle(server, server.takeSnapshot());
       case "transfer" ->
-          cluster.tell(
+          cluster.handle(
               server, new Input.TransferRequested(server.nextRequest(), id(rest.getFirst())));
       case "change" ->
-          cluster.tell(
+          cluster.handle(
               server,
               new Input.MembershipRequested(
                   server.nextRequest(),

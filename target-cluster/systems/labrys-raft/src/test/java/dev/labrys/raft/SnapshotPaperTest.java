@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// §7 and Figure 13 of the paper: snapshots.
 final class SnapshotPaperTest {
   private static final Configuration THREE = Configuration.ofVoters(3);
-  private static final RaftOptions IN_PIECES = PLAIN.with("snapshot-chunk", "4");
+  private static final RaftOptions CHUNKED = PLAIN.with("snapshot-chunk", "4");
 
-  private static InstallSnapshot piece(LogPosition last, int offset, String chunk, int size) {
+  private static InstallSnapshot chunk(LogPosition last, int offset, String chunk, int size) {
     return new InstallSnapshot(5, last, THREE, offset, Bytes.of(chunk), size, 7);
   }
 
@@ -50,18 +50,18 @@ final class SnapshotPaperTest {
     List<Effect> beats = n1.win();
     n1.acceptLast(N3, beats);
     n1.acceptLast(N3, n1.propose("x"));
-    n1.tell(new Input.SnapshotTaken(3, Bytes.of("0123456789")));
+    n1.handle(new Input.SnapshotTaken(3, Bytes.of("0123456789")));
     AppendEntries probe = Subject.messages(beats, N2, AppendEntries.class).getLast();
     return n1.receive(
         N2, new AppendRejected(5, probe.round(), probe.previous().index(), new Conflict(0, 1, 0)));
   }
 
-  private static InstallSnapshot lastPiece(List<Effect> effects) {
+  private static InstallSnapshot lastChunk(List<Effect> effects) {
     return Subject.messages(effects, N2, InstallSnapshot.class).getLast();
   }
 
-  private static SnapshotReply arrived(InstallSnapshot piece, int nextOffset) {
-    return new SnapshotReply(piece.term(), piece.last(), nextOffset, piece.round());
+  private static SnapshotReply arrived(InstallSnapshot chunk, int nextOffset) {
+    return new SnapshotReply(chunk.term(), chunk.last(), nextOffset, chunk.round());
   }
 
   /// §7: a server takes a snapshot of its own accord, of what it has committed. It replaces the log
@@ -70,7 +70,7 @@ final class SnapshotPaperTest {
   void aSnapshotReplacesTheLogUpToIt() {
     Subject n1 = follower("1,1,4,5", 3);
 
-    List<Effect> effects = n1.tell(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
+    List<Effect> effects = n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
 
     assertThat(effects).containsExactly(new SaveSnapshot(snapshot(new LogPosition(2, 1), "a1,b1")));
     assertThat(n1.log().snapshot()).isEqualTo(new LogPosition(2, 1));
@@ -84,16 +84,16 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1,1,4,5", 3);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> n1.tell(new Input.SnapshotTaken(4, Bytes.of("?"))));
+        .isThrownBy(() -> n1.handle(new Input.SnapshotTaken(4, Bytes.of("?"))));
   }
 
   /// An older snapshot than the one there is adds nothing.
   @Test
   void anOlderSnapshotIsIgnored() {
     Subject n1 = follower("1,1,4,5", 3);
-    n1.tell(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
+    n1.handle(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
 
-    List<Effect> effects = n1.tell(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
+    List<Effect> effects = n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
 
     assertThat(effects).isEmpty();
     assertThat(n1.log().snapshot()).isEqualTo(new LogPosition(3, 4));
@@ -108,7 +108,7 @@ final class SnapshotPaperTest {
 
     assertThat(Subject.only(n1.propose("c"), TakeSnapshot.class)).hasSize(1);
     assertThat(Subject.only(n1.propose("d"), TakeSnapshot.class)).isEmpty();
-    n1.tell(new Input.SnapshotTaken(4, Bytes.of("a,b,c,d")));
+    n1.handle(new Input.SnapshotTaken(4, Bytes.of("a,b,c,d")));
 
     assertThat(Subject.only(n1.propose("e"), TakeSnapshot.class)).isEmpty();
     assertThat(Subject.only(n1.propose("f"), TakeSnapshot.class)).isEmpty();
@@ -120,7 +120,7 @@ final class SnapshotPaperTest {
   @Test
   void theSeamBetweenSnapshotAndLogIsChecked() {
     Subject n1 = follower("1,1,4,5", 3);
-    n1.tell(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
+    n1.handle(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
 
     Message right = n1.reply(N2, new AppendEntries(5, new LogPosition(3, 4), List.of(), 3, 2));
     n1.restart();
@@ -135,7 +135,7 @@ final class SnapshotPaperTest {
   @Test
   void entriesThatTheSnapshotCoversAreSkipped() {
     Subject n1 = follower("1,1,4", 3);
-    n1.tell(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
+    n1.handle(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
 
     Message reply =
         n1.reply(
@@ -153,7 +153,7 @@ final class SnapshotPaperTest {
   @Test
   void aServerStartsFromItsSnapshot() {
     Subject n1 = follower("1,1,4,5", 3);
-    n1.tell(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
+    n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
 
     List<Effect> effects = n1.restart();
 
@@ -170,7 +170,7 @@ final class SnapshotPaperTest {
   /// follower needs. Figure 13: in pieces, with the offset of each.
   @Test
   void aLeaderSendsWhatItHasInTheLogNoMore() {
-    Subject n1 = Subject.follower(IN_PIECES, 3, 4, "1,1,4");
+    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
 
     List<Effect> effects = snapshotTo(n1);
 
@@ -183,18 +183,18 @@ final class SnapshotPaperTest {
                 0,
                 Bytes.of("0123"),
                 10,
-                lastPiece(effects).round()));
+                lastChunk(effects).round()));
   }
 
   /// Figure 13: the leader goes on to the next piece when it knows that the one before has arrived,
   /// and to the log when all have.
   @Test
   void aLeaderSendsChunkAfterChunkAndThenTheLog() {
-    Subject n1 = Subject.follower(IN_PIECES, 3, 4, "1,1,4");
-    InstallSnapshot first = lastPiece(snapshotTo(n1));
+    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+    InstallSnapshot first = lastChunk(snapshotTo(n1));
 
-    InstallSnapshot second = lastPiece(n1.receive(N2, arrived(first, 4)));
-    InstallSnapshot third = lastPiece(n1.receive(N2, arrived(second, 8)));
+    InstallSnapshot second = lastChunk(n1.receive(N2, arrived(first, 4)));
+    InstallSnapshot third = lastChunk(n1.receive(N2, arrived(second, 8)));
     List<Effect> effects = n1.receive(N2, arrived(third, 10));
 
     assertThat(second.offset()).isEqualTo(4);
@@ -211,10 +211,10 @@ final class SnapshotPaperTest {
   /// heartbeat does, that the leader is there.
   @Test
   void aLostChunkIsSentAgain() {
-    Subject n1 = Subject.follower(IN_PIECES, 3, 4, "1,1,4");
-    InstallSnapshot first = lastPiece(snapshotTo(n1));
+    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+    InstallSnapshot first = lastChunk(snapshotTo(n1));
 
-    InstallSnapshot again = lastPiece(n1.advance(IN_PIECES.heartbeatNanos()));
+    InstallSnapshot again = lastChunk(n1.advance(CHUNKED.heartbeatNanos()));
 
     assertThat(again.chunk()).isEqualTo(first.chunk());
     assertThat(again.round()).isGreaterThan(first.round());
@@ -224,18 +224,18 @@ final class SnapshotPaperTest {
   /// again before it is answered. The answer is an answer all the same.
   @Test
   void aSnapshotArrivesThoughAnswersAreSlowerThanHeartbeats() {
-    Subject n1 = Subject.follower(IN_PIECES, 3, 4, "1,1,4");
-    InstallSnapshot piece = lastPiece(snapshotTo(n1));
+    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+    InstallSnapshot chunk = lastChunk(snapshotTo(n1));
 
     for (int arrived = 4; arrived <= 8; arrived += 4) {
-      n1.advance(IN_PIECES.heartbeatNanos());
-      List<Effect> effects = n1.receive(N2, arrived(piece, arrived));
+      n1.advance(CHUNKED.heartbeatNanos());
+      List<Effect> effects = n1.receive(N2, arrived(chunk, arrived));
       assertThat(Subject.messages(effects, N2)).hasSize(1);
-      piece = lastPiece(effects);
-      assertThat(piece.offset()).isEqualTo(arrived);
+      chunk = lastChunk(effects);
+      assertThat(chunk.offset()).isEqualTo(arrived);
     }
-    n1.advance(IN_PIECES.heartbeatNanos());
-    List<Effect> effects = n1.receive(N2, arrived(piece, 10));
+    n1.advance(CHUNKED.heartbeatNanos());
+    List<Effect> effects = n1.receive(N2, arrived(chunk, 10));
 
     assertThat(Subject.messages(effects, N2, AppendEntries.class)).hasSize(1);
   }
@@ -243,9 +243,9 @@ final class SnapshotPaperTest {
   /// An answer that comes twice, or that another has overtaken, sends nothing twice.
   @Test
   void anAnswerThatWasOvertakenSendsNothing() {
-    Subject n1 = Subject.follower(IN_PIECES, 3, 4, "1,1,4");
-    InstallSnapshot first = lastPiece(snapshotTo(n1));
-    InstallSnapshot again = lastPiece(n1.advance(IN_PIECES.heartbeatNanos()));
+    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+    InstallSnapshot first = lastChunk(snapshotTo(n1));
+    InstallSnapshot again = lastChunk(n1.advance(CHUNKED.heartbeatNanos()));
     n1.receive(N2, arrived(first, 4));
 
     List<Effect> repeated = n1.receive(N2, arrived(again, 4));
@@ -258,11 +258,11 @@ final class SnapshotPaperTest {
   /// A follower that crashed has lost what had arrived, and says so.
   @Test
   void aTransferResumesAtTheFollowersOffset() {
-    Subject n1 = Subject.follower(IN_PIECES, 3, 4, "1,1,4");
-    InstallSnapshot first = lastPiece(snapshotTo(n1));
-    InstallSnapshot second = lastPiece(n1.receive(N2, arrived(first, 4)));
+    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+    InstallSnapshot first = lastChunk(snapshotTo(n1));
+    InstallSnapshot second = lastChunk(n1.receive(N2, arrived(first, 4)));
 
-    InstallSnapshot next = lastPiece(n1.receive(N2, arrived(second, 0)));
+    InstallSnapshot next = lastChunk(n1.receive(N2, arrived(second, 0)));
 
     assertThat(next.offset()).isZero();
   }
@@ -271,7 +271,7 @@ final class SnapshotPaperTest {
   @Test
   void aFollowerWithTheSnapshotHasItsEntries() {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,1,4");
-    InstallSnapshot whole = lastPiece(snapshotTo(n1));
+    InstallSnapshot whole = lastChunk(snapshotTo(n1));
     List<Effect> effects = n1.receive(N2, arrived(whole, 10));
 
     n1.acceptLast(N2, effects);
@@ -289,9 +289,9 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
-    Message one = n1.reply(N2, piece(last, 0, "ab", 5));
-    Message two = n1.reply(N2, piece(last, 2, "cd", 5));
-    List<Effect> effects = n1.receive(N2, piece(last, 4, "e", 5));
+    Message one = n1.reply(N2, chunk(last, 0, "ab", 5));
+    Message two = n1.reply(N2, chunk(last, 2, "cd", 5));
+    List<Effect> effects = n1.receive(N2, chunk(last, 4, "e", 5));
 
     assertThat(one).isEqualTo(new SnapshotReply(5, last, 2, 7));
     assertThat(two).isEqualTo(new SnapshotReply(5, last, 4, 7));
@@ -311,7 +311,7 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
-    Message reply = n1.reply(N2, piece(last, 0, "", 0));
+    Message reply = n1.reply(N2, chunk(last, 0, "", 0));
 
     assertThat(reply).isEqualTo(new SnapshotReply(5, last, 0, 7));
     assertThat(n1.log().snapshot()).isEqualTo(last);
@@ -323,12 +323,12 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
-    assertThat(n1.reply(N2, piece(last, 2, "cd", 5))).isEqualTo(new SnapshotReply(5, last, 0, 7));
-    n1.receive(N2, piece(last, 0, "ab", 5));
-    assertThat(n1.reply(N2, piece(last, 0, "ab", 5))).isEqualTo(new SnapshotReply(5, last, 2, 7));
-    assertThat(n1.reply(N2, piece(last, 4, "e", 5))).isEqualTo(new SnapshotReply(5, last, 2, 7));
-    n1.receive(N2, piece(last, 2, "cd", 5));
-    n1.receive(N2, piece(last, 4, "e", 5));
+    assertThat(n1.reply(N2, chunk(last, 2, "cd", 5))).isEqualTo(new SnapshotReply(5, last, 0, 7));
+    n1.receive(N2, chunk(last, 0, "ab", 5));
+    assertThat(n1.reply(N2, chunk(last, 0, "ab", 5))).isEqualTo(new SnapshotReply(5, last, 2, 7));
+    assertThat(n1.reply(N2, chunk(last, 4, "e", 5))).isEqualTo(new SnapshotReply(5, last, 2, 7));
+    n1.receive(N2, chunk(last, 2, "cd", 5));
+    n1.receive(N2, chunk(last, 4, "e", 5));
 
     assertThat(n1.stored().snapshot().state()).isEqualTo(Bytes.of("abcde"));
   }
@@ -338,10 +338,10 @@ final class SnapshotPaperTest {
   void chunksOfAnotherSnapshotStartAnew() {
     Subject n1 = follower("1", 1);
     LogPosition newer = new LogPosition(9, 5);
-    n1.receive(N2, piece(new LogPosition(7, 4), 0, "ab", 4));
+    n1.receive(N2, chunk(new LogPosition(7, 4), 0, "ab", 4));
 
-    n1.receive(N2, piece(newer, 0, "wx", 4));
-    n1.receive(N2, piece(newer, 2, "yz", 4));
+    n1.receive(N2, chunk(newer, 0, "wx", 4));
+    n1.receive(N2, chunk(newer, 2, "yz", 4));
 
     assertThat(n1.stored().snapshot()).isEqualTo(snapshot(newer, "wxyz"));
   }
@@ -354,7 +354,7 @@ final class SnapshotPaperTest {
     Subject n1 = follower(terms, 0);
     LogPosition last = new LogPosition(4, 4);
 
-    n1.receive(N2, piece(last, 0, "abcd", 4));
+    n1.receive(N2, chunk(last, 0, "abcd", 4));
 
     assertThat(n1.log().last()).isEqualTo(last);
     assertThat(n1.terms()).isEmpty();
@@ -369,7 +369,7 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1,1,4,4,5,5", 0);
     LogPosition last = new LogPosition(4, 4);
 
-    n1.receive(N2, piece(last, 0, "abcd", 4));
+    n1.receive(N2, chunk(last, 0, "abcd", 4));
 
     assertThat(n1.log().snapshot()).isEqualTo(last);
     assertThat(n1.terms()).isEqualTo("5,5");
@@ -385,7 +385,7 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1,1,4,4,5,5", 5);
     List<String> before = n1.executed();
 
-    List<Effect> effects = n1.receive(N2, piece(new LogPosition(4, 4), 0, "ab", 4));
+    List<Effect> effects = n1.receive(N2, chunk(new LogPosition(4, 4), 0, "ab", 4));
 
     assertThat(effects)
         .containsExactly(new Effect.Send(N2, new SnapshotReply(5, new LogPosition(4, 4), 4, 7)));
@@ -398,9 +398,9 @@ final class SnapshotPaperTest {
   void theLastChunkAgainIsAnsweredAgain() {
     Subject n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
-    n1.receive(N2, piece(last, 0, "ab", 2));
+    n1.receive(N2, chunk(last, 0, "ab", 2));
 
-    assertThat(n1.receive(N2, piece(last, 0, "ab", 2)))
+    assertThat(n1.receive(N2, chunk(last, 0, "ab", 2)))
         .containsExactly(new Effect.Send(N2, new SnapshotReply(5, last, 2, 7)));
   }
 
@@ -410,7 +410,7 @@ final class SnapshotPaperTest {
     Subject n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
-    List<Effect> before = n1.tellWithSlowDisk(new Input.Received(N2, piece(last, 0, "ab", 2)));
+    List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, chunk(last, 0, "ab", 2)));
     n1.restart();
 
     assertThat(before).isEmpty();
@@ -427,7 +427,7 @@ final class SnapshotPaperTest {
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 1), List.of(change), 2, 2));
     assertThat(n1.status().configuration()).isEqualTo(joint);
 
-    n1.tell(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
+    n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
 
     assertThat(n1.stored().snapshot().configuration()).isEqualTo(THREE);
     n1.restart();
@@ -454,7 +454,7 @@ final class SnapshotPaperTest {
     Entry change = new Entry(2, 3, new Content.Membership(two));
     n1.receive(N2, new AppendEntries(5, new LogPosition(1, 1), List.of(change), 1, 2));
 
-    n1.receive(N2, piece(new LogPosition(2, 4), 0, "ab", 2));
+    n1.receive(N2, chunk(new LogPosition(2, 4), 0, "ab", 2));
 
     assertThat(n1.status().configuration()).isEqualTo(THREE);
   }
@@ -464,7 +464,7 @@ final class SnapshotPaperTest {
   void theLogContinuesAfterASnapshot() {
     Subject n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
-    n1.receive(N2, piece(last, 0, "ab", 2));
+    n1.receive(N2, chunk(last, 0, "ab", 2));
 
     List<Effect> effects =
         n1.receive(N2, new AppendEntries(5, last, List.of(Logs.entry(8, 5)), 8, 8));

@@ -63,7 +63,7 @@ final class Subject implements TestServer.World {
   /// A candidate of the term after `term`, asked for votes.
   static Subject candidate(RaftOptions options, int servers, long term, String terms) {
     Subject subject = follower(options, servers, term, terms);
-    subject.stand();
+    subject.campaign();
     return subject;
   }
 
@@ -122,37 +122,37 @@ final class Subject implements TestServer.World {
 
   /// What it does about `input`, in this order, writes included and stored. Setting the timer is
   /// left out.
-  List<Effect> tell(Input input) {
+  List<Effect> handle(Input input) {
     server.step(input);
     return finish();
   }
 
   private List<Effect> finish() {
     server.performAll();
-    return takeDone();
+    return takeEffects();
   }
 
   /// What has been done and not looked at yet.
-  private List<Effect> takeDone() {
+  private List<Effect> takeEffects() {
     List<Effect> taken = List.copyOf(done);
     done.clear();
     return taken;
   }
 
   /// What it does about `input` while its disk is slow: nothing that has to wait for it.
-  List<Effect> tellWithSlowDisk(Input input) {
+  List<Effect> handleWithSlowDisk(Input input) {
     server.step(input);
     server.performUpToWrite();
-    return takeDone();
+    return takeEffects();
   }
 
   /// What it does once the disk has caught up.
-  List<Effect> diskCatchesUp() {
+  List<Effect> completeWrites() {
     return finish();
   }
 
   List<Effect> receive(ServerId from, Message message) {
-    return tell(new Input.Received(from, message));
+    return handle(new Input.Received(from, message));
   }
 
   /// What it says to `from` about `message`.
@@ -222,14 +222,14 @@ final class Subject implements TestServer.World {
 
   /// Lets it miss its leader; gives what it does when it stands for election, or asks whether it
   /// might.
-  List<Effect> stand() {
+  List<Effect> campaign() {
     long term = term();
     return advanceUntil(status -> status.role() == RoleName.PRE_CANDIDATE || status.term() > term);
   }
 
   /// Lets it win an election with the votes of all; gives what it does as a leader at first.
   List<Effect> win() {
-    List<Effect> effects = stand();
+    List<Effect> effects = campaign();
     for (int rounds = 0; rounds < 3 && role() != RoleName.LEADER; rounds++) {
       List<Effect> next = new ArrayList<>();
       for (Effect effect : effects) {
@@ -278,11 +278,11 @@ final class Subject implements TestServer.World {
   }
 
   List<Effect> propose(String command) {
-    return tell(new Input.Proposed(nextRequest(), Bytes.of(command)));
+    return handle(new Input.Proposed(nextRequest(), Bytes.of(command)));
   }
 
   List<Effect> read(String query) {
-    return tell(new Input.ReadRequested(nextRequest(), Bytes.of(query)));
+    return handle(new Input.ReadRequested(nextRequest(), Bytes.of(query)));
   }
 
   RaftOptions options() {

@@ -169,8 +169,8 @@ final class TermsPaperTest {
   void aLaterTermIsStoredBeforeAnyMessageIsSent(Message message) {
     Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
 
-    List<Effect> before = n1.tellWithSlowDisk(new Input.Received(N2, message));
-    List<Effect> after = n1.diskCatchesUp();
+    List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, message));
+    List<Effect> after = n1.completeWrites();
 
     assertThat(Subject.messages(before, N2)).isEmpty();
     assertThat(after.getFirst()).isInstanceOf(Persist.class);

@@ -16,13 +16,13 @@ final class TestCluster implements TestServer.World {
   private static final int MANY_STEPS = 20_000;
 
   private final SortedMap<ServerId, TestServer> servers = new TreeMap<>();
-  private final List<Flight> flights = new ArrayList<>();
+  private final List<InFlight> flights = new ArrayList<>();
   private final SortedSet<String> cuts = new TreeSet<>();
   private final SortedSet<ServerId> slowDisks = new TreeSet<>();
   private final StringBuilder trace = new StringBuilder();
 
   /// A message on its way.
-  record Flight(ServerId from, ServerId to, Message message) {
+  record InFlight(ServerId from, ServerId to, Message message) {
     boolean isOn(ServerId start, ServerId end) {
       return from.equals(start) && to.equals(end);
     }
@@ -60,7 +60,7 @@ final class TestCluster implements TestServer.World {
     return server;
   }
 
-  List<Flight> flights() {
+  List<InFlight> flights() {
     return List.copyOf(flights);
   }
 
@@ -87,7 +87,7 @@ final class TestCluster implements TestServer.World {
     if (cuts.contains(from + "->" + to)) {
       note("    lost %s -> %s".formatted(from, to));
     } else {
-      flights.add(new Flight(from, to, message));
+      flights.add(new InFlight(from, to, message));
     }
   }
 
@@ -104,12 +104,12 @@ final class TestCluster implements TestServer.World {
     slowDisks.add(id);
   }
 
-  void promptDisk(ServerId id) {
+  void fastDisk(ServerId id) {
     slowDisks.remove(id);
     settle(server(id));
   }
 
-  void tell(TestServer server, Input input) {
+  void handle(TestServer server, Input input) {
     server.step(input);
     settle(server);
   }
@@ -127,10 +127,10 @@ final class TestCluster implements TestServer.World {
   /// Lets the next write of a server with a slow disk be done, and all after it that needs no
   /// other.
   void sync(TestServer server) {
-    if (server.undone().isEmpty()) {
+    if (server.pendingEffects().isEmpty()) {
       throw new IllegalStateException(server.id + " has nothing to write");
     }
-    for (Effect effect : server.undone()) {
+    for (Effect effect : server.pendingEffects()) {
       if (TestServer.isWrite(effect)) {
         note("%s wrote: %s".formatted(server.id, Notation.text(effect, server.nowNanos())));
         break;
@@ -151,7 +151,7 @@ final class TestCluster implements TestServer.World {
   }
 
   /// Delivers the oldest message that `chosen` accepts, or else says that there is none.
-  boolean deliver(Predicate<Flight> chosen) {
+  boolean deliver(Predicate<InFlight> chosen) {
     for (int place = 0; place < flights.size(); place++) {
       if (chosen.test(flights.get(place))) {
         arrive(flights.remove(place));
@@ -161,7 +161,7 @@ final class TestCluster implements TestServer.World {
     return false;
   }
 
-  boolean deliverNewest(Predicate<Flight> chosen) {
+  boolean deliverNewest(Predicate<InFlight> chosen) {
     for (int place = flights.size() - 1; place >= 0; place--) {
       if (chosen.test(flights.get(place))) {
         arrive(flights.remove(place));
@@ -171,21 +171,21 @@ final class TestCluster implements TestServer.World {
     return false;
   }
 
-  private void arrive(Flight flight) {
+  private void arrive(InFlight flight) {
     TestServer server = server(flight.to());
     if (server.isUp()) {
-      tell(server, new Input.Received(flight.from(), flight.message()));
+      handle(server, new Input.Received(flight.from(), flight.message()));
     } else {
       note("%s is down, lost %s".formatted(flight.to(), flight));
     }
   }
 
-  void duplicate(Predicate<Flight> chosen) {
+  void duplicate(Predicate<InFlight> chosen) {
     flights.stream().filter(chosen).findFirst().ifPresent(flights::add);
   }
 
-  void drop(Predicate<Flight> chosen) {
-    for (Flight flight : flights()) {
+  void drop(Predicate<InFlight> chosen) {
+    for (InFlight flight : flights()) {
       if (chosen.test(flight)) {
         note("lost " + flight);
       }
@@ -194,7 +194,7 @@ final class TestCluster implements TestServer.World {
   }
 
   /// Delivers all that is on its way among those that `chosen` accepts, until nothing is.
-  void stabilize(Predicate<Flight> chosen) {
+  void stabilize(Predicate<InFlight> chosen) {
     int steps = 0;
     while (deliver(chosen)) {
       steps++;

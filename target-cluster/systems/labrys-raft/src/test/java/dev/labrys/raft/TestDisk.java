@@ -3,7 +3,7 @@ package dev.labrys.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a server has stored: all that is left of it after a crash.
+/// The persisted state of a server, which is all that survives a crash.
 final class TestDisk {
   private HardState state;
   private Snapshot snapshot;
@@ -27,13 +27,13 @@ final class TestDisk {
     return snapshot.last().index() + entries.size();
   }
 
-  /// Whether it holds `entry`, as such or in a snapshot.
+  /// Returns whether `entry` is in the log or covered by the snapshot.
   boolean has(Entry entry) {
     long place = entry.index() - snapshot.last().index() - 1;
     return place < 0 || (place < entries.size() && entries.get((int) place).equals(entry));
   }
 
-  /// As [Effect.Persist] says.
+  /// Applies an [Effect.Persist].
   void write(Effect.Persist write) {
     state = write.state();
     if (!write.entries().isEmpty()) {
@@ -43,7 +43,7 @@ final class TestDisk {
     }
   }
 
-  /// As [Effect.SaveSnapshot] says.
+  /// Applies an [Effect.SaveSnapshot].
   void write(Snapshot newer) {
     boolean isKept =
         entries.stream().anyMatch(entry -> entry.position().equals(newer.last()))

@@ -17,7 +17,7 @@ final class TestServer {
   private final World world;
   private final RandomGenerator random;
   private final TestDisk disk;
-  private final ArrayDeque<Effect> undone = new ArrayDeque<>();
+  private final ArrayDeque<Effect> pendingEffects = new ArrayDeque<>();
   private final ArrayDeque<Effect.Persist> unconfirmed = new ArrayDeque<>();
   private final List<String> executed = new ArrayList<>();
   private final List<Input> held = new ArrayList<>();
@@ -97,13 +97,13 @@ final class TestServer {
     }
     replica = Raft.open(id, options, rules, disk.stored(), random);
     step(new Input.Started());
-    tellHeld();
+    flushBatch();
   }
 
   /// Forgets all but what the disk holds.
   void crash() {
     replica = null;
-    undone.clear();
+    pendingEffects.clear();
     unconfirmed.clear();
     held.clear();
     executed.clear();
@@ -131,46 +131,46 @@ final class TestServer {
   }
 
   /// What a state machine says of itself now.
-  Input.SnapshotTaken account() {
+  Input.SnapshotTaken takeSnapshot() {
     return new Input.SnapshotTaken(appliedIndex, Bytes.of(String.join(",", executed)));
   }
 
   /// From now on, is told things when so many have gathered, all at once.
-  void gather(int max) {
+  void setBatchSize(int max) {
     gathering = max;
   }
 
   void step(Input input) {
     held.add(input);
     if (held.size() >= gathering) {
-      tellHeld();
+      flushBatch();
     }
   }
 
   /// Tells what has gathered.
-  void tellHeld() {
+  void flushBatch() {
     if (!held.isEmpty()) {
       Input input = held.size() == 1 ? held.getFirst() : new Input.Batch(held);
       held.clear();
-      tell(input);
+      handle(input);
     }
   }
 
-  private void tell(Input input) {
+  private void handle(Input input) {
     Status before = status();
     List<Effect> effects = replica().step(nowNanos, input);
     world.stepped(this, input, effects, before);
     for (Effect effect : effects) {
       switch (effect) {
         case Effect.SendImmediately _, Effect.SetTimer _ -> perform(effect);
-        default -> undone.add(effect);
+        default -> pendingEffects.add(effect);
       }
     }
   }
 
   /// What is to be done, in order.
-  List<Effect> undone() {
-    return List.copyOf(undone);
+  List<Effect> pendingEffects() {
+    return List.copyOf(pendingEffects);
   }
 
   boolean hasUnconfirmed() {
@@ -179,15 +179,15 @@ final class TestServer {
 
   /// Does all that can be done without the disk being asked.
   void performUpToWrite() {
-    while (!undone.isEmpty() && !isWrite(undone.getFirst())) {
+    while (!pendingEffects.isEmpty() && !isWrite(pendingEffects.getFirst())) {
       performNext();
     }
   }
 
   /// Does all, writes included, and tells the server what is stored.
   void performAll() {
-    while (!undone.isEmpty() || hasUnconfirmed()) {
-      while (!undone.isEmpty()) {
+    while (!pendingEffects.isEmpty() || hasUnconfirmed()) {
+      while (!pendingEffects.isEmpty()) {
         performNext();
       }
       confirmAll();
@@ -205,7 +205,7 @@ final class TestServer {
   }
 
   void performNext() {
-    perform(undone.remove());
+    perform(pendingEffects.remove());
   }
 
   static boolean isWrite(Effect effect) {

@@ -39,7 +39,7 @@ final class EtcdInContainersTest {
   @TempDir private Path folder;
 
   @Test
-  void aLeaderThatIsKilledOrCutOffIsReplacedAndComesBack() throws IOException {
+  void killedOrIsolatedLeaderIsReplacedAndRejoins() throws IOException {
     ImageRecipe recipe = InstalledEtcd.image();
     Engine engine = Engine.find();
     Image image = new ImageBuild(engine).ensure(recipe);
@@ -77,7 +77,7 @@ final class EtcdInContainersTest {
     assertThat(servers.read(old)).isEqualTo(Value.of(2));
   }
 
-  /// It hears the others, and none of them hears it.
+  /// The leader receives messages, but cannot send any.
   private static void replaceTheMute(Servers servers) throws IOException {
     NodeId old = servers.leader(servers.cluster().nodes());
     Map<DirectedLink, LinkState> cut = new HashMap<>();

@@ -65,7 +65,7 @@ final class EtcdInProcessesTest {
   }
 
   @Test
-  void anIsolatedLeaderIsReplacedAndComesBack() throws IOException {
+  void isolatedLeaderIsReplacedAndRejoins() throws IOException {
     NodeId old = servers.leader(cluster.nodes());
     servers.write(old, 1);
 
@@ -93,13 +93,13 @@ final class EtcdInProcessesTest {
       cluster.act(NodeAction.START, node);
     }
 
-    // Its proxy takes the connection, and nobody knows what became of it then.
+    // The proxy accepts the connection, so the outcome is unknown.
     assertThat(refused.outcome()).isNotInstanceOf(Outcome.Ok.class);
     assertThat(servers.read(first)).isIn(Value.of(1), Value.of(2));
   }
 
   @Test
-  void leadershipIsHandedOver() throws IOException {
+  void transfersLeadership() throws IOException {
     NodeId next = servers.without(servers.leader(cluster.nodes())).getFirst();
 
     cluster.transfer(next);
@@ -108,7 +108,7 @@ final class EtcdInProcessesTest {
   }
 
   @Test
-  void objectsAreAsTheirModelsSay() {
+  void objectsConformToTheirModels() {
     NodeId node = servers.leader(cluster.nodes());
 
     assertThat(servers.answer(node, action("cas-register", "read", Value.nil())))

@@ -28,7 +28,7 @@ final class EtcdOptionsTest {
         "reads",
         "="
       })
-  void anUnknownSettingIsRejectedWithTheValidOnes(String text) {
+  void rejectsUnknownSettingAndListsValidOnes(String text) {
     assertThatThrownBy(() -> EtcdOptions.parse(List.of(text)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("linearizable");

@@ -13,7 +13,7 @@ final class EtcdStatusTest {
   }
 
   @Test
-  void aServerWhoseRaftHasStoppedHasNoStatus() {
+  void serverWithStoppedRaftHasNoStatus() {
     assertThat(status("1f", 2).orElseThrow().status().term()).isEqualTo(2);
     assertThat(status("0", 0)).isEmpty();
   }

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What a client makes of servers that fail it.
+/// Tests how the client classifies server failures.
 @Timeout(120)
 final class EtcdStoreTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -39,7 +39,7 @@ final class EtcdStoreTest {
     }
   }
 
-  /// What comes of an action when the server says that and hangs up.
+  /// Returns the reply to an action if the server sends `answer` and disconnects.
   private static Reply askWhoSays(String answer, Action action) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> said =
@@ -78,7 +78,7 @@ final class EtcdStoreTest {
   }
 
   @Test
-  void whoseTimeRunsOutIsUnknown() throws IOException {
+  void timeoutIsUnknown() throws IOException {
     try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThat(ask(mute, WRITE, Duration.ofMillis(200))).isEqualTo(Reply.unknown("timed-out"));
     }
@@ -91,7 +91,7 @@ final class EtcdStoreTest {
         .isEqualTo(Reply.unknown("etcdserver: request timed out"));
     assertThat(askWhoSays(answer(503, late), READ))
         .isEqualTo(Reply.failed("etcdserver: request timed out"));
-    // Which it says after it has written, too.
+    // etcd may return this error even after it has applied the write.
     String full = "{\"error\":\"etcdserver: mvcc: database space exceeded\",\"code\":8}";
     assertThat(askWhoSays(answer(429, full), WRITE).outcome()).isEqualTo(Outcome.unknown());
     String wrong = "{\"error\":\"etcdserver: key is not provided\",\"code\":3}";
@@ -106,13 +106,13 @@ final class EtcdStoreTest {
   }
 
   @Test
-  void aKeyThatIsNotThereHoldsNothing() throws IOException {
+  void missingKeyHasNoValue() throws IOException {
     assertThat(askWhoSays(answer(200, "{\"header\":{\"revision\":\"7\"}}"), READ))
         .isEqualTo(Reply.of(Outcome.ok(Value.nil())));
   }
 
   @Test
-  void anAnswerThatIsNoneIsUnknown() throws IOException {
+  void malformedResponseIsUnknown() throws IOException {
     assertThat(askWhoSays(answer(200, "<html>"), WRITE).outcome()).isEqualTo(Outcome.unknown());
     assertThat(askWhoSays(answer(200, "{}"), WRITE).outcome()).isEqualTo(Outcome.unknown());
     assertThat(askWhoSays(answer(200, ""), WRITE).outcome()).isEqualTo(Outcome.unknown());

@@ -69,22 +69,22 @@ final class EtcdWatchTest {
         .isEqualTo(Stream.of(3, 2, 50, 1, 4).map(Value::of).toList());
   }
 
-  /// Some versions of etcd forget the deletion at which the discarded changes end.
+  /// Some versions of etcd lose a deletion at the compaction revision.
   @Test
-  void discardedChangesAreRemembered() throws IOException {
+  void remembersCompactedChanges() throws IOException {
     assertThat(appended(List.of(), 3, 2, 50, 1, 100, 5).items())
         .filteredOn(value -> !List.of(Value.of(50), Value.of(100)).contains(value))
         .isEqualTo(Stream.of(3, 2, 1, 5).map(Value::of).toList());
   }
 
   @Test
-  void thereIsNoChoiceOfReads() {
+  void rejectsReadsSetting() {
     assertThatThrownBy(() -> InstalledEtcd.watched(List.of("reads=local")))
         .hasMessageContaining("except reads=");
   }
 
   @Test
-  void clustersOfOthersAreLeftAlone() {
+  void doesNotSupportExistingClusters() {
     assertThatThrownBy(() -> InstalledEtcd.watched(Deployment.RUNNING, List.of()))
         .hasMessageContaining("cannot use a running cluster");
   }

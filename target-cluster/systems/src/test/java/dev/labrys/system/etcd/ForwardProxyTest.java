@@ -25,7 +25,7 @@ final class ForwardProxyTest {
     return ForwardProxy.open(address.host(), _ -> Optional.of(address), timeout);
   }
 
-  /// Reads the request whole, but not the end that follows.
+  /// Reads the whole request, but not the EOF after it.
   private static void readRequest(Socket asked) throws IOException {
     InputStream in = asked.getInputStream();
     StringBuilder head = new StringBuilder();
@@ -46,10 +46,10 @@ final class ForwardProxyTest {
         server.close();
 
         while (asked.getInputStream().read() >= 0) {
-          // What nobody waits for ends.
+          // The client has disconnected.
         }
         while (proxy.connections() > 0) {
-          assertThat(Thread.interrupted()).as("in good time").isFalse();
+          assertThat(Thread.interrupted()).as("closed before the timeout").isFalse();
         }
       }
     }

@@ -15,7 +15,7 @@ final class InstalledEtcd {
     return SYSTEM.program(SystemSettings.of(deployment));
   }
 
-  /// The same, whose clients read by watching.
+  /// Returns an etcd whose clients read through watches.
   static Etcd watched(List<String> options) {
     return watched(Deployment.PROCESSES, options);
   }

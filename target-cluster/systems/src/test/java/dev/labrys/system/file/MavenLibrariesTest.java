@@ -42,7 +42,7 @@ final class MavenLibrariesTest {
   }
 
   @Test
-  void aMissingLibraryIsNamed() {
+  void reportsMissingLibrary() {
     assertThatThrownBy(() -> resolve("example:missing:1", false))
         .hasMessageStartingWith("cannot resolve example:missing:1")
         .hasMessageContaining("Could not find artifact");

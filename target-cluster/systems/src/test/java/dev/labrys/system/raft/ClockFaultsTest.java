@@ -37,7 +37,7 @@ final class ClockFaultsTest {
   private static final Seed SEED = new Seed(20_265);
   private static final NodeId N2 = NodeId.numbered(2);
 
-  /// As far as a node may seem off that is not: its answer takes its time.
+  /// The apparent skew of a correct clock, due to the latency of the response.
   private static final long SLACK = 10_000;
 
   @Parameter private RealCluster.Deployment deployment;
@@ -84,7 +84,7 @@ final class ClockFaultsTest {
   }
 
   @Test
-  void aClockThatJumpsIsSeenByItsNodeAlone() throws IOException {
+  void clockJumpAffectsOnlyItsNode() throws IOException {
     assertThatAllAreRight();
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-jump:target=n2,offset=-1h", "0s.. clock-jump:target=n3,offset=2h");
@@ -100,10 +100,9 @@ final class ClockFaultsTest {
     three.raft().write(nodes, 2);
   }
 
-  /// The node that starts while its clock is wrong, and the one whose clock is set while it is
-  /// paused, have the wrong time as well.
+  /// The fault also applies to a node that starts during it, or that is paused when it begins.
   @Test
-  void aClockStaysWrongWhateverItsNodeDoes() throws IOException {
+  void clockSkewSurvivesRestartAndPause() throws IOException {
     NodeId n3 = nodes.getLast();
     three.cluster().act(NodeAction.PAUSE, n3);
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
@@ -119,7 +118,7 @@ final class ClockFaultsTest {
   }
 
   @Test
-  void aClockThatDriftsIsFurtherAndFurtherAheadUntilItIsHealed() throws IOException {
+  void clockDriftGrowsUntilHealed() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-drift:target=n2,rate=99%");
       ordeal.await(Incident.Phase.IN_FORCE, 1);
@@ -132,7 +131,7 @@ final class ClockFaultsTest {
   }
 
   @Test
-  void aClockThatStrobesJumpsToAndFro() throws IOException {
+  void clockStrobeAlternates() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-strobe:target=n2,offset=1h,period=400ms");
       ordeal.await(Incident.Phase.IN_FORCE, 1);

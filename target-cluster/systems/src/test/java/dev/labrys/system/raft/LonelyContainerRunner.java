@@ -7,8 +7,8 @@ import dev.labrys.cluster.container.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A runner that starts a cluster of containers, pauses a node, says which run it is, and then
-/// waits to be killed.
+/// A runner that starts a cluster of containers, pauses a node, prints its run ID, and waits to be
+/// killed.
 final class LonelyContainerRunner {
 
   private LonelyContainerRunner() {}
@@ -23,7 +23,7 @@ final class LonelyContainerRunner {
     }
   }
 
-  /// Starts one as a process of its own.
+  /// Starts a runner in a separate process.
   static Process start(Path folder) throws IOException {
     return new ProcessBuilder(
             ProcessHandle.current().info().command().orElseThrow(),

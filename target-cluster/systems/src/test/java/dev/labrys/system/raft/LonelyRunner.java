@@ -6,11 +6,10 @@ import dev.labrys.cluster.process.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A runner that starts a cluster, has it store something, pauses a node, and then waits to be
-/// killed.
+/// A runner that starts a cluster, writes a value, pauses a node, and waits to be killed.
 final class LonelyRunner {
 
-  /// What is stored.
+  /// The value that is written.
   static final int VALUE = 7;
 
   private LonelyRunner() {}

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Plans that look at three of our own servers as processes, and what was found in simulation
-/// played on them.
+/// Tests conditional plans, and schedules from simulation, on three labrys-raft processes.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1200)
 final class PlansOnProcessesTest {
@@ -50,7 +49,7 @@ final class PlansOnProcessesTest {
         ProcessCluster.start(
             ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
                 .withLinks(links),
-            // A leader that hears nobody stays, so that it can be seen.
+            // An isolated leader does not step down, so that it can be observed.
             RaftNodes.program("check-quorum=false"));
     raft = new RaftNodes(node -> cluster.directAddress(node, RaftProgram.CLIENT_PORT));
   }

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster whose nodes reach each other through a Toxiproxy, which somebody else set up: its
-/// links are cut and delayed there, and pass everything afterwards.
+/// Tests that links are cut, delayed and healed on an existing cluster with an externally managed
+/// Toxiproxy.
 @Tag("full")
 @Timeout(300)
 final class ProxiesOfARunningClusterTest {
@@ -77,7 +77,7 @@ final class ProxiesOfARunningClusterTest {
   }
 
   @Test
-  void aLeaderIsCutOffAndComesBack() throws IOException {
+  void isolatedLeaderRejoins() throws IOException {
     try (ToxiproxyServer server =
             ToxiproxyServer.start(ToxiproxyOptions.anywhere(name -> new Random(name.hashCode())));
         LinkProxies links = LinkProxies.shared(address(server));

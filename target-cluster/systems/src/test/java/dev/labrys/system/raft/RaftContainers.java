@@ -12,19 +12,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/// Clusters of three of our servers in containers, with a fourth to spare.
+/// Starts clusters of three labrys-raft containers and one spare.
 final class RaftContainers {
 
   private RaftContainers() {}
 
-  /// Starts one, and returns when all three serve.
+  /// Starts a cluster, and returns once all three nodes are ready.
   ///
-  /// @param folder of the run
+  /// @param folder the run folder
   static ContainerCluster start(Engine engine, Path folder) throws IOException {
     return start(engine, folder, Links.direct(), Set.of(), List.of());
   }
 
-  /// @param options of the node beyond the usual
+  /// @param options additional node options
   static ContainerCluster start(
       Engine engine, Path folder, Links links, Set<NodeProvision> provisions, List<String> options)
       throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Our own server in network namespaces. Skipped, saying why, where nobody may make any.
+/// Tests labrys-raft in network namespaces. Skipped where they cannot be created.
 @Tag("full")
 @Timeout(300)
 final class RaftInNamespacesTest {
@@ -33,7 +33,7 @@ final class RaftInNamespacesTest {
   }
 
   @Test
-  void serversHearEachOtherAndTheirClients() throws IOException {
+  void serversReachPeersAndClients() throws IOException {
     try (ProcessCluster cluster = start()) {
       RaftNodes raft = RaftInProcessesTest.over(cluster);
       List<NodeId> all = cluster.nodes();

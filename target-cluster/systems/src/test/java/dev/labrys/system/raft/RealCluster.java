@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/// Three of our servers, as processes or in containers.
+/// Three labrys-raft servers, as processes or in containers.
 record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
 
   enum Deployment {
@@ -43,7 +43,7 @@ record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
     return start(deployment, folder, links, provisions, List.of());
   }
 
-  /// The same with options of the node beyond the usual.
+  /// Starts the servers with additional node options.
   static RealCluster start(
       Deployment deployment,
       Path folder,
@@ -76,12 +76,12 @@ record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
     return Stream.concat(defaults.stream(), more.stream()).toList();
   }
 
-  /// The three that are members at first.
+  /// Returns the three initial members.
   List<NodeId> members() {
     return cluster.nodes().subList(0, 3);
   }
 
-  /// Skips the test, saying why, where `capability` is missing.
+  /// Skips the test if `capability` is missing.
   void assume(Capability capability) {
     Optional<String> reason = cluster.capabilities().unsupportedReason(capability);
     Assumptions.assumeTrue(

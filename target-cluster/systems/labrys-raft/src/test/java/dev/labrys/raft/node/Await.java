@@ -8,24 +8,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Waiting for what has to happen, with a deadline that only a broken node misses.
+/// Waits for conditions, with a timeout that only a broken node exceeds.
 final class Await {
   static final long TIMEOUT = TimeUnit.SECONDS.toNanos(60);
 
-  private static final long BETWEEN_LOOKS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private Await() {}
 
-  /// What `future` is completed with.
+  /// Returns the result of `future`.
   static <T> T done(CompletableFuture<T> future) {
     try {
       return future.get(TIMEOUT, TimeUnit.NANOSECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException failed) {
-      throw new AssertionError("it did not come about", failed);
+      throw new AssertionError("the future did not complete normally", failed);
     }
   }
 
-  /// Repeats `look` until it finds something, and returns that.
+  /// Polls `look` until it returns a value.
   static <T> T found(String what, Callable<Optional<T>> look) {
     long deadline = System.nanoTime() + TIMEOUT;
     while (System.nanoTime() < deadline) {
@@ -35,12 +35,12 @@ final class Await {
           return found.get();
         }
         // The polling interval.
-        Thread.sleep(Duration.ofNanos(BETWEEN_LOOKS));
+        Thread.sleep(Duration.ofNanos(POLL_NANOS));
       } catch (Exception failed) {
         throw new AssertionError("while waiting for " + what, failed);
       }
     }
-    throw new AssertionError("in vain: " + what);
+    throw new AssertionError("timed out waiting for: " + what);
   }
 
   static void until(String what, Callable<Boolean> condition) {

@@ -28,7 +28,7 @@ final class FaultyFilesTest {
   }
 
   @Test
-  void aFullDiskTakesNothingMoreAndCanBeReadAndSynced() throws IOException {
+  void fullDiskRejectsWritesButAllowsReadsAndSyncs() throws IOException {
     setFault(FaultyFiles.Kind.FULL);
 
     assertThatThrownBy(() -> file.write(3, BYTES, 0, 3)).hasMessageContaining("No space left");
@@ -44,7 +44,7 @@ final class FaultyFilesTest {
   }
 
   @Test
-  void nothingChangesOnADiskThatIsReadOnly() throws IOException {
+  void readOnlyDiskRejectsChanges() throws IOException {
     setFault(FaultyFiles.Kind.READ_ONLY);
 
     assertThatThrownBy(() -> file.write(3, BYTES, 0, 3)).hasMessageContaining("Read-only");
@@ -57,7 +57,7 @@ final class FaultyFilesTest {
   }
 
   @Test
-  void aSyncThatFailsFailsAfterTheWriteHasSucceeded() throws IOException {
+  void syncFailsAfterSuccessfulWrite() throws IOException {
     setFault(FaultyFiles.Kind.FAILING);
 
     file.write(3, BYTES, 0, 3);
@@ -66,7 +66,7 @@ final class FaultyFilesTest {
   }
 
   @Test
-  void aStalledSyncComesBackWhenTheStallIsOver() {
+  void stalledSyncReturnsWhenHealed() {
     setFault(FaultyFiles.Kind.STALLED);
     CompletableFuture<Void> forced = force();
 
@@ -78,7 +78,7 @@ final class FaultyFilesTest {
   }
 
   @Test
-  void aSlowSyncTakesLongerAndIsNotSlowAnyMoreWhenThatIsOver() {
+  void slowSyncIsDelayedUntilHealed() {
     files.setFault(new FaultyFiles.Fault(FaultyFiles.Kind.HEALTHY, 50_000_000));
     long start = System.nanoTime();
     Await.done(force());

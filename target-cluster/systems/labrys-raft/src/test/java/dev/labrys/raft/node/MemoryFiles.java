@@ -37,7 +37,7 @@ final class MemoryFiles implements FileLayer {
   private long crashAt = Long.MAX_VALUE;
   private long failForceAt = Long.MAX_VALUE;
   private long capacity = Long.MAX_VALUE;
-  private Neglect neglect = Neglect.NOTHING;
+  private IgnoredSyncs neglect = IgnoredSyncs.NOTHING;
 
   /// A change to names.
   ///
@@ -50,7 +50,7 @@ final class MemoryFiles implements FileLayer {
   }
 
   /// What a bad disk does not do, though it says so.
-  enum Neglect {
+  enum IgnoredSyncs {
     NOTHING,
     FORCED_FILES,
     FORCED_FOLDERS
@@ -91,7 +91,7 @@ final class MemoryFiles implements FileLayer {
     return operations >= crashAt;
   }
 
-  void neglect(Neglect newNeglect) {
+  void neglect(IgnoredSyncs newNeglect) {
     neglect = newNeglect;
   }
 
@@ -207,7 +207,7 @@ final class MemoryFiles implements FileLayer {
   public void forceFolder(Path folder) throws IOException {
     operate();
     force();
-    if (neglect != Neglect.FORCED_FOLDERS) {
+    if (neglect != IgnoredSyncs.FORCED_FOLDERS) {
       unsyncedBytes.forEach(renaming -> renaming.applyTo(forcedNames));
       unsyncedBytes.clear();
     }
@@ -216,7 +216,7 @@ final class MemoryFiles implements FileLayer {
   private void force() throws IOException {
     if (forces++ == failForceAt) {
       // As an operating system does that drops what it could not write: it succeeds from now on.
-      neglect = Neglect.FORCED_FILES;
+      neglect = IgnoredSyncs.FORCED_FILES;
       throw new IOException("Input/output error");
     }
   }
@@ -296,7 +296,7 @@ final class MemoryFiles implements FileLayer {
       use();
       operate();
       MemoryFiles.this.force();
-      if (neglect != Neglect.FORCED_FILES) {
+      if (neglect != IgnoredSyncs.FORCED_FILES) {
         file.force();
       }
     }

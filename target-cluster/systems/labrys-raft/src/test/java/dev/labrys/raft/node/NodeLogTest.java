@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/// Lines for machines to read.
+/// Tests the machine-readable log.
 final class NodeLogTest {
   @Test
-  void aLineHasTheTimeAndTheNode() {
+  void includesTimeAndNode() {
     List<String> lines =
         logged(log -> {
           log.setRole(3, "leader");
@@ -29,7 +29,7 @@ final class NodeLogTest {
   }
 
   @Test
-  void textsAreEscaped() {
+  void escapesStrings() {
     assertThat(NodeLog.json("why", "\"\\\n\u0000\uD800é"))
         .isEqualTo("\"why\":\"\\\"\\\\\\u000a\\u0000\\ud800é\"");
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node as a real process: what it ends with, and what it says then.
+/// Tests the exit codes and messages of a node as a real process.
 final class NodeMainTest {
   @TempDir private Path folder;
   private final List<Process> processes = new ArrayList<>();
@@ -26,7 +26,7 @@ final class NodeMainTest {
   }
 
   @Test
-  void itServesUntilTerminatedAndRejectsAnotherNodesFolder() throws Exception {
+  void servesUntilTerminatedAndRejectsFolderOfOtherNode() throws Exception {
     Process node = start("n1");
     assertThat(node.inputReader().readLine())
         .matches(
@@ -41,7 +41,7 @@ final class NodeMainTest {
   }
 
   @Test
-  void aStartupErrorIsReportedInOneLine() throws Exception {
+  void reportsStartupErrorOnOneLine() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "127.0.0.1:" + taken.getLocalPort();
       assertThat(end(start("n1", "--listen-peer", address), 69))

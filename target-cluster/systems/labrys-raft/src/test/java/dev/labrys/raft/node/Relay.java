@@ -15,8 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// A way between two nodes that can be held up in each direction: bytes wait, as in a real network,
-/// and nobody is told.
+/// A TCP relay that can silently hold data in each direction, like a real network.
 final class Relay implements AutoCloseable {
   private final ServerSocket entrance;
   private final InetSocketAddress target;
@@ -26,10 +25,10 @@ final class Relay implements AutoCloseable {
   private final ByteArrayOutputStream recorded = new ByteArrayOutputStream();
   private int connections;
 
-  /// Of the connections opened so far, those up to this one lead nowhere any more.
+  /// The connections up to this number are blackholed.
   private int swallowed;
 
-  /// As seen from whoever opened the connection.
+  /// The direction as seen from the connecting side.
   enum Direction {
     THERE,
     BACK
@@ -45,12 +44,12 @@ final class Relay implements AutoCloseable {
     return new HostPort("127.0.0.1", entrance.getLocalPort());
   }
 
-  /// Connections that were opened so far.
+  /// Returns the number of connections opened so far.
   synchronized int connections() {
     return connections;
   }
 
-  /// All that was said so far by those who connected.
+  /// Returns all bytes that connecting sides have sent.
   byte[] recorded() {
     return recorded.toByteArray();
   }
@@ -59,7 +58,7 @@ final class Relay implements AutoCloseable {
     held.add(direction);
   }
 
-  /// From now on, swallows what is sent on the connections that there are. Others will work.
+  /// Discards all further data on the existing connections. New connections are unaffected.
   synchronized void swallow() {
     swallowed = connections;
   }
@@ -101,13 +100,13 @@ final class Relay implements AutoCloseable {
         }
       }
     } catch (IOException | InterruptedException closed) {
-      // One side has gone; so goes the other.
+      // One side has closed, so close the other.
     }
   }
 
-  /// Waits while the way is held up.
+  /// Waits while the direction is held.
   ///
-  /// @return whether it still leads anywhere
+  /// @return whether the connection still forwards data
   private synchronized boolean isOpen(int number, Direction direction) throws InterruptedException {
     while (held.contains(direction)) {
       wait();

@@ -10,15 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// A process that writes to a folder, and says so, until it is killed.
+/// A process that writes to a folder and reports its progress until it is killed.
 final class StorageChild {
   private static final int MAX_WRITES = 4;
 
   private StorageChild() {}
 
-  /// Prints `0` when the folder is open, and the number of batches that it has stored after each.
+  /// Prints `0` once the folder is open, and the number of persisted batches after each one.
   ///
-  /// @param arguments the folder, and the seed that all writes are made from
+  /// @param arguments the folder, and the seed for all writes
   public static void main(String[] arguments) throws IOException, StorageException {
     try (Storage storage = open(Path.of(arguments[0]))) {
       Batches batches = new Batches(storage.stored(), Long.parseLong(arguments[1]));
@@ -54,7 +54,7 @@ final class StorageChild {
         .start();
   }
 
-  /// What such a process writes: the same for the same seed.
+  /// The writes of such a process, which are determined by the seed.
   static final class Batches {
     private final RandomGenerator random;
     private final StorageScript script;
@@ -66,7 +66,7 @@ final class StorageChild {
       written = found;
     }
 
-    /// What was written so far.
+    /// Returns the state after the writes so far.
     PersistentState written() {
       return written;
     }

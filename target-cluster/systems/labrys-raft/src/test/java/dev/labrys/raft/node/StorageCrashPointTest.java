@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// A scenario that is broken off at each thing it does to files, by each kind of end.
+/// Interrupts a scenario at every file operation, with every kind of failure.
 final class StorageCrashPointTest {
   private static final int POWER_LOSSES = Nightly.orElse(8, 2);
 
-  /// Between the sizes of disks that are tried.
+  /// The step between the disk sizes that are tested.
   private static final int STEP_BYTES = Nightly.orElse(1, 11);
 
   private static final int WRITES = 30;
 
   @Test
-  void theEndMayComeAtAnyPoint() throws Exception {
+  void recoversFromCrashAtAnyPoint() throws Exception {
     long operations = whole(Fsync.ALWAYS).operations();
 
     assertThat(operations).isGreaterThan(150);
@@ -61,13 +61,13 @@ final class StorageCrashPointTest {
   }
 
   @Test
-  void nothingIsForcedIfThePolicyIsNever() throws Exception {
+  void neverSyncsIfDisabled() throws Exception {
     assertThat(whole(Fsync.NEVER).forces()).isZero();
     assertThat(whole(Fsync.ALWAYS).forces()).isPositive();
   }
 
   @Test
-  void aFullDiskLosesNothingThatWasStored() throws Exception {
+  void fullDiskLosesNoPersistedData() throws Exception {
     long max = whole(Fsync.ALWAYS).used();
 
     for (long bytes = 0; bytes < max; bytes += STEP_BYTES) {
@@ -81,7 +81,7 @@ final class StorageCrashPointTest {
   }
 
   @Test
-  void nothingIsStoredAfterForcingFailed() throws Exception {
+  void rejectsWritesAfterFailedSync() throws Exception {
     long forces = whole(Fsync.ALWAYS).forces();
 
     for (long force = 0; force < forces; force++) {
@@ -90,7 +90,7 @@ final class StorageCrashPointTest {
       files.failForceAfter(force);
       assertFails(trial, "Input/output error");
       files.losePower();
-      files.neglect(MemoryFiles.Neglect.NOTHING);
+      files.neglect(MemoryFiles.IgnoredSyncs.NOTHING);
       assertGoesOn(files, trial);
     }
   }
@@ -101,9 +101,9 @@ final class StorageCrashPointTest {
     return files;
   }
 
-  /// Two lives of a server, to the end of the second.
+  /// Runs two incarnations of a server.
   ///
-  /// @param opened gets those that were opened, and are not closed
+  /// @param opened collects the storages that were opened and not closed
   private static void play(StorageTrial trial, List<Storage> opened)
       throws IOException, StorageException {
     RandomGenerator random = new Seed(9).stream("script");
@@ -122,7 +122,7 @@ final class StorageCrashPointTest {
     }
   }
 
-  /// The scenario fails, and from then on everything does, for the reason that is given.
+  /// Asserts that the scenario and all later operations fail for the given reason.
   private static void assertFails(StorageTrial trial, String reason) {
     List<Storage> opened = new ArrayList<>();
     assertThatThrownBy(() -> play(trial, opened))
@@ -135,7 +135,7 @@ final class StorageCrashPointTest {
     }
   }
 
-  /// What was stored is there, and can be built upon.
+  /// Asserts that the persisted state is recovered, and that further writes succeed.
   private static void assertGoesOn(MemoryFiles files, StorageTrial trial) throws Exception {
     Storage storage = trial.open();
     trial.write(storage, next(trial));

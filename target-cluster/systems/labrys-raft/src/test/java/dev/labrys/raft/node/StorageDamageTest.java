@@ -24,18 +24,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// Bytes that are not as they were written: what a loss of power leaves is mended, all else
-/// refused.
+/// Tests corrupted files: damage from a power loss is repaired, and any other damage is rejected.
 final class StorageDamageTest {
   private final Map<Path, byte[]> killed = SampleFolder.make(SampleFolder.Ending.KILLED);
   private final Map<Path, byte[]> stopped = SampleFolder.make(SampleFolder.Ending.STOPPED);
   private final PersistentState whole = found(killed);
 
-  /// As if the last pair of entries had not been written.
+  /// The state without the last pair of entries.
   private final PersistentState shorter =
       new PersistentState(whole.state(), whole.snapshot(), whole.entries().subList(0, 7));
 
-  /// Where the last pair begins, and where it ends.
+  /// The start and end offsets of the last pair.
   private final int start;
 
   private final int end;
@@ -47,7 +46,7 @@ final class StorageDamageTest {
   }
 
   @Test
-  void theSampleIsWhatTheTestsTakeItFor() throws Exception {
+  void sampleHasExpectedLayout() throws Exception {
     assertThat(killed.keySet())
         .containsExactly(file("identity"), LOG, file("snapshot"), file("state"));
     assertThat(SampleFolder.offsets(killed)).hasSizeGreaterThan(5);
@@ -59,14 +58,14 @@ final class StorageDamageTest {
   }
 
   @Test
-  void anIntactLogNeedsNoRepair() throws Exception {
+  void intactLogNeedsNoRepair() throws Exception {
     assertThat(repairs(killed)).isEmpty();
     assertThat(repairs(stopped)).isEmpty();
   }
 
-  /// The last write can't be told from one that was made when the power was lost.
+  /// Corruption in the last write is indistinguishable from a torn write.
   @Test
-  void noBitMayBeWrongExceptInTheLastWrite() throws Exception {
+  void detectsBitFlipExceptInLastWrite() throws Exception {
     for (Path path : killed.keySet()) {
       for (int bit = 0; bit < 8 * bytes(killed, path).length; bit++) {
         boolean isLastWrite = path.equals(LOG) && bit >= 8 * start && bit < 8 * end;
@@ -80,7 +79,7 @@ final class StorageDamageTest {
   }
 
   @Test
-  void noBitMayBeWrongAfterAStopInGoodOrder() throws Exception {
+  void detectsAnyBitFlipAfterCleanShutdown() throws Exception {
     for (Path path : stopped.keySet()) {
       for (int bit = 0; bit < 8 * bytes(stopped, path).length; bit++) {
         String expected = path.equals(LOG) && bit >= 8 * end ? whole + "" : "refused";
@@ -106,7 +105,7 @@ final class StorageDamageTest {
   }
 
   @Test
-  void aFileMayEndAnywhereInTheLastWrite() throws Exception {
+  void recoversFromTruncationInLastWrite() throws Exception {
     for (int length = start; length < end; length++) {
       Map<Path, byte[]> torn = with(killed, LOG, Arrays.copyOf(bytes(killed, LOG), length));
       assertThat(found(torn)).as("%d bytes", length).isEqualTo(shorter);
@@ -115,7 +114,7 @@ final class StorageDamageTest {
   }
 
   @Test
-  void zerosMayFollowFromAnywhereInTheLastWrite() throws Exception {
+  void recoversFromZeroedTailInLastWrite() throws Exception {
     for (int length = start; length < end; length++) {
       byte[] page = Arrays.copyOf(Arrays.copyOf(bytes(killed, LOG), length), 4_096);
       Map<Path, byte[]> torn = with(killed, LOG, page);
@@ -126,7 +125,7 @@ final class StorageDamageTest {
 
   /// Pages of one write reach the disk in any order.
   @Test
-  void anyPartOfTheLastWriteMayBeLost() throws Exception {
+  void recoversFromLossOfAnyPartOfLastWrite() throws Exception {
     for (int from = start; from < end; from++) {
       for (int to = from + 12; to <= end; to += 9) {
         int first = from;
@@ -139,7 +138,7 @@ final class StorageDamageTest {
   }
 
   @Test
-  void damageIsRefusedForWhatWasWrittenAfterIt() {
+  void rejectsCorruptionFollowedByLaterRecord() {
     Map<Path, byte[]> damaged = with(killed, LOG, bytes -> bytes[start - 1]++);
 
     assertThatThrownBy(() -> found(damaged))
@@ -147,7 +146,7 @@ final class StorageDamageTest {
         .hasMessageContaining("a later record at offset %d shows that it was synced", start);
   }
 
-  /// Records have the same length here: where the new one ends, an old one could go on.
+  /// The records have equal lengths, so an old record starts exactly where the new one ends.
   @Test
   void truncatedEntriesDoNotReappear() throws Exception {
     Map<Path, byte[]> torn =

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Real processes that write real files and are killed at any moment: what they said to be stored
-/// is there.
+/// Kills real processes at random moments, and checks that their acknowledged writes are on disk.
 final class StorageKillTest {
   private static final int ROUNDS = Nightly.orElse(50, 4);
   private static final int MAX_BATCHES = 30;
@@ -42,17 +41,17 @@ final class StorageKillTest {
     reporter.publishEntry("%d kills, %d batches stored".formatted(ROUNDS, stored));
   }
 
-  /// How many batches the process told of.
+  /// Returns the number of batches that the process acknowledged.
   private static long storedUntilKilled(Path folder, long seed, int atLeast)
       throws IOException, InterruptedException {
     Process process = StorageChild.start(folder, seed);
     try (BufferedReader output = process.inputReader()) {
       long told = -1;
       for (String line = output.readLine(); line != null; line = output.readLine()) {
-        // The last line may be cut off, and then says less than was stored.
+        // The last line may be truncated, which only understates the count.
         told = Math.max(told, Long.parseLong(line));
         if (told == atLeast) {
-          // Not the process itself: that would close what it printed.
+          // Use the handle, because destroying the process would close its output.
           process.toHandle().destroyForcibly();
         }
       }
@@ -63,7 +62,7 @@ final class StorageKillTest {
     }
   }
 
-  /// What is there after so many batches, or after any write of the next one.
+  /// Returns the states after the given number of batches, and after each write of the next one.
   private static List<PersistentState> possible(PersistentState found, long seed, long batches) {
     StorageChild.Batches script = new StorageChild.Batches(found, seed);
     for (long i = 0; i < batches; i++) {

@@ -11,28 +11,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Whatever is written, and whenever a process or a machine dies: what is found is what was there
-/// after one of the writes, and no earlier one than the last that was made to last.
+/// Checks that after any writes and any crash or power loss, the recovered state is the result of a
+/// prefix of the writes that includes all synced ones.
 ///
-/// One run alone with `-Dstorage.seed=<seed>`.
+/// `-Dstorage.seed=<seed>` repeats a single run.
 final class StorageModelTest {
   private static final int RUNS = Nightly.orElse(10_000, 400);
   private static final int LIVES = 12;
   private static final int MAX_WRITES = 25;
 
   @Test
-  void theRecoveredStateMatchesTheWrites() throws Exception {
+  void recoveredStateMatchesWrites() throws Exception {
     Long seed = Long.getLong("storage.seed");
     for (long run = 1; run <= RUNS; run++) {
-      run(seed == null ? run : seed, Fsync.ALWAYS, MemoryFiles.Neglect.NOTHING);
+      run(seed == null ? run : seed, Fsync.ALWAYS, MemoryFiles.IgnoredSyncs.NOTHING);
     }
   }
 
   @ParameterizedTest
   @EnumSource(
-      value = MemoryFiles.Neglect.class,
+      value = MemoryFiles.IgnoredSyncs.class,
       names = {"FORCED_FILES", "FORCED_FOLDERS"})
-  void aDiskThatForcesNothingIsNoticed(MemoryFiles.Neglect neglect) {
+  void detectsDiskThatIgnoresSyncs(MemoryFiles.IgnoredSyncs neglect) {
     assertThatThrownBy(
             () -> {
               for (long run = 1; run <= RUNS; run++) {
@@ -43,17 +43,17 @@ final class StorageModelTest {
   }
 
   @Test
-  void aStorageThatForcesNothingIsNoticed() {
+  void detectsStorageThatNeverSyncs() {
     assertThatThrownBy(
             () -> {
               for (long run = 1; run <= RUNS; run++) {
-                run(run, Fsync.NEVER, MemoryFiles.Neglect.NOTHING);
+                run(run, Fsync.NEVER, MemoryFiles.IgnoredSyncs.NOTHING);
               }
             })
         .isInstanceOf(AssertionError.class);
   }
 
-  private static void run(long seed, Fsync fsync, MemoryFiles.Neglect neglect) {
+  private static void run(long seed, Fsync fsync, MemoryFiles.IgnoredSyncs neglect) {
     MemoryFiles files = new MemoryFiles(new Seed(seed).stream("disk"));
     files.neglect(neglect);
     StorageTrial trial = new StorageTrial(files, fsync);
@@ -74,7 +74,7 @@ final class StorageModelTest {
     }
   }
 
-  /// From a start to the next crash, which may well come before the start is complete.
+  /// Runs from a start to the next crash, which may happen during recovery.
   private static void live(
       MemoryFiles files, StorageTrial trial, StorageScript script, RandomGenerator random)
       throws IOException, StorageException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The storage on the file system of this machine.
+/// Tests the storage on the real file system.
 final class StorageOnDiskTest {
   private static final Configuration CLUSTER = Configuration.ofVoters(3);
 
@@ -49,7 +49,7 @@ final class StorageOnDiskTest {
   }
 
   @Test
-  void aTornTailIsCut() throws Exception {
+  void truncatesTornTail() throws Exception {
     Path segment = parent.resolve("log");
     try (Storage storage = open(parent)) {
       storage.write(new Persist(STATE, List.of(entry(1, 0))));
@@ -69,7 +69,7 @@ final class StorageOnDiskTest {
   }
 
   @Test
-  void damageNamesFileAndPlace() throws Exception {
+  void reportsFileAndOffsetOfCorruption() throws Exception {
     Path state = parent.resolve("state");
     open(parent).close();
     byte[] bytes = Files.readAllBytes(state);
@@ -86,7 +86,7 @@ final class StorageOnDiskTest {
   }
 
   @Test
-  void aFolderIsForOneAtATime() throws Exception {
+  void locksFolderWithinProcess() throws Exception {
     Storage storage = open(parent);
     for (int attempt = 0; attempt < 2; attempt++) {
       assertThatThrownBy(() -> open(parent))
@@ -103,7 +103,7 @@ final class StorageOnDiskTest {
   }
 
   @Test
-  void aFolderIsForOneProcessAtATime() throws Exception {
+  void locksFolderAcrossProcesses() throws Exception {
     Process other = StorageChild.start(parent, 1);
     try (BufferedReader output = other.inputReader()) {
       assertThat(output.readLine()).isEqualTo("0");
@@ -121,7 +121,7 @@ final class StorageOnDiskTest {
   }
 
   @Test
-  void aFileIsNoFolder() throws Exception {
+  void rejectsFileAsFolder() throws Exception {
     Path file = Files.writeString(parent.resolve("file"), "text");
 
     assertThatThrownBy(() -> open(file))
@@ -131,7 +131,7 @@ final class StorageOnDiskTest {
   }
 
   @Test
-  void anInterruptedThreadStoresNothingMore() throws Exception {
+  void rejectsWritesAfterInterrupt() throws Exception {
     try (Storage storage = open(parent)) {
       storage.write(new Persist(STATE, List.of(entry(1, 0))));
       Thread.currentThread().interrupt();

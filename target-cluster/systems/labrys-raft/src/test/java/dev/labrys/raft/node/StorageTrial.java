@@ -14,19 +14,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A storage on a disk with faults, and beside it what it may hold.
+/// A storage on a faulty disk, together with the states that it may recover.
 final class StorageTrial {
   static final Path FOLDER = Path.of("folder");
   static final Identity IDENTITY = new Identity("trial", new ServerId(3));
   static final Configuration INITIAL = Configuration.ofVoters(3);
 
-  /// Small, so that much happens in a few kilobytes.
+  /// Small, so that a few kilobytes cover many cases.
   static final int ZEROED = 1_000;
 
   private final MemoryFiles files;
   private final Fsync fsync;
 
-  /// What may be found: the first is what was made to last, the last is what was written since.
+  /// The states that may be recovered, from the last synced one to the last written one.
   private List<PersistentState> possible = List.of(PersistentState.initial(INITIAL));
 
   StorageTrial(MemoryFiles files, Fsync fsync) {
@@ -34,12 +34,12 @@ final class StorageTrial {
     this.fsync = fsync;
   }
 
-  /// All that was written, be it stored or not.
+  /// Returns the state after all writes, synced or not.
   PersistentState written() {
     return possible.getLast();
   }
 
-  /// Opens the storage, which must hold what it may hold.
+  /// Opens the storage, and asserts that it recovers a permitted state.
   Storage open() throws IOException, StorageException {
     return open(files);
   }

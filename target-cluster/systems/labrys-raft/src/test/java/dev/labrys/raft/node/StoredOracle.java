@@ -10,11 +10,11 @@ import dev.labrys.raft.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a disk without faults would hold.
+/// Computes the contents of a fault-free disk.
 final class StoredOracle {
   private StoredOracle() {}
 
-  /// What may be there after `write` was made, in order: the last is all of it.
+  /// Returns the intermediate states of `write` in order, ending with the complete write.
   static List<PersistentState> after(PersistentState stored, Effect write) {
     return switch (write) {
       case Persist persist ->

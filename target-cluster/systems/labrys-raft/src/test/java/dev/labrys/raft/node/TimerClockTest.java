@@ -13,14 +13,14 @@ final class TimerClockTest {
   private final TimerClock clock = new TimerClock(START);
 
   @Test
-  void itIsTheMachinesAtFirst() {
+  void startsAtSystemTime() {
     assertThat(clock.at(START + 5)).isEqualTo(START + 5);
     assertThat(clock.toSystemNanos(START + 9)).isEqualTo(START + 9);
     assertThat(clock.toSystemNanos(Long.MAX_VALUE)).isEqualTo(Long.MAX_VALUE);
   }
 
   @Test
-  void itGoesFasterAndSlowerAndNeverBack() {
+  void driftsBothWaysMonotonically() {
     clock.drift(START, 500_000);
     assertThat(clock.at(START + 2 * SECOND)).isEqualTo(START + 3 * SECOND);
 
@@ -34,7 +34,7 @@ final class TimerClockTest {
   }
 
   @Test
-  void whenItShowsSomethingIsKnownToTheNanosecond() {
+  void convertsBackToSystemTime() {
     RandomGenerator random = new Seed(3).stream("clock");
     long now = START;
     for (int change = 0; change < 1_000; change++) {

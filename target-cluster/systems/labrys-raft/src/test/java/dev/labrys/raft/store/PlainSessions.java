@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Sessions in the plainest way: everything that ever happened is remembered.
+/// A naive reference implementation of sessions that remembers everything.
 final class PlainSessions {
   private final SessionLimits limits;
 
-  /// The open ones, the least recently used first.
+  /// The open sessions, least recently used first.
   private final List<Long> open = new ArrayList<>();
 
   private final Map<Long, Long> lowest = new HashMap<>();
@@ -67,7 +67,7 @@ final class PlainSessions {
     return executed.values().stream().mapToInt(Set::size).sum();
   }
 
-  /// How many were answered from memory.
+  /// Returns how many requests were answered from the cache.
   int repetitions() {
     return repetitions;
   }
