@@ -206,10 +206,6 @@ func (n *node) OnRequest(id uint64, command string) {
 		n.Do(func() { n.serveWithoutLog(id, command) })
 		return
 	}
-	if strings.HasPrefix(command, stallPrefix) {
-		n.stall(id, command)
-		return
-	}
 	n.Do(func() { n.waiting[id] = true })
 	if _, _, isLeader := n.raft.Start(fmt.Sprintf("%s%d %s;", commandPrefix, id, command)); !isLeader {
 		n.Do(func() { n.Redirect(id, n.leader) })

@@ -59,7 +59,6 @@ func (l *lab) editFile(dir string, file *source) {
 		}
 	default:
 		l.instrument(file)
-		l.watchSleeps(file)
 	}
 }
 

@@ -161,6 +161,7 @@ final class ClusterMonitor implements AutoCloseable {
     try {
       recordExits(node);
       Optional<NodeStatus> status = cluster.status(node);
+      context.onPolled(new PolledStatus(timeline.nowNanos(), node, status));
       if (status.isPresent() && !status.get().equals(statuses.get(node))) {
         lastChangeNanos = timeline.nowNanos();
         onChange(node, status.get());

@@ -91,6 +91,12 @@ public final class Run {
     return this;
   }
 
+  /// Passes the result of each status poll to `listener`, on any thread.
+  public Run watchingStatuses(Consumer<PolledStatus> listener) {
+    context.setStatusListener(listener);
+    return this;
+  }
+
   public RunFolder folder() {
     return folder;
   }

@@ -6,6 +6,7 @@ import dev.labrys.workload.Workload;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /// The shared state of a run: its experiment, its progress, and whether it should stop early.
 public final class RunContext {
@@ -19,6 +20,7 @@ public final class RunContext {
   private volatile boolean isCancelled;
   private volatile boolean isViolated;
   private volatile boolean endsAtViolation;
+  private volatile Consumer<PolledStatus> statusListener = _ -> {};
 
   RunContext(Experiment experiment) {
     this(experiment, Optional.empty());
@@ -50,6 +52,14 @@ public final class RunContext {
   /// Returns the host stalls so far. Thread-safe.
   Queue<Notes.Note.Stalled> stalls() {
     return stalls;
+  }
+
+  void setStatusListener(Consumer<PolledStatus> listener) {
+    statusListener = listener;
+  }
+
+  void onPolled(PolledStatus polled) {
+    statusListener.accept(polled);
   }
 
   boolean isConfirmingOutage() {

@@ -1,85 +1,109 @@
 package dev.labrys.repro;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.events.ClusterSnapshot;
+import dev.labrys.experiment.PolledStatus;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.report.RunReport;
+import dev.labrys.report.Seconds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.SortedSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// The faults, client actions and node state changes of one round of the sleep stall scenario.
+/// The faults of a run, and the statuses that its nodes reported.
 ///
-/// @param rows the rows in chronological order
-public record StallTimeline(List<NodeId> nodes, List<Row> rows) {
-  private static final double NANOS_PER_SECOND = 1e9;
+/// @param polls the results of all polls, in chronological order
+public record StallTimeline(
+    List<NodeId> nodes, List<RunReport.Fault> faults, List<PolledStatus> polls) {
+  /// The interval at which nodes are polled.
+  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  static final String LEGEND =
-      "* leader; t2: in term 2; log 4@1: last entry 4, of term 1; c3: committed up to 3; a3:"
-          + " applied up to 3";
+  private record Row(long nanos, String text) {}
 
-  /// A row of the timeline.
-  ///
-  /// @param seconds the time since the start of the faults
-  /// @param event the fault or client action; empty for a state change
-  /// @param seen the state of the nodes; empty for an event
-  record Row(double seconds, String event, ClusterSnapshot seen) {}
-
-  public static StallTimeline of(StallOutcome outcome) {
-    List<Row> rows = new ArrayList<>();
-    for (StallOutcome.Moment moment : outcome.moments()) {
-      rows.add(row(outcome, moment.text(), new ClusterSnapshot(moment.nanos(), new TreeMap<>())));
-    }
-    SortedSet<NodeId> nodes = new TreeSet<>();
-    ClusterSnapshot last = new ClusterSnapshot(0, new TreeMap<>());
-    for (ClusterSnapshot snapshot : outcome.snapshots()) {
-      nodes.addAll(snapshot.nodes().keySet());
-      if (!snapshot.nodes().equals(last.nodes())) {
-        rows.add(row(outcome, "", snapshot));
-        last = snapshot;
-      }
-    }
-    rows.sort(Comparator.comparingDouble(Row::seconds));
-    return new StallTimeline(List.copyOf(nodes), rows);
+  /// Returns the time at which the first fault began.
+  long startNanos() {
+    return faults.stream().mapToLong(RunReport.Fault::startNanos).min().orElseThrow();
   }
 
-  private static Row row(StallOutcome outcome, String event, ClusterSnapshot seen) {
-    return new Row((seen.nanos() - outcome.startNanos()) / NANOS_PER_SECOND, event, seen);
+  /// Returns the time at which the stalled node began to return.
+  long stallEndNanos() {
+    return faults.stream().mapToLong(RunReport.Fault::healingNanos).min().orElseThrow();
   }
 
-  /// Returns the lines for a terminal.
+  /// Returns the time at which the clients began to return, which is when the last fault ended.
+  long idleEndNanos() {
+    return faults.stream().mapToLong(RunReport.Fault::healingNanos).max().orElseThrow();
+  }
+
+  /// Returns the time at which all other faults had been healed.
+  long idleStartNanos() {
+    return faults.stream()
+        .filter(fault -> fault.healingNanos() < idleEndNanos())
+        .mapToLong(RunReport.Fault::healedNanos)
+        .max()
+        .orElse(idleEndNanos());
+  }
+
+  /// Returns the statuses of the nodes that responded to their last poll before `nanos`.
+  SortedMap<NodeId, NodeStatus> at(long nanos) {
+    SortedMap<NodeId, NodeStatus> statuses = new TreeMap<>();
+    polls.stream()
+        .takeWhile(poll -> poll.nanos() <= nanos)
+        .forEach(poll -> statuses.compute(poll.node(), (_, _) -> poll.status().orElse(null)));
+    return statuses;
+  }
+
+  /// Returns the node that claimed to lead the highest term at `nanos`.
+  Optional<Map.Entry<NodeId, NodeStatus>> leaderAt(long nanos) {
+    return at(nanos).entrySet().stream()
+        .filter(node -> node.getValue().isLeader())
+        .max(Comparator.comparingLong(node -> node.getValue().term()));
+  }
+
+  /// Returns the highest index that a node knows to be committed, or -1 if it reports none.
+  static long committed(NodeStatus status) {
+    return Math.max(status.log().committed(), status.log().applied());
+  }
+
+  /// Returns a line for each fault and each change of a status, until the clients return.
   public List<String> lines() {
+    List<Row> rows = new ArrayList<>();
+    String previous = "";
+    for (long nanos = startNanos(); nanos < idleEndNanos(); nanos += STEP_NANOS) {
+      String text = describe(at(nanos));
+      if (!text.equals(previous)) {
+        rows.add(new Row(nanos, "  " + text));
+      }
+      previous = text;
+    }
+    for (RunReport.Fault fault : faults) {
+      rows.add(new Row(fault.activeNanos(), fault.text()));
+      rows.add(new Row(fault.healingNanos(), "healing " + fault.text()));
+    }
     return rows.stream()
-        .map(row ->
-            String.format(
-                Locale.ROOT,
-                "%+6.2f s  %s",
-                row.seconds(),
-                row.event().isEmpty() ? "  " + statuses(row.seen()) : row.event()))
+        .sorted(Comparator.comparingLong(Row::nanos))
+        .map(row -> "%7s  %s".formatted(Seconds.format(row.nanos() - startNanos(), 1), row.text()))
         .toList();
   }
 
-  private String statuses(ClusterSnapshot seen) {
+  private String describe(SortedMap<NodeId, NodeStatus> statuses) {
     return nodes.stream()
-        .map(node ->
-            "%-26s".formatted(node + seen.of(node).map(StallTimeline::status).orElse("  –")))
+        .map(node -> node + (statuses.containsKey(node) ? describe(statuses.get(node)) : "  –"))
+        .map("%-30s"::formatted)
         .collect(Collectors.joining())
         .stripTrailing();
   }
 
-  private static String status(NodeStatus status) {
-    NodeStatus.Log log = status.log();
-    return "%s t%d log %d@%d c%d a%d"
-        .formatted(
-            status.isLeader() ? "*" : " ",
-            status.term(),
-            log.last(),
-            log.lastTerm(),
-            log.committed(),
-            log.applied());
+  private static String describe(NodeStatus status) {
+    return (status.isLeader() ? "*" : " ")
+        + " t"
+        + status.term()
+        + (status.log().last() < 0 ? "" : " last " + status.log().last())
+        + (committed(status) < 0 ? "" : " commit " + committed(status));
   }
 }

@@ -1,5 +1,4 @@
-/// Reproduces the sleep stall: [dev.labrys.repro.StallScript] for labrys-raft, and
-/// [dev.labrys.repro.SystemStall] for any system.
+/// Runs the plan of [dev.labrys.nemesis.SleepStall], and explains what the cluster did.
 @NullMarked
 package dev.labrys.repro;
 

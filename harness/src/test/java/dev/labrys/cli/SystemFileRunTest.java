@@ -190,8 +190,7 @@ final class SystemFileRunTest {
     Typed typed = Typed.onAFreeMachine(folder, "repro", "sleep-stall", "--system", FILE);
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out())
-        .contains("n1  nothing was committed for ", "writes fail (", "\nINVALID\n");
+    assertThat(typed.out()).contains("A node stalls for ", "\nINVALID  no recovery");
   }
 
   @Test

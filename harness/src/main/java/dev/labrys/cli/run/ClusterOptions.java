@@ -21,7 +21,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/// The cluster options of `labrys run` and `labrys hunt`.
+/// The cluster options of `labrys run`, `hunt` and `repro`.
 final class ClusterOptions {
   private static final int DEFAULT_NODES = 5;
 
@@ -65,7 +65,8 @@ final class ClusterOptions {
   @Option(
       names = {"-n", "--nodes"},
       paramLabel = "N",
-      description = "Number of nodes. Default: 5; 'labrys hunt' varies it from run to run.")
+      description =
+          "Number of nodes. Default: 5, or 3 for 'labrys repro'; 'labrys hunt' varies it.")
   private @Nullable Integer nodes;
 
   @Option(
@@ -134,6 +135,11 @@ final class ClusterOptions {
 
   String system() {
     return system == null ? SystemUnderTest.DEFAULT : system;
+  }
+
+  /// Returns whether an option names the system.
+  boolean hasSystem() {
+    return system != null || running != null;
   }
 
   /// Returns the number of nodes if it was given.

@@ -53,9 +53,7 @@ final class LabCommandTest {
     Typed typed = Typed.in(tree, "repro", "sleep-stall", ".");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out())
-        .contains("the 100ms sleep at raft.go:", "control  the leader stayed")
-        .contains("stalled  the nodes waited for 10 s", "VALID  the stall stops this Raft");
+    assertThat(typed.out()).contains("\nstalled: ", "\nAFFECTED");
   }
 
   @Test

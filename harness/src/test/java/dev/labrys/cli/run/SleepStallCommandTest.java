@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,54 +33,65 @@ final class SleepStallCommandTest {
   @TempDir private Path folder;
 
   @Test
-  void theBugAppearsEachTime() throws IOException {
-    Typed typed = Typed.in(folder, "repro", "sleep-stall", "--runs", "6", "--json");
-
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out())
-        .startsWith("{\"labrys-sleep-stall\":1,\"rounds\":6,\"reproduced\":6,")
-        .containsPattern("\"cure\":\"none\",[^}]*\"never-committed\":true")
-        .containsPattern("\"cure\":\"no-op\",[^}]*\"never-committed\":false")
-        .containsPattern("\"cure\":\"long-timeout\",[^}]*\"never-committed\":false")
-        .containsPattern("\"cure\":\"next-command\",[^}]*\"never-committed\":false");
-    Path kept = kept().getFirst();
-    assertThat(kept.resolve("results.json")).hasContent(typed.out());
-    assertThat(kept.resolve("reproduce.txt"))
-        .hasContent("labrys repro sleep-stall --deploy processes --runs 6\n");
-    assertThat(Files.readString(kept.resolve("report.html")))
-        .contains("never committed in 3 of 3 rounds", "<b>leads term ")
-        .endsWith("</html>\n");
-    Path nodes = kept.resolve("nodes/cluster-1/nodes");
-    assertThat(nodes).isDirectoryNotContaining(Files::isDirectory);
-    assertThat(nodes.resolve("n1.log")).isNotEmptyFile();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"no-op=true, committed", "no-op=false, next-command"})
-  void aCommandWaitsForTheNextOneIfLeadersBeginWithoutAnEntry(String option, String fate)
-      throws IOException {
-    Typed typed =
-        Typed.in(
-            folder,
-            ("repro sleep-stall --system labrys-raft --set reads=local --runs 1 --json --set "
-                    + option)
-                .split(" ", -1));
+  void reproducesTheStallAndComparesTheFixes() {
+    Typed typed = Typed.in(folder, "repro", "sleep-stall", "--deploy", "simulation");
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out())
-        .startsWith("{\"labrys-system-stall\":1,\"verdict\":\"valid\",")
-        .contains("\"fate\":\"%s\"".formatted(fate));
-    assertThat(kept().getFirst().resolve("results.json")).hasContent(typed.out());
-  }
-
-  private List<Path> kept() throws IOException {
-    try (Stream<Path> all = Files.list(folder.resolve("runs"))) {
-      return all.toList();
-    }
+    assertThat(typed.out().replaceAll(" +", " "))
+        .containsSubsequence(
+            "its timers don't fire",
+            " stall-timers:target=n",
+            "\nstalled: 7.5 s after the stall, all nodes are healthy",
+            "its process is frozen",
+            " pause:target=n",
+            "\nstalled: ",
+            "none 1.4 s not committed",
+            "follow-up command 1.4 s committed after",
+            "no-op entry 1.4 s committed after",
+            "PreVote + CheckQuorum 1.4 s not committed",
+            "election timeout 2..4 s 1.4 s committed, same leader",
+            "election timeout 2..4 s 5.0 s not committed");
   }
 
   @Test
-  void anInterruptLeavesNothing() throws Exception {
+  void reproducesTheStallOnProcesses() {
+    assertStalls("processes");
+  }
+
+  @Test
+  @Tag("full")
+  @EnabledIfSystemProperty(named = "nightly", matches = "containers")
+  @ResourceLock("container engine")
+  void reproducesTheStallInContainers() {
+    assertStalls("containers");
+  }
+
+  private void assertStalls(String deployment) {
+    String line = "repro sleep-stall --set no-op=false --set reads=log --deploy " + deployment;
+    Typed typed = Typed.in(folder, line.split(" ", -1));
+
+    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
+    assertThat(typed.out()).contains("\nstalled: ", "\nAFFECTED");
+  }
+
+  @Test
+  void reportsThatASystemWithNoOpEntriesIsNotAffected() {
+    Typed typed = Typed.in(folder, "repro", "sleep-stall", "labrys-raft", "--deploy", "simulation");
+
+    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
+    assertThat(typed.out()).contains("\ncommitted: ", "\nNOT AFFECTED");
+  }
+
+  @Test
+  void isVacuousIfTheStallCausesNoElection() {
+    String line = "repro sleep-stall labrys-raft --deploy simulation --stall 10ms";
+    Typed typed = Typed.in(folder, line.split(" ", -1));
+
+    assertThat(typed.exitCode()).as(typed.out()).isEqualTo(ExitCode.VACUOUS.code());
+  }
+
+  @Test
+  void stopsTheNodesWhenInterrupted() throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal = Typed.terminal(folder, "", out, err);
@@ -91,8 +104,7 @@ final class SleepStallCommandTest {
 
     play.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertThat(nodes()).isEmpty();
-    assertThat(kept()).isEmpty();
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("interrupted after 0 of 20 rounds");
+    assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("interrupted\n");
   }
 
   /// The nodes that run here.
@@ -122,10 +134,7 @@ final class SleepStallCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "repro sleep-stall --runs 0              | --runs must be at least 1, not 0",
-        "repro sleep-stall --runs 1001           | --runs must be at most 1,000",
-        "repro sleep-stall --deploy simulation   | is not one of processes, containers",
-        "repro sleep-stall --stall 2s            | --system=NAME",
+        "repro sleep-stall --stall 2s            | --stall requires a system",
         "repro sleep-stall --system a            | unknown system 'a'",
         "doctor --stalls 721h                    | --stalls must be at most 720h",
       })

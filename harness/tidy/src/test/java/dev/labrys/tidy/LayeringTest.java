@@ -128,15 +128,7 @@ final class LayeringTest {
                   "experiment",
                   "report",
                   "com.fasterxml.jackson.annotation"),
-              may(
-                  "repro",
-                  "history",
-                  "cluster",
-                  "raft",
-                  "raft.store",
-                  "nemesis",
-                  "report",
-                  "experiment"),
+              may("repro", "record", "checker", "cluster", "nemesis", "report", "experiment"),
               may(
                   "experiment",
                   "history",

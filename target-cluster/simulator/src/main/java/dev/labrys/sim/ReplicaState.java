@@ -112,6 +112,9 @@ public record ReplicaState(
       return Optional.empty();
     }
     boolean isLeader = role() == Event.Role.LEADER;
+    // A node applies only committed entries.
+    long committed =
+        features.contains(Feature.APPLY) ? Math.max(commitIndex(), applied) : commitIndex();
     return Optional.of(
         features.contains(Feature.LOG) && features.contains(Feature.APPLY)
             ? new NodeStatus(
@@ -119,6 +122,6 @@ public record ReplicaState(
                 term(),
                 new NodeStatus.Log(
                     commitIndex(), log.lastIndex, log.snapshotIndex, applied, log.lastRun.term))
-            : new NodeStatus(isLeader, term(), commitIndex()));
+            : new NodeStatus(isLeader, term(), committed));
   }
 }
