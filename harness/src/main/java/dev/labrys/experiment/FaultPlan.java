@@ -11,7 +11,6 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
@@ -174,7 +173,7 @@ public sealed interface FaultPlan {
       }
     }
     for (Fault fault : experiment.nemesis().faults().all()) {
-      if (fault.kind() != FaultKind.ADD && !nodes.containsAll(fault.nodes())) {
+      if (!fault.addsNodes() && !nodes.containsAll(fault.nodes())) {
         throw new InvalidInputException(
             "%s: the cluster has only the nodes %s; other targets are %s"
                 .formatted(fault, nodes, Target.roles()));

@@ -1,6 +1,8 @@
 package dev.labrys.hunt;
 
+import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.TimeRange;
+import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /// Random choices, with times in multiples of an election timeout.
@@ -9,6 +11,15 @@ record Draw(RandomGenerator random, long electionNanos) {
 
   /// Returns a random element of `choices`. Repeating an element increases its probability.
   String any(String... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
+  Percentage any(Percentage... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
+  @SafeVarargs
+  final <E extends Enum<E>> E any(E... choices) {
     return choices[random.nextInt(choices.length)];
   }
 
@@ -38,5 +49,9 @@ record Draw(RandomGenerator random, long electionNanos) {
   /// Returns the range that contains only the given time.
   TimeRange exactly(double elections) {
     return new TimeRange(nanos(elections), nanos(elections));
+  }
+
+  Duration duration(double elections) {
+    return Duration.ofNanos(exactly(elections).minNanos());
   }
 }

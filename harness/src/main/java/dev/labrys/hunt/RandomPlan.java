@@ -16,23 +16,41 @@ import static dev.labrys.nemesis.FaultKind.SPLIT;
 import static dev.labrys.nemesis.FaultKind.STALL_TIMERS;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.FaultOption.AFTER;
+import static dev.labrys.nemesis.FaultOption.CHANCE;
+import static dev.labrys.nemesis.FaultOption.DELAY;
+import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.FaultOption.DIRECTION;
+import static dev.labrys.nemesis.FaultOption.DROP;
+import static dev.labrys.nemesis.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.FaultOption.JITTER;
+import static dev.labrys.nemesis.FaultOption.LAYOUT;
+import static dev.labrys.nemesis.FaultOption.LOSS;
+import static dev.labrys.nemesis.FaultOption.REORDER;
+import static dev.labrys.nemesis.FaultOption.TARGET;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.CrashTrigger.After;
+import dev.labrys.cluster.CrashTrigger.Loss;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Fault.Direction;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;
 import dev.labrys.nemesis.Schedule;
+import dev.labrys.nemesis.SplitLayout;
+import dev.labrys.nemesis.Target;
 import dev.labrys.nemesis.TimeRange;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -101,10 +119,13 @@ final class RandomPlan {
                 () -> isolate(minorityTarget(), direction()),
                 () -> isolate(minorityTarget(), direction()),
                 () ->
-                    new Fault(
-                        SPLIT,
-                        Map.of(
-                            "layout", draw.any("halves", "halves", "bridge", "majorities-ring"))),
+                    SPLIT.with(
+                        LAYOUT,
+                        draw.any(
+                            SplitLayout.HALVES,
+                            SplitLayout.HALVES,
+                            SplitLayout.BRIDGE,
+                            SplitLayout.MAJORITIES_RING)),
                 () -> fault(KILL, anyTarget()),
                 () -> fault(KILL, anyTarget()),
                 () -> fault(PAUSE, anyTarget()),
@@ -116,7 +137,7 @@ final class RandomPlan {
                 () -> fault(DISK_STALL, anyTarget()),
                 () -> fault(DISK_STALL, anyTarget()),
                 () -> fault(STALL_TIMERS, minorityTarget()),
-                () -> fault(DISK_SLOW, "all").with("delay", draw.exactly(draw.any(0.05, 0.2, 1))),
+                () -> fault(DISK_SLOW, "all").with(DELAY, draw.duration(draw.any(0.05, 0.2, 1))),
                 () -> fault(CUT_CLIENTS, minorityTarget()),
                 () -> fault(REMOVE, draw.any("leader", "one", "minority")),
                 () -> fault(TRANSFER, "one")));
@@ -135,57 +156,68 @@ final class RandomPlan {
   }
 
   static Fault fault(FaultKind kind, String target) {
-    return new Fault(kind, Map.of("target", target));
+    return kind.on(Target.parse(target));
   }
 
-  static Fault isolate(String target, String direction) {
-    return fault(ISOLATE, target).with("direction", direction);
+  static Fault isolate(String target, Direction direction) {
+    return fault(ISOLATE, target).with(DIRECTION, direction);
   }
 
   private Fault latency() {
     double delay = draw.any(0.05, 0.3, 1, 3);
     return latency(draw.any("leader", "leader", "one", "all"), delay)
-        .with("jitter", draw.exactly(delay * draw.any(0, 0.5)))
-        .with("direction", draw.any("inbound", "outbound"));
+        .with(JITTER, draw.duration(delay * draw.any(0, 0.5)))
+        .with(DIRECTION, draw.any(Direction.INBOUND, Direction.OUTBOUND));
   }
 
   Fault latency(String target, double delay) {
-    return fault(LATENCY, target).with("delay", draw.exactly(delay)).with("jitter", "0s");
+    return fault(LATENCY, target).with(DELAY, draw.duration(delay)).with(JITTER, Duration.ZERO);
   }
 
   private Fault unreliable() {
     return fault(UNRELIABLE, draw.any("all", "all", "leader"))
-        .with("drop", draw.any("0%", "10%", "40%"))
-        .with("duplicate", draw.any("0%", "10%", "40%"))
-        .with("reorder", draw.any("0%", "20%", "60%"))
-        .with("delay", new TimeRange(0, draw.nanos(draw.any(0.1, 0.5, 1.5))));
+        .with(DROP, draw.any(Percentage.of(0), Percentage.of(10), Percentage.of(40)))
+        .with(DUPLICATE, draw.any(Percentage.of(0), Percentage.of(10), Percentage.of(40)))
+        .with(REORDER, draw.any(Percentage.of(0), Percentage.of(20), Percentage.of(60)))
+        .with(DELAY_RANGE, new TimeRange(0, draw.nanos(draw.any(0.1, 0.5, 1.5))));
   }
 
   private Fault crash() {
     // These need no message summaries. A message that precedes a sync is the likeliest bug.
-    String after =
+    After after =
         draw.chance(60)
-            ? draw.any("unsynced-send", "unsynced-send", "send", "reply", "write", "write")
+            ? draw.any(
+                After.UNSYNCED_SEND,
+                After.UNSYNCED_SEND,
+                After.SEND,
+                After.REPLY,
+                After.WRITE,
+                After.WRITE)
             : draw.any(
-                "vote-request", "vote", "vote", "append-request", "append-ack", "snapshot-message");
+                After.VOTE_REQUEST,
+                After.VOTE,
+                After.VOTE,
+                After.APPEND_REQUEST,
+                After.APPEND_ACK,
+                After.SNAPSHOT_MESSAGE);
     return fault(CRASH, draw.any("leader", "one", "majority", "all", "all"))
-        .with("after", after)
-        .with("how", draw.any("kill", "power-loss", "power-loss"))
-        .with("chance", draw.any("100%", "100%", "30%"));
+        .with(AFTER, after)
+        .with(LOSS, draw.any(Loss.KILL, Loss.POWER_LOSS, Loss.POWER_LOSS))
+        .with(CHANCE, draw.any(Percentage.of(100), Percentage.of(100), Percentage.of(30)));
   }
 
   /// Draws a crash that a proxy can trigger.
   Fault heldMessageCrash(String target) {
     return fault(CRASH, target)
-        .with("after", draw.any("send", "send", "send", "reply"))
-        .with("how", capabilities.has(Capability.LOSE_UNSYNCED_WRITES) ? "power-loss" : "kill")
-        .with("chance", draw.any("100%", "100%", "30%"));
+        .with(AFTER, draw.any(After.SEND, After.SEND, After.SEND, After.REPLY))
+        .with(LOSS, capabilities.has(Capability.LOSE_UNSYNCED_WRITES) ? Loss.POWER_LOSS : Loss.KILL)
+        .with(CHANCE, draw.any(Percentage.of(100), Percentage.of(100), Percentage.of(30)));
   }
 
   /// Draws a delay that often exceeds the client timeout, so that later requests overtake.
   private Fault delayedRequests() {
     return fault(DELAY_CLIENTS, draw.any("all", "all", "leader"))
-        .with("delay", new TimeRange(0, draw.nanos(draw.any(1, 8, 12))));
+        .with(DELAY_RANGE, new TimeRange(0, draw.nanos(draw.any(1, 8, 12))));
   }
 
   private String minorityTarget() {
@@ -196,8 +228,8 @@ final class RandomPlan {
     return draw.any("leader", "leader", "leader", "one", "minority", "majority", "all");
   }
 
-  private String direction() {
-    return draw.any("both", "both", "inbound", "outbound");
+  private Direction direction() {
+    return draw.any(Direction.BOTH, Direction.BOTH, Direction.INBOUND, Direction.OUTBOUND);
   }
 
   /// Draws a fault that this cluster supports.
@@ -215,7 +247,7 @@ final class RandomPlan {
 
   boolean isPossible(Fault fault) {
     return (nodes > 1 || SINGLE_NODE.contains(fault.kind()))
-        && (nodes > 2 || fault.kind() != SPLIT || fault.optionText("layout").equals("halves"))
+        && (nodes > 2 || fault.kind() != SPLIT || fault.get(LAYOUT) == SplitLayout.HALVES)
         && (!sparesMajority || fault.isEvent() || affectsOnlyMinority(fault))
         && fault.isToleratedBy(system)
         && fault.needs().stream().allMatch(capabilities::has);
@@ -225,8 +257,10 @@ final class RandomPlan {
   /// it would always skip.
   private boolean affectsOnlyMinority(Fault fault) {
     return fault.kind() == SPLIT
-        ? nodes % 2 == 1 && fault.optionText("layout").equals("halves")
-        : nodes > 2 && !Set.of("all", "majority", "followers").contains(fault.optionText("target"));
+        ? nodes % 2 == 1 && fault.get(LAYOUT) == SplitLayout.HALVES
+        : nodes > 2
+            && !Set.of(Target.Role.ALL, Target.Role.MAJORITY, Target.Role.FOLLOWERS)
+                .contains(fault.get(TARGET));
   }
 
   boolean canProduceStaleLeader() {
@@ -265,8 +299,8 @@ final class RandomPlan {
                 fault(KILL, "leader"),
                 fault(KILL, "leader"),
                 fault(POWER_LOSS, "leader"),
-                isolate("leader", "both"),
-                isolate("leader", "both"),
+                isolate("leader", Direction.BOTH),
+                isolate("leader", Direction.BOTH),
                 PAUSE_LEADER)
             .filter(fault -> isPossible(fault) && (nodes > 2 || restarts(fault)))
             .toList();
@@ -335,7 +369,9 @@ final class RandomPlan {
     Fault fault =
         draw.chance(25)
             ? KILL_MINORITY
-            : isolate(draw.any("leader", "one"), draw.any("inbound", "inbound", "outbound"));
+            : isolate(
+                draw.any("leader", "one"),
+                draw.any(Direction.INBOUND, Direction.INBOUND, Direction.OUTBOUND));
     return isPossible(fault) ? fault : KILL_MINORITY;
   }
 
@@ -358,10 +394,10 @@ final class RandomPlan {
     }
     Fault late =
         fault(UNRELIABLE, draw.any("all", "majority", "one"))
-            .with("drop", "0%")
-            .with("duplicate", "50%")
-            .with("reorder", "0%")
-            .with("delay", new TimeRange(0, draw.nanos(draw.any(3, 6))));
+            .with(DROP, Percentage.of(0))
+            .with(DUPLICATE, Percentage.of(50))
+            .with(REORDER, Percentage.of(0))
+            .with(DELAY_RANGE, new TimeRange(0, draw.nanos(draw.any(3, 6))));
     return Optional.of(late)
         .filter(this::isPossible)
         .map(fault -> inject(fault, draw.range(0.1, 1)).until(until, draw.range(0.3, 2)));
@@ -387,7 +423,7 @@ final class RandomPlan {
   }
 
   private Fault deafLeader(double delay) {
-    return latency("leader", delay).with("direction", "inbound");
+    return latency("leader", delay).with(DIRECTION, Direction.INBOUND);
   }
 
   private Step repeated(Fault fault, long until) {

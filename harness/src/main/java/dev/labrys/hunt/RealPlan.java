@@ -12,10 +12,20 @@ import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.FaultOption.DAMAGE_TYPE;
+import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.FaultOption.DROP;
+import static dev.labrys.nemesis.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.FaultOption.FILE;
+import static dev.labrys.nemesis.FaultOption.JITTER;
+import static dev.labrys.nemesis.FaultOption.REORDER;
 import static dev.labrys.nemesis.Plan.Ending.UNTIL_RECOVERED;
 
+import dev.labrys.cluster.NodeFiles;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Fault.Direction;
+import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;
@@ -82,8 +92,9 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
     Step step =
         switch (scenario) {
           case LEADER_IN_MINORITY ->
-              depose(isolate("minority-with-leader", "both"), delay(draw.range(1, 2)));
-          case ISOLATED_LEADER -> depose(isolate("leader", "both"), delay(draw.range(1, 2)));
+              depose(isolate("minority-with-leader", Direction.BOTH), delay(draw.range(1, 2)));
+          case ISOLATED_LEADER ->
+              depose(isolate("leader", Direction.BOTH), delay(draw.range(1, 2)));
           case PAUSED_LEADER -> depose(fault(PAUSE, "leader"), delay(draw.range(1, 3)));
           case LAGGING_FOLLOWER -> lagBehindSnapshot();
           case KILLED_SUCCESSOR -> depose(kill, inject(kill, draw.range(0.2, 1)));
@@ -124,11 +135,11 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
     double delay = draw.any(0.01, 0.03, 0.1);
     Fault unreliable =
         fault(UNRELIABLE, "all")
-            .with("drop", "0%")
-            .with("duplicate", draw.any("0%", "60%", "60%"))
-            .with("reorder", draw.any("0%", "0%", "20%"))
-            .with("delay", new TimeRange(0, draw.nanos(2 * delay)));
-    Fault latency = faults.latency("all", delay).with("jitter", draw.exactly(delay));
+            .with(DROP, Percentage.of(0))
+            .with(DUPLICATE, draw.any(Percentage.of(0), Percentage.of(60), Percentage.of(60)))
+            .with(REORDER, draw.any(Percentage.of(0), Percentage.of(0), Percentage.of(20)))
+            .with(DELAY_RANGE, new TimeRange(0, draw.nanos(2 * delay)));
+    Fault latency = faults.latency("all", delay).with(JITTER, draw.duration(delay));
     return Stream.of(unreliable, latency)
         .filter(faults::isPossible)
         .findFirst()
@@ -160,7 +171,10 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
         }
       }
       // Damage on different nodes could add up to a majority.
-      Fault damage = fault(DAMAGE, "one").with("file", "log").with("how", "flipped");
+      Fault damage =
+          fault(DAMAGE, "one")
+              .with(FILE, NodeFiles.Part.LOG)
+              .with(DAMAGE_TYPE, NodeFiles.DamageType.FLIPPED);
       if (damagesFile && phase == 1 && faults.isPossible(damage)) {
         steps.add(
             inject(damage, draw.range(1, 3)).at(draw.nanos(draw.between(0.2, 0.6) * elections)));
@@ -192,9 +206,9 @@ record RealPlan(Draw draw, RandomPlan faults, boolean reportsStatus) {
     boolean mayRestart = draw.chance(RESTART_PERCENT);
     List<Plan.Choice> choices =
         Stream.of(
-                isolate("leader", "both"),
-                isolate("leader", "outbound"),
-                isolate("minority-with-leader", "both"),
+                isolate("leader", Direction.BOTH),
+                isolate("leader", Direction.OUTBOUND),
+                isolate("minority-with-leader", Direction.BOTH),
                 fault(PAUSE, "leader"),
                 fault(KILL, "leader"),
                 fault(POWER_LOSS, "leader"))

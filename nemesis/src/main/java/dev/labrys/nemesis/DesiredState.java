@@ -58,7 +58,15 @@ record DesiredState(
   /// Returns the state of a cluster of `nodes` under `faults`, whose targets must be resolved.
   static DesiredState of(List<NodeId> nodes, Collection<Fault> faults) {
     Builder builder = new Builder(nodes);
-    faults.forEach(fault -> fault.kind().apply(fault, builder));
+    for (Fault fault : faults) {
+      fault
+          .kind()
+          .definition()
+          .state
+          .orElseThrow(
+              () -> new IllegalArgumentException(fault + " does not describe a cluster state"))
+          .accept(fault, builder);
+    }
     return new DesiredState(builder.nodes, builder.links, builder.members);
   }
 
@@ -148,11 +156,12 @@ record DesiredState(
     /// Sets the state of the links that `fault` selects, by name or by target and direction.
     void link(Fault fault, LinkState state) {
       Set<DirectedLink> targets = new LinkedHashSet<>();
-      if (fault.hasTarget()) {
+      if (fault.links().isEmpty()) {
         for (NodeId node : requireNamed(fault.nodes())) {
           all.stream()
               .filter(other -> !other.equals(node))
-              .forEach(other -> targets.addAll(linksBetween(node, other, fault.direction())));
+              .forEach(other ->
+                  targets.addAll(linksBetween(node, other, fault.get(FaultOption.DIRECTION))));
         }
       } else {
         fault.links().forEach(link -> targets.addAll(link.directions()));

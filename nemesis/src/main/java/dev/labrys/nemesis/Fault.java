@@ -1,33 +1,42 @@
 package dev.labrys.nemesis;
 
+import static dev.labrys.nemesis.FaultOption.DELAY;
+import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.FaultOption.JITTER;
+import static dev.labrys.nemesis.FaultOption.LINKS;
+import static dev.labrys.nemesis.FaultOption.TARGET;
+
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.DirectedLink;
-import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SystemUnderTest;
-import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodeState;
-import java.util.Arrays;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// An immutable description of a fault, independent of the deployment.
+/// An immutable description of a fault, independent of the deployment: a kind, and a typed value
+/// for each of its options.
 ///
-/// The text form is the kind followed by options, such as `latency:target=leader,delay=200ms`.
-/// Omitted options take their default values. [#toString] returns the canonical form, with all
-/// options.
-///
-/// @param kind the kind of fault
-/// @param options a value for each option of the kind, as text
-public record Fault(FaultKind kind, Map<String, String> options) {
+/// Code writes `LATENCY.on(LEADER).with(DELAY, ofMillis(200))` for the text form
+/// `latency:target=leader,delay=200ms`. Omitted options take their default values. [#toString]
+/// returns the canonical text, with all options.
+public final class Fault {
+  private final FaultKind kind;
+  private final Map<FaultOption<?>, Object> options = new LinkedHashMap<>();
+  private final Set<FaultEffect> effects;
 
   /// The direction of the affected links, relative to the target.
   public enum Direction {
@@ -38,102 +47,187 @@ public record Fault(FaultKind kind, Map<String, String> options) {
     OUTBOUND
   }
 
+  /// Describes the injection and the healing of a fault; `%s` stands for its targets.
+  public record Phrases(String injected, String healed) {}
+
   /// @throws InvalidInputException if an option is missing, unknown or not valid
-  public Fault {
-    Map<String, String> remaining = new LinkedHashMap<>(options);
-    Map<String, String> all = new LinkedHashMap<>();
-    List<FaultOption> known = kind.options(options.keySet());
-    for (FaultOption option : known) {
-      String value = remaining.remove(option.name());
-      if (value == null) {
-        value = defaultValue(kind, option);
+  Fault(FaultKind kind, Map<FaultOption<?>, ?> given) {
+    this.kind = kind;
+    Map<FaultOption<?>, List<?>> known = kind.defaults(given.containsKey(LINKS));
+    kind.requireOptions(given.keySet(), known.keySet());
+    known.forEach((option, defaults) -> {
+      Object value = given.get(option);
+      if (value == null && (option.equals(TARGET) || defaults.isEmpty())) {
+        throw new InvalidInputException("%s: the option %s is missing".formatted(kind, option));
       }
-      all.put(option.name(), option.read(kind, value));
-    }
-    if (!remaining.isEmpty()) {
+      options.put(option, value == null ? defaults.getFirst() : value);
+    });
+    options.forEach((option, value) -> option.check(kind, value));
+    if (addsNodes() && !namesNumberedNodes()) {
       throw new InvalidInputException(
-          "%s has no option %s; it has %s"
-              .formatted(
-                  kind,
-                  String.join(", ", remaining.keySet()),
-                  known.stream().map(FaultOption::name).collect(Collectors.joining(", "))));
+          "%s: expected names of new nodes such as n6, not %s".formatted(kind, get(TARGET)));
     }
-    options = Collections.unmodifiableMap(all);
+    this.effects = collect(FaultEffect.class, kind.definition().effects);
   }
 
-  private static String defaultValue(FaultKind kind, FaultOption option) {
-    if (option.name().equals(FaultOption.TARGET) || option.defaults().isEmpty()) {
-      throw new InvalidInputException(
-          "%s: the option %s is missing".formatted(kind, option.name()));
-    }
-    return option.defaults().getFirst();
+  private boolean namesNumberedNodes() {
+    return !nodes().isEmpty()
+        && nodes().stream().allMatch(node -> node.name().matches("n[1-9]\\d*"));
   }
 
   /// Parses a fault. Options may come in any order.
   ///
   /// @throws InvalidInputException if `text` is not a valid fault
   public static Fault parse(String text) {
-    int colon = text.indexOf(':');
-    String name = colon < 0 ? text : text.substring(0, colon);
+    String[] parts = text.split(":", 2);
     FaultKind kind =
-        FaultKind.find(name)
-            .orElseThrow(() ->
-                new InvalidInputException(
-                    "\"%s\" is not a fault; faults are %s"
-                        .formatted(
-                            name,
-                            Arrays.stream(FaultKind.values())
-                                .map(FaultKind::toString)
-                                .collect(Collectors.joining(", ")))));
-    Map<String, String> options = new LinkedHashMap<>();
-    String remaining = colon < 0 ? "" : text.substring(colon + 1);
-    for (String option : remaining.isEmpty() ? new String[0] : remaining.split(",", -1)) {
-      int equals = option.indexOf('=');
-      if (equals < 0) {
-        throw new InvalidInputException(
-            "%s: expected option=value, not \"%s\"; several nodes are joined by +"
-                .formatted(text, option));
+        FaultKind.find(parts[0]).orElseThrow(() -> unknown(parts[0], List.of(FaultKind.values())));
+    boolean hasOptions = parts.length == 2 && !parts[1].isEmpty();
+    List<String> words = hasOptions ? List.of(parts[1].split(",", -1)) : List.of();
+    String error = "expected option=value, not \"%s\"; several nodes are joined by +";
+    return new Fault(kind, kind.parseOptions(splitOptions(text, words, error)));
+  }
+
+  static InvalidInputException unknown(String name, Collection<?> names) {
+    return new InvalidInputException(
+        "\"%s\" is not a fault; faults are %s".formatted(name, join(names)));
+  }
+
+  static String join(Collection<?> items) {
+    return items.stream().map(Object::toString).collect(Collectors.joining(", "));
+  }
+
+  /// Splits words such as `delay=1s` into names and unparsed values.
+  ///
+  /// @param error the message for a word without `=`, for which `%s` stands
+  static Map<String, String> splitOptions(String context, List<String> words, String error) {
+    Map<String, String> texts = new LinkedHashMap<>();
+    for (String word : words) {
+      String[] parts = word.split("=", 2);
+      if (parts.length < 2) {
+        throw new InvalidInputException(context + ": " + error.replace("%s", word));
       }
-      if (options.put(option.substring(0, equals), option.substring(equals + 1)) != null) {
+      if (texts.put(parts[0], parts[1]) != null) {
         throw new InvalidInputException(
-            "%s: the option %s is given twice".formatted(text, option.substring(0, equals)));
+            "%s: the option %s is given twice".formatted(context, parts[0]));
       }
     }
-    return new Fault(kind, options);
+    return texts;
+  }
+
+  public FaultKind kind() {
+    return kind;
+  }
+
+  /// Returns the value of an option, or empty if this fault has no such option.
+  public <T> Optional<T> find(FaultOption<T> option) {
+    return Optional.ofNullable(options.get(option)).map(option::cast);
+  }
+
+  /// Returns the value of an option.
+  ///
+  /// @throws IllegalStateException if this fault has no such option
+  public <T> T get(FaultOption<T> option) {
+    return find(option)
+        .orElseThrow(() -> new IllegalStateException(this + " has no option " + option));
   }
 
   /// Returns a copy in which `option` has the given value.
-  public Fault with(String option, Object value) {
-    Map<String, String> changed = new LinkedHashMap<>(options);
-    changed.put(option, value.toString());
+  ///
+  /// @throws InvalidInputException if this fault has no such option, or the value is out of range
+  public <T> Fault with(FaultOption<T> option, T value) {
+    Map<FaultOption<?>, Object> changed = new LinkedHashMap<>(options);
+    changed.put(option, value);
     return new Fault(kind, changed);
   }
 
-  /// Returns the capabilities that this fault needs, beyond starting and killing nodes.
+  /// Returns what this fault does to its targets.
+  public Set<FaultEffect> effects() {
+    return effects;
+  }
+
+  public boolean has(FaultEffect effect) {
+    return effects.contains(effect);
+  }
+
+  /// Returns the capabilities that this fault needs.
   public Set<Capability> needs() {
-    return kind.needs(this);
+    return collect(Capability.class, kind.definition().needs);
   }
 
   /// Returns whether `system` claims to tolerate this fault.
   public boolean isToleratedBy(SystemUnderTest system) {
-    return Collections.disjoint(kind.hazards(this), system.notTolerated());
+    return Collections.disjoint(hazards(), system.notTolerated());
+  }
+
+  /// Returns the hazards that a system must tolerate to survive this fault.
+  Set<Hazard> hazards() {
+    Set<Hazard> hazards = new TreeSet<>(collect(Hazard.class, kind.definition().hazards));
+    for (FaultEffect effect : effects) {
+      switch (effect) {
+        case STOPS_PROCESS, MAY_RESTART_PROCESS -> hazards.add(Hazard.KILL);
+        case PAUSES_PROCESS -> hazards.add(Hazard.PAUSE);
+        case LOSES_UNSYNCED_DATA -> hazards.add(Hazard.POWER_LOSS);
+        case DAMAGES_DATA, LOSES_DURABLE_DATA, FAILS_WRITES, DELAYS_WRITES ->
+            hazards.add(Hazard.DISK);
+        default -> {}
+      }
+    }
+    return hazards;
+  }
+
+  private <E extends Enum<E>> Set<E> collect(
+      Class<E> type, List<FaultDefinition.Conditional<E>> declarations) {
+    Set<E> all = EnumSet.noneOf(type);
+    declarations.forEach(declaration -> all.addAll(declaration.apply(this)));
+    return Collections.unmodifiableSet(all);
   }
 
   /// Returns whether this fault is instantaneous, so that there is nothing to heal.
   public boolean isEvent() {
-    return kind == FaultKind.TRANSFER || kind == FaultKind.SNAPSHOT;
+    return has(FaultEffect.INSTANTANEOUS);
+  }
+
+  public boolean changesMembers() {
+    return has(FaultEffect.CHANGES_MEMBERSHIP);
+  }
+
+  /// Returns whether the targets are new nodes, which the cluster does not have at its start.
+  public boolean addsNodes() {
+    return kind.definition().addsNodes;
+  }
+
+  /// Returns whether this fault keeps its targets terminated or paused.
+  public boolean haltsProcess() {
+    return processState() != NodeState.RUNNING;
+  }
+
+  /// Returns the state into which this fault puts the processes of its targets.
+  public NodeState processState() {
+    if (has(FaultEffect.STOPS_PROCESS)) {
+      return NodeState.STOPPED;
+    }
+    return has(FaultEffect.PAUSES_PROCESS) ? NodeState.PAUSED : NodeState.RUNNING;
+  }
+
+  /// Returns whether injecting this fault requires a leader.
+  public boolean needsLeader() {
+    return has(FaultEffect.TRANSFERS_LEADERSHIP)
+        || find(TARGET).filter(TargetResolver::needsLeader).isPresent();
   }
 
   /// Returns the nodes that this fault names. Once its target is resolved, these are all the nodes
   /// that it affects.
   public SortedSet<NodeId> nodes() {
     SortedSet<NodeId> nodes = new TreeSet<>();
-    if (options.containsKey(FaultOption.TARGET)) {
-      nodes.addAll(target().named());
-    } else if (options.containsKey(FaultOption.LINKS)) {
-      links().forEach(link -> nodes.addAll(List.of(link.from(), link.to())));
-    }
+    find(TARGET).ifPresent(target -> nodes.addAll(target.named()));
+    links().forEach(link -> nodes.addAll(List.of(link.from(), link.to())));
     return nodes;
+  }
+
+  /// Returns the links that this fault names; none if it has a target.
+  List<Link> links() {
+    return find(LINKS).map(LinkSet::links).orElse(List.of());
   }
 
   /// Returns the links that this fault impairs in a cluster of `all` nodes. The target must be
@@ -142,107 +236,45 @@ public record Fault(FaultKind kind, Map<String, String> options) {
     return isEvent() ? Set.of() : DesiredState.of(all, List.of(this)).links().keySet();
   }
 
-  /// Returns the state into which this fault puts the processes of its [nodes][#nodes]. The target
-  /// must be resolved.
-  public NodeState processState() {
-    if (isEvent()) {
-      return NodeState.RUNNING;
-    }
-    DesiredState state = DesiredState.of(List.copyOf(nodes()), List.of(this));
-    return switch (state.nodes().firstEntry().getValue().process()) {
-      case RUNNING -> NodeState.RUNNING;
-      case PAUSED -> NodeState.PAUSED;
-      case STOPPED, KILLED, POWERED_OFF -> NodeState.STOPPED;
-    };
-  }
-
-  /// Returns whether injecting this fault requires a leader.
-  public boolean needsLeader() {
-    return TargetResolver.needsLeader(this);
-  }
-
-  public boolean changesMembers() {
-    return kind == FaultKind.REMOVE || kind == FaultKind.ADD;
-  }
-
-  boolean hasTarget() {
-    return options.containsKey(FaultOption.TARGET);
-  }
-
-  Target target() {
-    return Target.parse(optionText(FaultOption.TARGET));
-  }
-
-  List<Link> links() {
-    return Link.parse(optionText(FaultOption.LINKS));
-  }
-
-  Direction direction() {
-    return choice("direction", Direction.values());
-  }
-
-  CrashTrigger crashTrigger() {
-    return new CrashTrigger(
-        choice("after", CrashTrigger.After.values()),
-        millionths("chance"),
-        choice("how", CrashTrigger.Loss.values()));
-  }
-
-  LinkState unreliable() {
-    TimeRange delay = TimeRange.parse(optionText("delay"));
-    return new LinkState.Unreliable(
-        new LinkState.Chances(
-            (int) millionths("drop"), (int) millionths("duplicate"), (int) millionths("reorder")),
-        delay.minNanos(),
-        delay.maxNanos());
-  }
-
   /// Returns the maximum delay that this fault adds to a message or a sync. Its effects can outlast
   /// its healing by this much.
   public long longestDelayNanos() {
-    long jitter = kind == FaultKind.LATENCY ? nanos("jitter") : 0;
-    return Set.of(
-                FaultKind.LATENCY,
-                FaultKind.UNRELIABLE,
-                FaultKind.DELAY_CLIENTS,
-                FaultKind.DISK_SLOW)
-            .contains(kind)
-        ? TimeRange.parse(optionText("delay")).maxNanos() + jitter
-        : 0;
+    return find(DELAY).map(Duration::toNanos).orElse(0L)
+        + find(JITTER).map(Duration::toNanos).orElse(0L)
+        + find(DELAY_RANGE).map(TimeRange::maxNanos).orElse(0L);
   }
 
-  long nanos(String option) {
-    return Durations.parse(optionText(option));
-  }
-
-  long millionths(String option) {
-    return Percentage.parse(optionText(option));
-  }
-
-  <E extends Enum<E>> E choice(String option, E[] choices) {
-    String word = optionText(option);
-    return Arrays.stream(choices)
-        .filter(choice -> FaultOption.word(choice).equals(word))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  /// Returns the text of an option.
+  /// Returns how a story describes this fault.
   ///
-  /// @throws IllegalStateException if this fault has no such option
-  public String optionText(String option) {
-    String value = options.get(option);
-    if (value == null) {
-      throw new IllegalStateException("%s has no option %s".formatted(kind, option));
-    }
-    return value;
+  /// @param isConfirmed whether the cluster confirmed that the fault was in force
+  public Phrases phrases(boolean isConfirmed) {
+    FaultDefinition definition = kind.definition();
+    return definition
+        .unconfirmedPhrases
+        .filter(_ -> !isConfirmed)
+        .orElseGet(() -> definition.phrases.apply(this));
+  }
+
+  /// Returns the text form of each option, such as `delay=1s`.
+  List<String> optionTexts() {
+    return options.entrySet().stream()
+        .map(option -> option.getKey() + "=" + option.getKey().print(option.getValue()))
+        .toList();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Fault fault && kind == fault.kind && options.equals(fault.options);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * kind.hashCode() + options.hashCode();
   }
 
   /// Returns the canonical text of this fault.
   @Override
   public String toString() {
-    return options.entrySet().stream()
-        .map(option -> option.getKey() + "=" + option.getValue())
-        .collect(Collectors.joining(",", kind + ":", ""));
+    return kind + ":" + String.join(",", optionTexts());
   }
 }

@@ -1,364 +1,503 @@
 package dev.labrys.nemesis;
 
 import static dev.labrys.cluster.NodeConditions.DEFAULT;
-import static dev.labrys.nemesis.FaultOption.oneOf;
-import static dev.labrys.nemesis.FaultOption.percentage;
-import static dev.labrys.nemesis.FaultOption.probability;
-import static dev.labrys.nemesis.FaultOption.target;
-import static dev.labrys.nemesis.FaultOption.time;
+import static dev.labrys.nemesis.FaultOption.AFTER;
+import static dev.labrys.nemesis.FaultOption.CHANCE;
+import static dev.labrys.nemesis.FaultOption.CLOCK_RATE;
+import static dev.labrys.nemesis.FaultOption.DAMAGE_TYPE;
+import static dev.labrys.nemesis.FaultOption.DELAY;
+import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.FaultOption.DIRECTION;
+import static dev.labrys.nemesis.FaultOption.DROP;
+import static dev.labrys.nemesis.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.FaultOption.FILE;
+import static dev.labrys.nemesis.FaultOption.JITTER;
+import static dev.labrys.nemesis.FaultOption.LAYOUT;
+import static dev.labrys.nemesis.FaultOption.LINKS;
+import static dev.labrys.nemesis.FaultOption.LOSS;
+import static dev.labrys.nemesis.FaultOption.OFFSET;
+import static dev.labrys.nemesis.FaultOption.PACKET_LOSS;
+import static dev.labrys.nemesis.FaultOption.PERIOD;
+import static dev.labrys.nemesis.FaultOption.REORDER;
+import static dev.labrys.nemesis.FaultOption.TARGET;
+import static dev.labrys.nemesis.FaultOption.TIMER_RATE;
+import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.MAJORITY;
+import static dev.labrys.nemesis.Target.Role.MINORITY;
+import static dev.labrys.nemesis.Target.Role.ONE;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
 
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LinkState;
-import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeConditions.Disk;
 import dev.labrys.cluster.NodeConditions.Timers;
 import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.nemesis.DesiredState.ProcessState;
+import dev.labrys.nemesis.Fault.Direction;
+import dev.labrys.nemesis.Fault.Phrases;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeState;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A kind of fault: its effect on the desired state of a cluster, its options and their defaults,
-/// and the capabilities that it requires.
+/// A kind of fault. Its constant declares all that is known about it: its options and their
+/// defaults, the capabilities that it needs, its effects, how it is injected, and how stories
+/// describe it.
+///
+/// The order of the options and of their defaults determines the faults that a seed draws.
 public enum FaultKind {
   ISOLATE(
-      "Cuts the links between the target and all other nodes: inbound, outbound or both",
-      fault -> cuts(fault.optionText("direction").equals("both")),
-      (fault, state) -> state.cutOff(fault.nodes(), fault.direction()),
-      target("leader", "one", "minority"),
-      oneOf("direction", Fault.Direction.values())),
+      define("Cuts the links between the target and all other nodes: inbound, outbound or both")
+          .group("partition")
+          .targets(LEADER, ONE, MINORITY)
+          .option(DIRECTION, Direction.values())
+          .needs(Capability.CUT_LINKS)
+          .needsIf(fault -> fault.get(DIRECTION) != Direction.BOTH, Capability.CUT_ONE_WAY)
+          .effects(FaultEffect.MAY_DEPOSE_LEADER)
+          .resolvedBy(TargetResolver::notAllNodes)
+          .state((fault, state) -> state.cutOff(fault.nodes(), fault.get(DIRECTION)))
+          .phrases(FaultKind::isolationPhrases)),
   SPLIT(
-      "Partitions the cluster, assigning the nodes to the layout at random",
-      // In a small ring, some links are cut in only one direction.
-      fault -> cuts(!fault.optionText("layout").equals("majorities-ring")),
-      FaultKind::unresolved,
-      oneOf("layout", SplitLayout.values())),
+      define("Partitions the cluster, assigning the nodes to the layout at random")
+          .group("partition")
+          .option(LAYOUT, SplitLayout.values())
+          .needs(Capability.CUT_LINKS)
+          // In a small ring, some links are cut in only one direction.
+          .needsIf(
+              fault -> fault.get(LAYOUT) == SplitLayout.MAJORITIES_RING, Capability.CUT_ONE_WAY)
+          .effects(FaultEffect.MAY_DEPOSE_LEADER)
+          .resolvedBy((targets, fault, _) -> targets.split(fault.get(LAYOUT)))
+          .phrases(FaultKind::partitionPhrases)),
   CUT(
-      "Cuts individual links: n1<>n2 in both directions, n1>n2 only from n1 to n2",
-      fault -> cuts(fault.links().stream().allMatch(Link::isMutual)),
-      (fault, state) -> state.link(fault, LinkState.Blocked.HELD),
-      FaultOption.links()),
+      define("Cuts individual links: n1<>n2 in both directions, n1>n2 only from n1 to n2")
+          .option(LINKS)
+          .needs(Capability.CUT_LINKS)
+          .needsIf(
+              fault -> !fault.links().stream().allMatch(Link::isMutual), Capability.CUT_ONE_WAY)
+          .effects(FaultEffect.MAY_DEPOSE_LEADER)
+          .state((fault, state) -> state.link(fault, LinkState.Blocked.HELD))
+          .phrases(FaultKind::partitionPhrases)),
   CUT_CLIENTS(
-      "Cuts the target off from its clients, but not from other nodes",
-      Capability.CUT_CLIENTS,
-      (fault, state) -> state.cutClients(fault.nodes()),
-      target("leader", "one", "majority")),
+      define("Cuts the target off from its clients, but not from other nodes")
+          .targets(LEADER, ONE, MAJORITY)
+          .needs(Capability.CUT_CLIENTS)
+          .effects(FaultEffect.CUTS_OFF_CLIENTS)
+          .state((fault, state) -> state.cutClients(fault.nodes()))
+          .phrases("clients are cut off from %s", "clients can reach %s again")),
   DELAY_CLIENTS(
-      "Delays each client request to the target independently, so that requests are reordered",
-      Capability.DELAY_CLIENTS,
-      (fault, state) ->
-          state.delayRequests(fault.nodes(), TimeRange.parse(fault.optionText("delay"))),
-      target("all", "leader"),
-      FaultOption.range("delay", "0s..2s")),
+      define(
+              "Delays each client request to the target independently, so that requests are"
+                  + " reordered")
+          .targets(ALL, LEADER)
+          .option(DELAY_RANGE, new TimeRange(0, ofSeconds(2).toNanos()))
+          .needs(Capability.DELAY_CLIENTS)
+          .state((fault, state) -> state.delayRequests(fault.nodes(), fault.get(DELAY_RANGE)))
+          .phrases(
+              "requests to %s are delayed and reordered", "requests to %s are no longer delayed")),
   LATENCY(
-      "Delays the target's outbound or inbound peer traffic, preserving its order",
-      Capability.DELAY_LINKS,
-      (fault, state) ->
-          state.link(
-              fault,
-              new LinkState.Delayed(
-                  fault.nanos("delay"), Math.min(fault.nanos("jitter"), fault.nanos("delay")))),
-      target("all", "leader", "one"),
-      time("delay", FaultKind::requirePositive, "20ms", "200ms", "1s"),
-      time("jitter", FaultKind::requireNotNegative, "10ms"),
-      FaultOption.direction()),
+      define("Delays the target's outbound or inbound peer traffic, preserving its order")
+          .targets(ALL, LEADER, ONE)
+          .option(DELAY, ofMillis(20), ofMillis(200), ofSeconds(1))
+          .option(JITTER, ofMillis(10))
+          .directionOrLinks()
+          .needs(Capability.DELAY_LINKS)
+          .state((fault, state) -> state.link(fault, delayed(fault)))
+          .phrases(FaultKind::latencyPhrases)),
   UNRELIABLE(
-      "Drops, duplicates, reorders and delays individual messages that the target sends",
-      Capability.DROP_MESSAGES,
-      (fault, state) -> state.link(fault, fault.unreliable()),
-      target("all", "leader", "one"),
-      probability("drop", "10%"),
-      probability("duplicate", "5%"),
-      probability("reorder", "20%"),
-      FaultOption.range("delay", "0s..26ms"),
-      FaultOption.direction()),
+      define("Drops, duplicates, reorders and delays individual messages that the target sends")
+          .targets(ALL, LEADER, ONE)
+          .option(DROP, Percentage.of(10))
+          .option(DUPLICATE, Percentage.of(5))
+          .option(REORDER, Percentage.of(20))
+          .option(DELAY_RANGE, new TimeRange(0, ofMillis(26).toNanos()))
+          .directionOrLinks()
+          .needs(Capability.DROP_MESSAGES)
+          .hazardIf(fault -> millionths(fault, DUPLICATE) > 0, Hazard.DUPLICATES)
+          .state((fault, state) -> state.link(fault, unreliable(fault)))
+          .phrases(FaultKind::unreliablePhrases)),
   LOSE_PACKETS(
-      "Drops packets that the target sends; TCP retransmits them",
-      Capability.DROP_PACKETS,
-      (fault, state) -> state.link(fault, lossy(fault.millionths("share"))),
-      target("all", "leader", "one"),
-      percentage("share", FaultKind::lossy, "2%", "20%", "50%"),
-      FaultOption.direction()),
+      define("Drops packets that the target sends; TCP retransmits them")
+          .targets(ALL, LEADER, ONE)
+          .option(PACKET_LOSS, Percentage.of(2), Percentage.of(20), Percentage.of(50))
+          .directionOrLinks()
+          .needs(Capability.DROP_PACKETS)
+          .state((fault, state) ->
+              state.link(fault, new LinkState.Lossy(millionths(fault, PACKET_LOSS), 0, 0)))),
   KILL(
-      "Kills the target with SIGKILL, and restarts it when the fault is healed",
-      Capability.KILL,
-      (fault, state) -> state.setProcess(fault.nodes(), DesiredState.ProcessState.KILLED),
-      target("leader", "leader", "one", "minority", "majority", "all")),
+      define("Kills the target with SIGKILL, and restarts it when the fault is healed")
+          .targets(LEADER, LEADER, ONE, MINORITY, MAJORITY, ALL)
+          .needs(Capability.KILL)
+          .effects(FaultEffect.STOPS_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
+          .process(ProcessState.KILLED)
+          .phrases("%s is killed", "%s restarts")),
   CRASH(
-      "Crashes the target once, right after a kind of message or write, and restarts it at once",
-      fault -> fault.crashTrigger().needs(),
-      conditions(fault -> DEFAULT.with(fault.crashTrigger())),
-      target("leader", "one", "all"),
-      oneOf("after", CrashTrigger.After.values()),
-      oneOf("how", CrashTrigger.Loss.values()),
-      probability("chance", "100%")),
+      define(
+              "Crashes the target once, right after a kind of message or write, and restarts it at"
+                  + " once")
+          .targets(LEADER, ONE, ALL)
+          .option(AFTER, CrashTrigger.After.values())
+          .option(LOSS, CrashTrigger.Loss.values())
+          .option(CHANCE, Percentage.of(100))
+          .needsAll(fault -> trigger(fault).needs())
+          .effects(FaultEffect.MAY_RESTART_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
+          .effectIf(
+              fault -> fault.get(LOSS) == CrashTrigger.Loss.POWER_LOSS,
+              FaultEffect.LOSES_UNSYNCED_DATA)
+          .conditions(fault -> DEFAULT.with(trigger(fault)))),
   STOP(
-      "Shuts the target down gracefully, and restarts it when the fault is healed",
-      Capability.KILL,
-      (fault, state) -> state.setProcess(fault.nodes(), DesiredState.ProcessState.STOPPED),
-      target("leader", "one", "all")),
+      define("Shuts the target down gracefully, and restarts it when the fault is healed")
+          .targets(LEADER, ONE, ALL)
+          .needs(Capability.KILL)
+          .effects(FaultEffect.STOPS_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
+          .process(ProcessState.STOPPED)
+          .phrases("%s is stopped", "%s restarts")),
   PAUSE(
-      "Suspends the target's process",
-      Capability.PAUSE,
-      (fault, state) -> state.setProcess(fault.nodes(), DesiredState.ProcessState.PAUSED),
-      target("leader", "leader", "one", "minority", "majority", "all")),
+      define("Suspends the target's process")
+          .targets(LEADER, LEADER, ONE, MINORITY, MAJORITY, ALL)
+          .needs(Capability.PAUSE)
+          .effects(FaultEffect.PAUSES_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
+          .process(ProcessState.PAUSED)
+          .phrases("%s is paused", "%s resumes")),
   STALL_TIMERS(
-      "Prevents the target's timers from firing while it keeps processing messages",
-      Capability.STALL_TIMERS,
-      conditions(fault -> DEFAULT.with(Timers.STALLED)),
-      target("leader", "one")),
+      define("Prevents the target's timers from firing while it keeps processing messages")
+          .targets(LEADER, ONE)
+          .needs(Capability.STALL_TIMERS)
+          .hazard(Hazard.PAUSE)
+          .conditions(_ -> DEFAULT.with(Timers.STALLED))
+          .phrases("the timers of %s stop", "the timers of %s resume")),
   TIMER_DRIFT(
-      "Speeds up or slows down the target's monotonic clock, and therefore its timers",
-      Capability.DRIFT_TIMERS,
-      conditions(fault -> DEFAULT.with(Timers.drifting(fault.millionths("rate")))),
-      target("leader", "one", "minority", "majority"),
-      // The maximum drift that leases tolerate.
-      percentage("rate", Timers::drifting, "-5%", "5%")),
+      define("Speeds up or slows down the target's monotonic clock, and therefore its timers")
+          .targets(LEADER, ONE, MINORITY, MAJORITY)
+          // The maximum drift that leases tolerate.
+          .option(TIMER_RATE, Percentage.of(-5), Percentage.of(5))
+          .needs(Capability.DRIFT_TIMERS)
+          .hazard(Hazard.CLOCK)
+          .conditions(fault -> DEFAULT.with(Timers.drifting(millionths(fault, TIMER_RATE))))),
   CLOCK_JUMP(
-      "Moves the target's wall clock",
-      Capability.SHIFT_CLOCK,
-      conditions(fault -> DEFAULT.with(WallClock.ahead(fault.nanos("offset")))),
-      target("one", "leader", "minority"),
-      time("offset", WallClock::ahead, "-1m", "-500ms", "500ms", "1m")),
+      clock("Moves the target's wall clock")
+          .option(OFFSET, ofSeconds(-60), ofMillis(-500), ofMillis(500), ofSeconds(60))
+          .conditions(fault -> DEFAULT.with(WallClock.ahead(fault.get(OFFSET).toNanos())))),
   CLOCK_DRIFT(
-      "Makes the target's wall clock run faster or slower",
-      Capability.SHIFT_CLOCK,
-      conditions(fault -> DEFAULT.with(WallClock.drifting(fault.millionths("rate")))),
-      target("one", "leader", "minority"),
-      percentage("rate", WallClock::drifting, "-20%", "20%")),
+      clock("Makes the target's wall clock run faster or slower")
+          .option(CLOCK_RATE, Percentage.of(-20), Percentage.of(20))
+          .conditions(
+              fault -> DEFAULT.with(WallClock.drifting(fault.get(CLOCK_RATE).millionths())))),
   CLOCK_STROBE(
-      "Moves the target's wall clock back and forth",
-      Capability.SHIFT_CLOCK,
-      conditions(
-          fault -> DEFAULT.with(WallClock.strobing(fault.nanos("offset"), fault.nanos("period")))),
-      target("one", "leader", "minority"),
-      time("offset", WallClock::ahead, "5s"),
-      time("period", period -> WallClock.strobing(1, period), "1s")),
+      clock("Moves the target's wall clock back and forth")
+          .option(OFFSET, ofSeconds(5))
+          .option(PERIOD, ofSeconds(1))
+          .conditions(fault ->
+              DEFAULT.with(
+                  WallClock.strobing(fault.get(OFFSET).toNanos(), fault.get(PERIOD).toNanos())))),
   POWER_LOSS(
-      "Kills the target and discards its unsynced writes",
-      Capability.LOSE_UNSYNCED_WRITES,
-      (fault, state) -> state.setProcess(fault.nodes(), DesiredState.ProcessState.POWERED_OFF),
-      target("leader", "leader", "one", "minority", "majority", "all")),
-  DISK_FULL("Fills the target's disk", Capability.FILL_DISK, Disk.FULL),
-  DISK_STALL("Makes the target's disk syncs hang", Capability.STALL_DISK, Disk.STALLED),
-  DISK_READ_ONLY("Makes the target's disk read-only", Capability.PROTECT_DISK, Disk.READ_ONLY),
-  DISK_ERROR("Makes the target's disk syncs fail", Capability.FAIL_SYNCS, Disk.FAILING),
+      define("Kills the target and discards its unsynced writes")
+          .targets(LEADER, LEADER, ONE, MINORITY, MAJORITY, ALL)
+          .needs(Capability.LOSE_UNSYNCED_WRITES)
+          .effects(
+              FaultEffect.STOPS_PROCESS,
+              FaultEffect.MAY_DEPOSE_LEADER,
+              FaultEffect.LOSES_UNSYNCED_DATA)
+          .process(ProcessState.POWERED_OFF)
+          .phrases("%s loses power", "%s restarts")),
+  DISK_FULL(failingDisk("Fills the target's disk", Capability.FILL_DISK, Disk.FULL)),
+  DISK_STALL(
+      disk("Makes the target's disk syncs hang", Capability.STALL_DISK)
+          .effects(FaultEffect.FAILS_WRITES)
+          .conditions(_ -> DEFAULT.with(Disk.STALLED))
+          .phrases("disk syncs on %s hang", "disk syncs on %s resume")),
+  DISK_READ_ONLY(
+      failingDisk("Makes the target's disk read-only", Capability.PROTECT_DISK, Disk.READ_ONLY)),
+  DISK_ERROR(
+      failingDisk("Makes the target's disk syncs fail", Capability.FAIL_SYNCS, Disk.FAILING)),
   DISK_SLOW(
-      "Delays each of the target's disk syncs",
-      Capability.DELAY_SYNCS,
-      conditions(fault -> DEFAULT.withSyncDelay(fault.nanos("delay"))),
-      target("leader", "one", "minority"),
-      time("delay", FaultKind::requirePositive, "200ms")),
+      disk("Delays each of the target's disk syncs", Capability.DELAY_SYNCS)
+          .option(DELAY, ofMillis(200))
+          .effects(FaultEffect.DELAYS_WRITES)
+          .conditions(fault -> DEFAULT.withSyncDelay(fault.get(DELAY).toNanos()))
+          .phrases("disk syncs on %s slow down", "disk syncs on %s return to normal")),
   DAMAGE(
-      "Kills the target and corrupts one of its files with a bit flip, truncation or a torn write",
-      Capability.DAMAGE_FILES,
-      (fault, state) ->
-          state.damage(
-              fault.nodes(),
-              new NodeFiles.Damaged(
-                  fault.choice("file", NodeFiles.Part.values()),
-                  fault.choice("how", NodeFiles.DamageType.values()))),
-      target("leader", "one", "minority"),
-      oneOf("file", NodeFiles.Part.values()),
-      // A node can detect a flipped bit. Raft does not tolerate the silent loss of acknowledged
-      // data.
-      oneOf("how", NodeFiles.DamageType.values()).withDefaults("flipped")),
+      define(
+              "Kills the target and corrupts one of its files with a bit flip, truncation or a torn"
+                  + " write")
+          .targets(LEADER, ONE, MINORITY)
+          .option(FILE, NodeFiles.Part.values())
+          // Raft does not tolerate the silent loss of acknowledged data.
+          .option(DAMAGE_TYPE, NodeFiles.DamageType.FLIPPED)
+          .needs(Capability.DAMAGE_FILES)
+          .effects(FaultEffect.STOPS_PROCESS)
+          .effectIf(fault -> !truncates(fault), FaultEffect.DAMAGES_DATA)
+          .effectIf(FaultKind::truncates, FaultEffect.LOSES_DURABLE_DATA)
+          .state((fault, state) ->
+              state.damage(
+                  fault.nodes(), new NodeFiles.Damaged(fault.get(FILE), fault.get(DAMAGE_TYPE))))),
   WIPE(
-      "Kills the target and deletes all its files",
-      Capability.WIPE_FILES,
-      (fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.WIPED),
-      target("leader", "one", "minority")),
+      define("Kills the target and deletes all its files")
+          .targets(LEADER, ONE, MINORITY)
+          .needs(Capability.WIPE_FILES)
+          .effects(FaultEffect.STOPS_PROCESS, FaultEffect.LOSES_DURABLE_DATA)
+          .state((fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.WIPED))),
   ROLL_BACK(
-      "Kills the target and reverts its files to their state at its last start",
-      Capability.ROLL_BACK_FILES,
-      (fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.ROLLED_BACK),
-      target("leader", "one", "minority")),
+      define("Kills the target and reverts its files to their state at its last start")
+          .targets(LEADER, ONE, MINORITY)
+          .needs(Capability.ROLL_BACK_FILES)
+          .effects(FaultEffect.STOPS_PROCESS, FaultEffect.LOSES_DURABLE_DATA)
+          .state((fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.ROLLED_BACK))),
   TRANSFER(
-      "Transfers leadership to the target; instantaneous",
-      Capability.TRANSFER_LEADERSHIP,
-      FaultKind::unresolved,
-      target("one")),
+      define("Transfers leadership to the target")
+          .targets(ONE)
+          .needs(Capability.TRANSFER_LEADERSHIP)
+          .effects(FaultEffect.TRANSFERS_LEADERSHIP)
+          .resolvedBy(TargetResolver::follower)
+          .request((cluster, targets) -> cluster.transfer(targets.iterator().next()))
+          .phrases("the leader is asked to transfer leadership to %s", "")),
   SNAPSHOT(
-      "Makes the target take a snapshot and compact its log; instantaneous",
-      Capability.TAKE_SNAPSHOTS,
-      FaultKind::unresolved,
-      target("leader", "one", "all")),
+      define("Makes the target take a snapshot and compact its log")
+          .targets(LEADER, ONE, ALL)
+          .needs(Capability.TAKE_SNAPSHOTS)
+          .request(FaultKind::takeSnapshots)
+          .phrases("%s is asked to take a snapshot", "")),
   REMOVE(
-      "Removes the target from the membership; it keeps running, and rejoins when healed",
-      Capability.CHANGE_MEMBERS,
-      (fault, state) -> state.remove(fault.nodes()),
-      target("leader", "one", "minority")),
+      define("Removes the target from the membership; it keeps running, and rejoins when healed")
+          .targets(LEADER, ONE, MINORITY)
+          .needs(Capability.CHANGE_MEMBERS)
+          .effects(FaultEffect.CHANGES_MEMBERSHIP)
+          .resolvedBy(TargetResolver::notAllNodes)
+          .state((fault, state) -> state.remove(fault.nodes()))
+          .phrases("%s is removed from the cluster", "%s rejoins")
+          .unconfirmedPhrases(
+              "the harness requests the removal of %s", "the harness cancels the removal of %s")),
   ADD(
-      "Starts new nodes and adds them to the membership until healed",
-      Capability.CHANGE_MEMBERS,
-      (fault, state) -> state.add(fault.nodes()),
-      FaultOption.newNodes());
+      define("Starts new nodes and adds them to the membership until healed")
+          .targetsNewNodes()
+          .needs(Capability.CHANGE_MEMBERS)
+          .effects(FaultEffect.CHANGES_MEMBERSHIP)
+          .state((fault, state) -> state.add(fault.nodes())));
 
-  private final String description;
-
-  // The functions are stateless.
+  // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Function<Fault, Set<Capability>> needs;
+  private final FaultDefinition definition;
 
-  // The functions are stateless.
-  @SuppressWarnings("ImmutableEnumChecker")
-  private final BiConsumer<Fault, DesiredState.Builder> effect;
-
-  // The list is an unmodifiable copy.
-  @SuppressWarnings("ImmutableEnumChecker")
-  private final List<FaultOption> options;
-
-  FaultKind(
-      String description,
-      Function<Fault, Set<Capability>> needs,
-      BiConsumer<Fault, DesiredState.Builder> effect,
-      FaultOption... options) {
-    this.description = description;
-    this.needs = needs;
-    this.effect = effect;
-    this.options = List.of(options);
+  FaultKind(FaultDefinition definition) {
+    this.definition = definition;
   }
 
-  FaultKind(
-      String description,
-      Capability need,
-      BiConsumer<Fault, DesiredState.Builder> effect,
-      FaultOption... options) {
-    this(description, _ -> Set.of(need), effect, options);
+  /// Returns a fault of this kind on `target`, with the default options.
+  public Fault on(Target target) {
+    return with(TARGET, target);
   }
 
-  FaultKind(String description, Capability need, Disk disk) {
-    this(
-        description,
-        need,
-        conditions(fault -> DEFAULT.with(disk)),
-        target("leader", "one", "minority"));
+  /// Returns a fault of this kind with one given option, and the defaults of the others.
+  public <T> Fault with(FaultOption<T> option, T value) {
+    return new Fault(this, Map.of(option, value));
   }
 
-  private static BiConsumer<Fault, DesiredState.Builder> conditions(
-      Function<Fault, NodeConditions> conditions) {
-    return (fault, state) -> state.setConditions(fault.nodes(), conditions.apply(fault));
-  }
-
-  private static Set<Capability> cuts(boolean isMutual) {
-    return isMutual
-        ? Set.of(Capability.CUT_LINKS)
-        : Set.of(Capability.CUT_LINKS, Capability.CUT_ONE_WAY);
-  }
-
-  private static void unresolved(Fault fault, DesiredState.Builder state) {
-    throw new IllegalArgumentException(fault + " does not describe a cluster state");
-  }
-
-  private static LinkState lossy(long millionths) {
-    return new LinkState.Lossy(Math.toIntExact(millionths), 0, 0);
-  }
-
-  private static void requirePositive(long nanos) {
-    if (nanos <= 0) {
-      throw new InvalidInputException("expected a positive duration");
+  /// Returns a fault of this kind with the default options, on named nodes or links.
+  public Fault example() {
+    if (definition.defaults.containsKey(TARGET)) {
+      return on(Target.of(List.of(NodeId.numbered(definition.addsNodes ? 6 : 1))));
     }
+    return definition.defaults.containsKey(LINKS)
+        ? with(LINKS, new LinkSet(List.of(new Link(NodeId.numbered(1), NodeId.numbered(2), true))))
+        : new Fault(this, Map.of());
   }
 
-  private static void requireNotNegative(long nanos) {
-    if (nanos < 0) {
-      throw new InvalidInputException("expected a non-negative duration");
-    }
+  /// Returns a one-sentence description without a final period.
+  public String description() {
+    return definition.description;
+  }
+
+  /// Returns each option with its default values or an example, such as `delay=20ms|200ms|1s`.
+  public List<String> optionTexts() {
+    List<String> texts = new ArrayList<>();
+    definition.defaults.forEach((option, defaults) -> {
+      List<?> values = defaults.isEmpty() ? List.of(example().get(option)) : defaults;
+      texts.add(
+          values.stream().map(option::print).collect(Collectors.joining("|", option + "=", "")));
+    });
+    return texts;
+  }
+
+  /// Returns the user-facing name, such as `disk-full`.
+  @Override
+  public String toString() {
+    return FaultOption.word(this);
   }
 
   static Optional<FaultKind> find(String name) {
     return Arrays.stream(values()).filter(kind -> kind.toString().equals(name)).findFirst();
   }
 
-  /// Returns a one-sentence description without a final period.
-  public String description() {
-    return description;
+  FaultDefinition definition() {
+    return definition;
   }
 
-  /// Returns the options that apply when the `given` ones are set. For link faults, `links`
-  /// replaces `target` and `direction`.
-  List<FaultOption> options(Set<String> given) {
-    if (!given.contains(FaultOption.LINKS)
-        || !Set.of(LATENCY, UNRELIABLE, LOSE_PACKETS).contains(this)) {
-      return options;
+  /// Returns the options and their defaults.
+  ///
+  /// @param hasLinks whether links are given, which may replace the target and the direction
+  Map<FaultOption<?>, List<?>> defaults(boolean hasLinks) {
+    if (!hasLinks || !definition.acceptsLinks) {
+      return definition.defaults;
     }
-    Set<String> replaced = Set.of(FaultOption.TARGET, "direction");
-    return Stream.concat(
-            Stream.of(FaultOption.links()),
-            options.stream().filter(option -> !replaced.contains(option.name())))
-        .toList();
+    Map<FaultOption<?>, List<?>> defaults = new LinkedHashMap<>(Map.of(LINKS, List.of()));
+    defaults.putAll(definition.defaults);
+    defaults.keySet().removeAll(List.of(TARGET, DIRECTION));
+    return defaults;
   }
 
-  /// Returns each option with its default values or an example, such as `delay=20ms|200ms|1s`.
-  public List<String> optionTexts() {
-    Fault example = example();
-    return options.stream()
-        .map(option ->
-            option.name()
-                + "="
-                + (option.defaults().isEmpty()
-                    ? example.optionText(option.name())
-                    : String.join("|", option.defaults())))
-        .toList();
+  /// Returns the options, by name, that apply if the `given` ones are set.
+  Map<String, FaultOption<?>> options(Set<String> given) {
+    Map<String, FaultOption<?>> options = new LinkedHashMap<>();
+    defaults(given.contains(LINKS.toString()))
+        .keySet()
+        .forEach(option -> options.put(option.toString(), option));
+    return options;
   }
 
-  /// Returns an example fault of this kind.
-  public Fault example() {
-    return switch (this) {
-      case SPLIT -> new Fault(this, Map.of());
-      case CUT -> new Fault(this, Map.of(FaultOption.LINKS, "n1<>n2"));
-      case ADD -> new Fault(this, Map.of(FaultOption.TARGET, "n6"));
-      default -> new Fault(this, Map.of(FaultOption.TARGET, "n1"));
+  /// @throws InvalidInputException if an option is unknown or malformed
+  Map<FaultOption<?>, Object> parseOptions(Map<String, String> texts) {
+    Map<String, FaultOption<?>> known = options(texts.keySet());
+    requireOptions(texts.keySet(), known.keySet());
+    Map<FaultOption<?>, Object> values = new LinkedHashMap<>();
+    known.forEach((name, option) ->
+        Optional.ofNullable(texts.get(name))
+            .ifPresent(text -> values.put(option, option.parse(this, text))));
+    return values;
+  }
+
+  <T> void requireOptions(Collection<T> given, Collection<T> known) {
+    List<T> unknown = given.stream().filter(option -> !known.contains(option)).toList();
+    if (!unknown.isEmpty()) {
+      throw new InvalidInputException(
+          "%s has no option %s; it has %s".formatted(this, Fault.join(unknown), Fault.join(known)));
+    }
+  }
+
+  private static FaultDefinition define(String description) {
+    return new FaultDefinition(description);
+  }
+
+  private static FaultDefinition clock(String description) {
+    return define(description)
+        .group("clock")
+        .targets(ONE, LEADER, MINORITY)
+        .needs(Capability.SHIFT_CLOCK)
+        .hazard(Hazard.CLOCK);
+  }
+
+  private static FaultDefinition disk(String description, Capability need) {
+    return define(description).group("disk").targets(LEADER, ONE, MINORITY).needs(need);
+  }
+
+  /// Defines a fault that makes writes fail, to which a node usually reacts by exiting.
+  private static FaultDefinition failingDisk(String description, Capability need, Disk disk) {
+    return disk(description, need)
+        .effects(FaultEffect.FAILS_WRITES)
+        .hazard(Hazard.KILL)
+        .conditions(_ -> DEFAULT.with(disk));
+  }
+
+  private static int millionths(Fault fault, FaultOption<Percentage> option) {
+    return Math.toIntExact(fault.get(option).millionths());
+  }
+
+  private static LinkState delayed(Fault fault) {
+    long delayNanos = fault.get(DELAY).toNanos();
+    return new LinkState.Delayed(delayNanos, Math.min(fault.get(JITTER).toNanos(), delayNanos));
+  }
+
+  private static LinkState unreliable(Fault fault) {
+    return new LinkState.Unreliable(
+        new LinkState.Chances(
+            millionths(fault, DROP), millionths(fault, DUPLICATE), millionths(fault, REORDER)),
+        fault.get(DELAY_RANGE).minNanos(),
+        fault.get(DELAY_RANGE).maxNanos());
+  }
+
+  private static CrashTrigger trigger(Fault fault) {
+    return new CrashTrigger(fault.get(AFTER), millionths(fault, CHANCE), fault.get(LOSS));
+  }
+
+  private static boolean truncates(Fault fault) {
+    return fault.get(DAMAGE_TYPE) == NodeFiles.DamageType.CUT;
+  }
+
+  /// Fails only if no target takes a snapshot.
+  private static void takeSnapshots(Cluster cluster, Set<NodeId> targets) throws IOException {
+    if (targets.stream().allMatch(node -> cluster.state(node) == NodeState.STOPPED)) {
+      throw new IOException("the target is down");
+    }
+    List<IOException> refusals = new ArrayList<>();
+    for (NodeId node : targets) {
+      try {
+        cluster.takeSnapshot(node);
+      } catch (IOException e) {
+        refusals.add(e);
+      }
+    }
+    if (refusals.size() == targets.size()) {
+      throw refusals.getFirst();
+    }
+  }
+
+  private static Phrases isolationPhrases(Fault fault) {
+    return switch (fault.get(DIRECTION)) {
+      case INBOUND -> new Phrases("links into %s go down", "links into %s come back up");
+      case OUTBOUND -> new Phrases("links from %s go down", "links from %s come back up");
+      case BOTH -> new Phrases("%s is cut off from the others", "%s is connected again");
     };
   }
 
-  Set<Capability> needs(Fault fault) {
-    return needs.apply(fault);
+  private static Phrases partitionPhrases(Fault fault) {
+    return new Phrases("the network is partitioned (" + fault + ")", "the partition is healed");
   }
 
-  /// Returns the hazards that a system must tolerate to survive `fault`. Disk faults include
-  /// [Hazard#KILL], because they may make a node exit.
-  Set<Hazard> hazards(Fault fault) {
-    return switch (this) {
-      case KILL, STOP -> Set.of(Hazard.KILL);
-      case POWER_LOSS -> Set.of(Hazard.KILL, Hazard.POWER_LOSS);
-      case CRASH ->
-          fault.crashTrigger().loss() == CrashTrigger.Loss.KILL
-              ? Set.of(Hazard.KILL)
-              : Set.of(Hazard.KILL, Hazard.POWER_LOSS);
-      case DISK_FULL, DISK_READ_ONLY, DISK_ERROR, DAMAGE, WIPE, ROLL_BACK ->
-          Set.of(Hazard.KILL, Hazard.DISK);
-      case DISK_STALL, DISK_SLOW -> Set.of(Hazard.DISK);
-      case UNRELIABLE -> fault.millionths("duplicate") > 0 ? Set.of(Hazard.DUPLICATES) : Set.of();
-      case PAUSE, STALL_TIMERS -> Set.of(Hazard.PAUSE);
-      case TIMER_DRIFT, CLOCK_JUMP, CLOCK_DRIFT, CLOCK_STROBE -> Set.of(Hazard.CLOCK);
-      case ISOLATE, SPLIT, CUT, CUT_CLIENTS, DELAY_CLIENTS, LATENCY, LOSE_PACKETS -> Set.of();
-      case TRANSFER, SNAPSHOT, REMOVE, ADD -> Set.of();
+  private static Phrases latencyPhrases(Fault fault) {
+    String subject =
+        fault.links().isEmpty() ? messages(fault) + " are" : "the link " + fault.get(LINKS) + " is";
+    return new Phrases(
+        subject + " delayed by " + DELAY.print(fault.get(DELAY)), subject + " no longer delayed");
+  }
+
+  private static Phrases unreliablePhrases(Fault fault) {
+    String fates =
+        Stream.of(
+                Map.entry(DROP, "dropped"),
+                Map.entry(DUPLICATE, "duplicated"),
+                Map.entry(REORDER, "reordered"))
+            .filter(fate -> millionths(fault, fate.getKey()) > 0)
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining(" or "));
+    String delayed = messages(fault) + " take " + fault.get(DELAY_RANGE);
+    return new Phrases(
+        fates.isEmpty() ? delayed : delayed + ", and some are " + fates,
+        messages(fault) + " are delivered normally again");
+  }
+
+  private static String messages(Fault fault) {
+    if (!fault.links().isEmpty()) {
+      return "messages on " + fault.get(LINKS);
+    }
+    return switch (fault.get(DIRECTION)) {
+      case INBOUND -> "messages to %s";
+      case OUTBOUND -> "messages from %s";
+      case BOTH -> "messages to and from %s";
     };
-  }
-
-  /// Adds the effect of `fault`, whose target must be resolved, to `state`.
-  void apply(Fault fault, DesiredState.Builder state) {
-    effect.accept(fault, state);
-  }
-
-  /// Returns the user-facing name, such as `disk-full`.
-  @Override
-  public String toString() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  /// Returns whether the fault terminates or pauses its targets.
-  public boolean haltsProcess() {
-    return this == KILL || this == STOP || this == POWER_LOSS || this == PAUSE;
   }
 }

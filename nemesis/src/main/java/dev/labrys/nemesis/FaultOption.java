@@ -1,141 +1,172 @@
 package dev.labrys.nemesis;
 
+import dev.labrys.cluster.CrashTrigger;
+import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeConditions.Timers;
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
-import java.util.Arrays;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
-import java.util.function.LongFunction;
-import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 
-/// An option of a kind of fault, such as `delay=200ms`.
+/// An option of faults, with the type, the valid range and the text form of its values. Each
+/// [FaultKind] lists the options that it has, and their defaults.
 ///
-/// @param name the text before the `=`
-/// @param reader validates a value and returns its canonical text
-/// @param defaults the default values. Random faults draw one of them; schedules and plans use the
-///   first. If there are none, the option is required
-record FaultOption(String name, UnaryOperator<String> reader, List<String> defaults) {
-  static final String TARGET = "target";
-  static final String LINKS = "links";
-  private static final long ONE_HUNDRED_PERCENT = 1_000_000;
+/// @param <T> the type of its values
+public final class FaultOption<T> {
+  public static final FaultOption<Target> TARGET = of("target", Target.class, Target::parse);
+  public static final FaultOption<LinkSet> LINKS = of("links", LinkSet.class, LinkSet::parse);
+  public static final FaultOption<Fault.Direction> DIRECTION =
+      choice("direction", Fault.Direction.class);
+  public static final FaultOption<SplitLayout> LAYOUT = choice("layout", SplitLayout.class);
 
-  FaultOption {
-    defaults = List.copyOf(defaults);
-  }
+  public static final FaultOption<Duration> DELAY =
+      duration("delay", nanos -> require(nanos > 0, "expected a positive duration"));
+  public static final FaultOption<Duration> JITTER =
+      duration("jitter", nanos -> require(nanos >= 0, "expected a non-negative duration"));
 
-  /// Returns the `target` option, which is required in schedules and plans.
-  static FaultOption target(String... defaults) {
-    return new FaultOption(TARGET, text -> Target.parse(text).toString(), List.of(defaults));
-  }
+  /// The range from which a delay is drawn for each message.
+  public static final FaultOption<TimeRange> DELAY_RANGE =
+      of("delay", TimeRange.class, TimeRange::parse);
 
-  /// Returns the `target` option for nodes that are not yet members, and so have no role.
-  static FaultOption newNodes() {
-    return new FaultOption(
-        TARGET,
-        text -> {
-          Target target = Target.parse(text);
-          boolean areNumbered =
-              target.named().stream().allMatch(node -> node.name().matches("n[1-9]\\d*"));
-          if (target.named().isEmpty() || !areNumbered) {
-            throw new InvalidInputException("expected names of new nodes such as n6, not " + text);
-          }
-          return target.toString();
-        },
-        List.of());
-  }
+  public static final FaultOption<Percentage> DROP = probability("drop");
+  public static final FaultOption<Percentage> DUPLICATE = probability("duplicate");
+  public static final FaultOption<Percentage> REORDER = probability("reorder");
+  public static final FaultOption<Percentage> PACKET_LOSS =
+      nonZero(
+          "share",
+          millionths ->
+              new LinkState.Lossy(
+                  Math.clamp(millionths, Integer.MIN_VALUE, Integer.MAX_VALUE), 0, 0));
 
-  static FaultOption links() {
-    return new FaultOption(LINKS, text -> Link.print(Link.parse(text)), List.of());
-  }
+  public static final FaultOption<CrashTrigger.After> AFTER =
+      choice("after", CrashTrigger.After.class);
+  public static final FaultOption<CrashTrigger.Loss> LOSS = choice("how", CrashTrigger.Loss.class);
+  public static final FaultOption<Percentage> CHANCE = probability("chance");
 
-  /// Returns the option that selects the direction of the affected links.
-  static FaultOption direction() {
-    return oneOf("direction", Fault.Direction.values()).withDefaults("outbound");
-  }
+  public static final FaultOption<Percentage> TIMER_RATE = nonZero("rate", Timers::drifting);
+  public static final FaultOption<Percentage> CLOCK_RATE = nonZero("rate", WallClock::drifting);
+  public static final FaultOption<Duration> OFFSET = duration("offset", WallClock::ahead);
+  public static final FaultOption<Duration> PERIOD =
+      duration("period", nanos -> WallClock.strobing(1, nanos));
 
-  static FaultOption time(String name, LongConsumer check, String... defaults) {
-    return checked(name, check, Durations::parse, Durations::format, defaults);
-  }
+  public static final FaultOption<NodeFiles.Part> FILE = choice("file", NodeFiles.Part.class);
+  public static final FaultOption<NodeFiles.DamageType> DAMAGE_TYPE =
+      choice("how", NodeFiles.DamageType.class);
 
-  static FaultOption percentage(String name, LongConsumer check, String... defaults) {
-    LongConsumer nonZero =
-        millionths -> {
-          if (millionths == 0) {
-            throw new InvalidInputException("0% has no effect");
-          }
-          check.accept(millionths);
-        };
-    return checked(name, nonZero, Percentage::parse, Percentage::print, defaults);
-  }
+  private final String name;
+  private final Class<T> type;
+  private final Function<String, T> parser;
+  private final Function<T, String> printer;
 
-  static FaultOption probability(String name, String... defaults) {
-    return checked(
-        name,
-        millionths -> {
-          if (millionths < 0 || millionths > ONE_HUNDRED_PERCENT) {
-            throw new InvalidInputException("expected 0% to 100%");
-          }
-        },
-        Percentage::parse,
-        Percentage::print,
-        defaults);
-  }
+  /// Throws an `IllegalArgumentException` for a value that is out of range.
+  private final Consumer<T> check;
 
-  /// Returns an option for a range of durations, from which one is drawn for each message.
-  static FaultOption range(String name, String defaults) {
-    return new FaultOption(name, text -> TimeRange.parse(text).toString(), List.of(defaults));
-  }
-
-  /// Returns an option whose allowed and default values are `choices`.
-  static FaultOption oneOf(String name, Enum<?>... choices) {
-    List<String> words = Arrays.stream(choices).map(FaultOption::word).toList();
-    return new FaultOption(
-        name,
-        text -> {
-          if (!words.contains(text)) {
-            throw new InvalidInputException("expected one of " + String.join(", ", words));
-          }
-          return text;
-        },
-        words);
-  }
-
-  /// Returns a copy with different default values.
-  FaultOption withDefaults(String... values) {
-    return new FaultOption(name, reader, List.of(values));
-  }
-
-  static String word(Enum<?> choice) {
-    return choice.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  private static FaultOption checked(
+  private FaultOption(
       String name,
-      LongConsumer check,
-      ToLongFunction<String> parser,
-      LongFunction<String> printer,
-      String... defaults) {
-    return new FaultOption(
-        name,
-        text -> {
-          long value = parser.applyAsLong(text);
-          check.accept(value);
-          return printer.apply(value);
-        },
-        List.of(defaults));
+      Class<T> type,
+      Function<String, T> parser,
+      Function<T, String> printer,
+      Consumer<T> check) {
+    this.name = name;
+    this.type = type;
+    this.parser = parser;
+    this.printer = printer;
+    this.check = check;
   }
 
-  /// Returns the canonical text of a value.
-  ///
-  /// @throws InvalidInputException if `text` is not a valid value
-  String read(FaultKind fault, String text) {
-    try {
-      return reader.apply(text);
-    } catch (IllegalArgumentException e) {
-      throw new InvalidInputException(
-          "%s: %s=%s: %s".formatted(fault, name, text, e.getMessage()), e);
+  private static <T> FaultOption<T> of(String name, Class<T> type, Function<String, T> parser) {
+    return new FaultOption<>(name, type, parser, Object::toString, _ -> {});
+  }
+
+  private static FaultOption<Duration> duration(String name, LongConsumer check) {
+    return new FaultOption<>(
+        name,
+        Duration.class,
+        text -> Duration.ofNanos(Durations.parse(text)),
+        value -> Durations.format(value.toNanos()),
+        value -> check.accept(value.toNanos()));
+  }
+
+  private static FaultOption<Percentage> probability(String name) {
+    return percentage(
+        name,
+        millionths ->
+            require(
+                millionths >= 0 && millionths <= Percentage.of(100).millionths(),
+                "expected 0% to 100%"));
+  }
+
+  private static FaultOption<Percentage> nonZero(String name, LongConsumer check) {
+    return percentage(
+        name, check.andThen(millionths -> require(millionths != 0, "0% has no effect")));
+  }
+
+  private static FaultOption<Percentage> percentage(String name, LongConsumer check) {
+    return new FaultOption<>(
+        name,
+        Percentage.class,
+        Percentage::parse,
+        Percentage::toString,
+        value -> check.accept(value.millionths()));
+  }
+
+  private static <E extends Enum<E>> FaultOption<E> choice(String name, Class<E> type) {
+    List<E> choices = List.of(type.getEnumConstants());
+    List<String> words = choices.stream().map(FaultOption::word).toList();
+    Function<String, E> parser =
+        text -> {
+          require(words.contains(text), "expected one of " + String.join(", ", words));
+          return choices.get(words.indexOf(text));
+        };
+    return new FaultOption<>(name, type, parser, FaultOption::word, _ -> {});
+  }
+
+  /// Returns the text form of a constant, such as `power-loss`.
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static void require(boolean isValid, String message) {
+    if (!isValid) {
+      throw new InvalidInputException(message);
     }
+  }
+
+  /// @throws InvalidInputException if `text` is malformed
+  T parse(FaultKind kind, String text) {
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException e) {
+      throw InvalidInputException.in("%s: %s=%s".formatted(kind, name, text), e);
+    }
+  }
+
+  /// @throws InvalidInputException if `value` is out of range
+  void check(FaultKind kind, Object value) {
+    try {
+      check.accept(cast(value));
+    } catch (IllegalArgumentException e) {
+      throw InvalidInputException.in("%s: %s=%s".formatted(kind, name, print(value)), e);
+    }
+  }
+
+  String print(Object value) {
+    return printer.apply(cast(value));
+  }
+
+  T cast(Object value) {
+    return type.cast(value);
+  }
+
+  /// Returns the name of this option in the text form of faults.
+  @Override
+  public String toString() {
+    return name;
   }
 }

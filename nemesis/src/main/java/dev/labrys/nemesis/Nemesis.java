@@ -7,8 +7,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.record.NodeState;
-import java.io.IOException;
+import dev.labrys.record.FaultEffect;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -259,9 +258,9 @@ public final class Nemesis {
     timeline.perform(
         "events",
         Reconciler.TIMEOUT,
-        () -> injectEvent(fault),
+        () -> fault.kind().definition().request.orElseThrow().send(cluster, fault.nodes()),
         failure -> {
-          if (fault.kind() == FaultKind.TRANSFER) {
+          if (fault.has(FaultEffect.TRANSFERS_LEADERSHIP)) {
             adminLog.completed(
                 AdminAttempt.Kind.LEADERSHIP_TRANSFER, fault.nodes(), fromNanos, failure);
           }
@@ -272,28 +271,6 @@ public final class Nemesis {
           }
           report(entry, Incident.Phase.HEALED, fault, "");
         });
-  }
-
-  private void injectEvent(Fault fault) throws IOException {
-    if (fault.kind() == FaultKind.TRANSFER) {
-      for (NodeId node : fault.nodes()) {
-        cluster.transfer(node);
-      }
-    } else if (fault.nodes().stream().allMatch(node -> cluster.state(node) == NodeState.STOPPED)) {
-      throw new IOException("the target is down");
-    } else {
-      List<IOException> refusals = new ArrayList<>();
-      for (NodeId node : fault.nodes()) {
-        try {
-          cluster.takeSnapshot(node);
-        } catch (IOException e) {
-          refusals.add(e);
-        }
-      }
-      if (refusals.size() == fault.nodes().size()) {
-        throw refusals.getFirst();
-      }
-    }
   }
 
   private void begin(int entry, Fault fault) throws MissedException {
@@ -327,9 +304,9 @@ public final class Nemesis {
 
   /// Returns whether `fault` would have to wait until one of its nodes has been restarted.
   private boolean isAwaitingRestart(Fault fault) {
-    return fault.kind().haltsProcess()
+    return fault.haltsProcess()
         && Stream.concat(inForce.values().stream(), healing.values().stream())
-            .filter(other -> other.kind().haltsProcess() && other.kind() != FaultKind.PAUSE)
+            .filter(other -> other.has(FaultEffect.STOPS_PROCESS))
             .anyMatch(other -> !Collections.disjoint(other.nodes(), fault.nodes()));
   }
 

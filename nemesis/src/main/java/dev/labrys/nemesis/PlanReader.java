@@ -1,5 +1,6 @@
 package dev.labrys.nemesis;
 
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
@@ -217,13 +218,14 @@ final class PlanReader {
   private static Fault permanentFault(String text) {
     Fault fault = Fault.parse(text);
     boolean isMinority =
-        fault.hasTarget() ? isMinority(fault.target()) : fault.kind() != FaultKind.SPLIT;
+        fault.find(FaultOption.TARGET).map(PlanReader::isMinority).orElse(!fault.links().isEmpty());
     if (fault.isEvent() || !isMinority) {
       throw new InvalidInputException(
           "%s can't be permanent because it may affect a majority; use node names or one of %s"
               .formatted(text, MINORITIES));
     }
-    if (fault.kind() == FaultKind.CUT_CLIENTS || fault.kind() == FaultKind.DELAY_CLIENTS) {
+    if (fault.needs().contains(Capability.CUT_CLIENTS)
+        || fault.needs().contains(Capability.DELAY_CLIENTS)) {
       throw new InvalidInputException(
           fault.kind()
               + " can't be permanent because Raft does not replace a leader that only clients"

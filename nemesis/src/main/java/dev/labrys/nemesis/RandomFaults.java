@@ -33,17 +33,12 @@ public record RandomFaults(
   private static final Map<String, List<FaultKind>> GROUPS = new LinkedHashMap<>();
 
   static {
-    GROUPS.put("partition", List.of(FaultKind.ISOLATE, FaultKind.SPLIT));
-    GROUPS.put(
-        "clock", List.of(FaultKind.CLOCK_JUMP, FaultKind.CLOCK_DRIFT, FaultKind.CLOCK_STROBE));
-    GROUPS.put(
-        "disk",
-        List.of(
-            FaultKind.DISK_FULL,
-            FaultKind.DISK_STALL,
-            FaultKind.DISK_READ_ONLY,
-            FaultKind.DISK_ERROR,
-            FaultKind.DISK_SLOW));
+    for (FaultKind kind : FaultKind.values()) {
+      kind.definition()
+          .group
+          .ifPresent(group -> GROUPS.computeIfAbsent(group, _ -> new ArrayList<>()).add(kind));
+    }
+    GROUPS.replaceAll((_, kinds) -> List.copyOf(kinds));
   }
 
   /// All faults that Raft must tolerate. Loss of stored data is excluded, because Raft assumes
@@ -70,13 +65,10 @@ public record RandomFaults(
   /// Returns a selection that [#parse] converts back to these faults, for any election timeout.
   public String text() {
     // An option that varies among the faults was not given, and is drawn from its defaults.
-    Map<String, String> options = new LinkedHashMap<>(faults.getFirst().options());
-    faults.forEach(fault -> options.entrySet().retainAll(fault.options().entrySet()));
-    options.put("interval", interval.toString());
-    options.put("duration", duration.toString());
-    return options.entrySet().stream()
-        .map(option -> option.getKey() + "=" + option.getValue())
-        .collect(Collectors.joining(",", name + ":", ""));
+    List<String> options = new ArrayList<>(faults.getFirst().optionTexts());
+    faults.forEach(fault -> options.retainAll(fault.optionTexts()));
+    options.addAll(List.of("interval=" + interval, "duration=" + duration));
+    return name + ":" + String.join(",", options);
   }
 
   /// Returns the names of all groups, with their faults.
@@ -167,15 +159,13 @@ public record RandomFaults(
     String name = words.getFirst();
     List<FaultKind> kinds = kinds(name);
     if (kinds.isEmpty()) {
-      throw new InvalidInputException(
-          "\"%s\" is not a fault; faults are %s"
-              .formatted(
-                  name,
-                  Stream.concat(GROUPS.keySet().stream(), Arrays.stream(FaultKind.values()))
-                      .map(Object::toString)
-                      .collect(Collectors.joining(", "))));
+      throw Fault.unknown(
+          name,
+          Stream.concat(GROUPS.keySet().stream(), Arrays.stream(FaultKind.values())).toList());
     }
-    Map<String, String> options = options(name, words.subList(1, words.size()));
+    Map<String, String> options =
+        Fault.splitOptions(
+            name, words.subList(1, words.size()), "expected a fault or option=value, not \"%s\"");
     TimeRange interval =
         range(name, "interval", options).orElse(DEFAULT_INTERVAL.times((count + 1) / 2 * half));
     TimeRange duration = range(name, "duration", options).orElse(DEFAULT_DURATION.times(half));
@@ -196,32 +186,12 @@ public record RandomFaults(
     }
   }
 
-  private static Map<String, String> options(String name, List<String> words) {
-    Map<String, String> options = new LinkedHashMap<>();
-    for (String word : words) {
-      int equals = word.indexOf('=');
-      if (equals < 0) {
-        throw new InvalidInputException(
-            "%s: expected a fault or option=value, not \"%s\"".formatted(name, word));
-      }
-      if (options.put(word.substring(0, equals), word.substring(equals + 1)) != null) {
-        throw new InvalidInputException(
-            "%s: the option %s is given twice".formatted(name, word.substring(0, equals)));
-      }
-    }
-    return options;
-  }
-
   private static List<Fault> faults(
       String name, List<FaultKind> kinds, Map<String, String> options) {
     List<Fault> faults = new ArrayList<>();
     for (FaultKind kind : kinds) {
-      Set<String> known =
-          kind.options(options.keySet()).stream()
-              .map(FaultOption::name)
-              .collect(Collectors.toSet());
-      if (known.containsAll(options.keySet())) {
-        faults.addAll(combinations(kind, options));
+      if (kind.options(options.keySet()).keySet().containsAll(options.keySet())) {
+        faults.addAll(combinations(kind, kind.parseOptions(options)));
       }
     }
     if (faults.isEmpty()) {
@@ -231,8 +201,7 @@ public record RandomFaults(
                   name,
                   String.join(" and ", options.keySet()),
                   kinds.stream()
-                      .flatMap(kind -> kind.options(options.keySet()).stream())
-                      .map(FaultOption::name)
+                      .flatMap(kind -> kind.options(options.keySet()).keySet().stream())
                       .distinct()
                       .collect(Collectors.joining(", "))));
     }
@@ -240,23 +209,20 @@ public record RandomFaults(
   }
 
   /// Returns a fault for each combination of default values of the options that are not `given`.
-  private static List<Fault> combinations(FaultKind kind, Map<String, String> given) {
-    List<Map<String, String>> all = List.of(given);
-    for (FaultOption option : kind.options(given.keySet())) {
+  private static List<Fault> combinations(FaultKind kind, Map<FaultOption<?>, Object> given) {
+    for (Map.Entry<FaultOption<?>, List<?>> option :
+        kind.defaults(given.containsKey(FaultOption.LINKS)).entrySet()) {
       // A required option is left unset here, and the constructor of Fault reports it.
-      if (!given.containsKey(option.name()) && !option.defaults().isEmpty()) {
-        all =
-            all.stream()
-                .flatMap(options ->
-                    option.defaults().stream()
-                        .map(value -> {
-                          Map<String, String> extended = new LinkedHashMap<>(options);
-                          extended.put(option.name(), value);
-                          return extended;
-                        }))
-                .toList();
+      if (!given.containsKey(option.getKey()) && !option.getValue().isEmpty()) {
+        List<Fault> faults = new ArrayList<>();
+        for (Object value : option.getValue()) {
+          Map<FaultOption<?>, Object> extended = new LinkedHashMap<>(given);
+          extended.put(option.getKey(), value);
+          faults.addAll(combinations(kind, extended));
+        }
+        return faults;
       }
     }
-    return all.stream().map(options -> new Fault(kind, options)).toList();
+    return List.of(new Fault(kind, given));
   }
 }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The topology of a partitioned cluster.
-enum SplitLayout {
+public enum SplitLayout {
   /// Two disconnected halves. With an odd number of nodes, one half is a majority.
   HALVES,
   /// Two halves, and one node that is linked to both.

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,7 +26,7 @@ public sealed interface Target {
 
     @Override
     public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return FaultOption.word(this);
     }
   }
 
@@ -106,7 +105,7 @@ public sealed interface Target {
 
   /// Returns the comma-separated names of all roles.
   static String roles() {
-    return Arrays.stream(Role.values()).map(Role::toString).collect(Collectors.joining(", "));
+    return Fault.join(List.of(Role.values()));
   }
 
   /// Returns whether `name` is reserved for a role.

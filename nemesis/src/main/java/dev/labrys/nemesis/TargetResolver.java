@@ -1,11 +1,12 @@
 package dev.labrys.nemesis;
 
+import static dev.labrys.nemesis.FaultOption.TARGET;
+
 import dev.labrys.cluster.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
@@ -26,12 +27,8 @@ final class TargetResolver {
     return nodes.get(random.nextInt(nodes.size()));
   }
 
-  /// Returns whether the leader must be known to resolve the target.
-  static boolean needsLeader(Fault fault) {
-    return fault.kind() == FaultKind.TRANSFER || (fault.hasTarget() && needsLeader(fault.target()));
-  }
-
-  private static boolean needsLeader(Target target) {
+  /// Returns whether the leader must be known to resolve `target`.
+  static boolean needsLeader(Target target) {
     return switch (target) {
       case Target.Role role ->
           switch (role) {
@@ -47,8 +44,8 @@ final class TargetResolver {
   /// Returns the maximum number of nodes that `fault` can affect in a cluster of size `nodes`. A
   /// one-way cut counts only against its receiver.
   static int maxAffected(Fault fault, int nodes) {
-    return fault.hasTarget()
-        ? maxAffected(fault.target(), nodes)
+    return fault.links().isEmpty()
+        ? maxAffected(fault.get(TARGET), nodes)
         : (int)
             fault.links().stream()
                 .flatMap(link ->
@@ -81,29 +78,33 @@ final class TargetResolver {
   ///
   /// @throws MissedException if no node matches the target
   Fault resolve(Fault fault, Optional<NodeId> leader) throws MissedException {
-    return switch (fault.kind()) {
-      case SPLIT -> split(fault.choice("layout", SplitLayout.values()));
-      case TRANSFER -> transfer(fault, leader);
-      case ADD -> {
-        for (NodeId added : fault.nodes()) {
-          if (nodes.contains(added)) {
-            throw new MissedException(added + " is already a member");
-          }
-        }
-        yield fault;
+    return fault.kind().definition().resolution.resolve(this, fault, leader);
+  }
+
+  /// Resolves the target, if there is one.
+  Fault anyNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
+    return fault.links().isEmpty()
+        ? fault.with(TARGET, Target.of(pick(fault.get(TARGET), leader)))
+        : fault;
+  }
+
+  /// Resolves a target that must spare at least one node.
+  Fault notAllNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
+    Fault resolved = anyNodes(fault, leader);
+    if (resolved.nodes().containsAll(nodes)) {
+      throw new MissedException("the fault would affect every node");
+    }
+    return resolved;
+  }
+
+  /// Checks that the target contains no member.
+  Fault newNodes(Fault fault) throws MissedException {
+    for (NodeId added : fault.nodes()) {
+      if (nodes.contains(added)) {
+        throw new MissedException(added + " is already a member");
       }
-      case ISOLATE, REMOVE -> {
-        Collection<NodeId> targets = pick(fault.target(), leader);
-        if (targets.containsAll(nodes)) {
-          throw new MissedException("the fault would affect every node");
-        }
-        yield fault.with(FaultOption.TARGET, Target.of(targets));
-      }
-      default ->
-          fault.hasTarget()
-              ? fault.with(FaultOption.TARGET, Target.of(pick(fault.target(), leader)))
-              : fault;
-    };
+    }
+    return fault;
   }
 
   private Collection<NodeId> pick(Target target, Optional<NodeId> leader) throws MissedException {
@@ -159,12 +160,13 @@ final class TargetResolver {
     return shuffled;
   }
 
-  private Fault transfer(Fault fault, Optional<NodeId> leader) throws MissedException {
+  /// Resolves the target to a single node other than the leader.
+  Fault follower(Fault fault, Optional<NodeId> leader) throws MissedException {
     NodeId from = requireLeader(leader);
     Target drawn =
-        fault.target() instanceof Target.Drawn(List<Target.Choice> choices)
+        fault.get(TARGET) instanceof Target.Drawn(List<Target.Choice> choices)
             ? draw(choices)
-            : fault.target();
+            : fault.get(TARGET);
     List<NodeId> others = shuffled();
     others.remove(from);
     // The leader can't be the target of a transfer, so `one` means any other node.
@@ -172,15 +174,16 @@ final class TargetResolver {
     if (others.isEmpty()) {
       throw new MissedException("the target contains only the current leader %s".formatted(from));
     }
-    return fault.with(FaultOption.TARGET, others.getFirst());
+    return fault.with(TARGET, Target.of(others.subList(0, 1)));
   }
 
-  private Fault split(SplitLayout layout) throws MissedException {
+  /// Assigns the nodes to `layout` at random, and returns the resulting cut.
+  Fault split(SplitLayout layout) throws MissedException {
     List<Link> cuts = layout.cuts(shuffled());
     if (cuts.isEmpty()) {
       throw new MissedException(
           "this layout cuts no link in a cluster of size %d".formatted(nodes.size()));
     }
-    return new Fault(FaultKind.CUT, Map.of(FaultOption.LINKS, Link.print(cuts)));
+    return FaultKind.CUT.with(FaultOption.LINKS, new LinkSet(cuts));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.NodeId;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,29 @@ final class FaultTest {
   void everyFaultIsReadAsItIsWritten() {
     assertThat(TEXTS).allSatisfy(text -> assertThat(Fault.parse(text)).hasToString(text));
     assertThat(TEXTS).extracting(text -> Fault.parse(text).kind()).contains(FaultKind.values());
+  }
+
+  @Test
+  void buildsTheSameFaultsAsTheParser() {
+    Fault built =
+        FaultKind.LATENCY.on(Target.Role.LEADER).with(FaultOption.DELAY, Duration.ofSeconds(1));
+    Fault parsed = Fault.parse("latency:delay=1000ms,target=leader");
+
+    assertThat(built).isEqualTo(parsed).hasSameHashCodeAs(parsed);
+    assertThat(parsed.get(FaultOption.JITTER)).hasMillis(10);
+    assertThat(built.with(FaultOption.JITTER, Duration.ZERO)).isNotEqualTo(parsed);
+  }
+
+  @Test
+  void validatesOptionsThatAreSetInCode() {
+    Fault latency = FaultKind.LATENCY.on(Target.Role.ALL);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> latency.with(FaultOption.DELAY, Duration.ZERO))
+        .withMessage("latency: delay=0s: expected a positive duration");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> latency.with(FaultOption.DROP, Percentage.of(1)))
+        .withMessageStartingWith("latency has no option drop");
   }
 
   @Test

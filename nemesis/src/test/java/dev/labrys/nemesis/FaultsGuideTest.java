@@ -3,10 +3,12 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.record.FaultEffect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,6 +41,18 @@ final class FaultsGuideTest {
 
     assertThat(faults).hasSize(FaultKind.values().length);
     assertThat(faults).extracting(text -> Fault.parse(text).kind()).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void documentsTheEffectsOfEachFault() {
+    for (FaultKind kind : FaultKind.values()) {
+      Set<FaultEffect> effects = kind.example().effects();
+      assertThat(guide.lines().filter(line -> line.startsWith("| `" + kind + ":")))
+          .singleElement()
+          .asString()
+          .endsWith("| %s |".formatted(effects.isEmpty() ? "–" : Fault.join(effects)));
+    }
+    assertThat(FaultEffect.values()).allMatch(effect -> guide.contains("\n| " + effect + " | "));
   }
 
   @Test

@@ -76,7 +76,7 @@ final class TargetResolverTest {
     Fault fault = Fault.parse(text);
     TargetResolver resolver = new TargetResolver(nodes(3), seed.stream("aim"));
 
-    assertThat(TargetResolver.needsLeader(fault)).isTrue();
+    assertThat(fault.needsLeader()).isTrue();
     assertThatThrownBy(() -> resolver.resolve(fault, Optional.empty()))
         .isInstanceOf(MissedException.class)
         .hasMessage("there is no leader");
@@ -85,7 +85,7 @@ final class TargetResolverTest {
   @ParameterizedTest
   @ValueSource(strings = {"kill:target=one", "split:layout=halves", "pause:target=n3"})
   void otherTargetsNeedNoLeader(String text) {
-    assertThat(TargetResolver.needsLeader(Fault.parse(text))).isFalse();
+    assertThat(Fault.parse(text).needsLeader()).isFalse();
   }
 
   @Test
@@ -100,8 +100,8 @@ final class TargetResolverTest {
 
     assertThat(leaders + pairs).isEqualTo(1_000);
     assertThat(leaders).isBetween(680, 820);
-    assertThat(TargetResolver.needsLeader(Fault.parse("kill:target=n1/leader"))).isTrue();
-    assertThat(TargetResolver.needsLeader(Fault.parse("kill:target=n1/one"))).isFalse();
+    assertThat(Fault.parse("kill:target=n1/leader").needsLeader()).isTrue();
+    assertThat(Fault.parse("kill:target=n1/one").needsLeader()).isFalse();
   }
 
   @Test

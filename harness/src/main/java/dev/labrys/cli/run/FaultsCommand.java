@@ -18,6 +18,7 @@ import dev.labrys.cluster.process.ProcessCapabilities;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.node.Feature;
 import dev.labrys.sim.SimCluster;
 import java.io.IOException;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Option;
     description =
         "Probes this machine and prints one line per deployment and fault. The third"
             + " column shows whether the fault is supported and, if not, the reason or the"
-            + " missing requirement: support from the system, or the option '--links kernel'.",
+            + " missing requirement: support from the system, or the option '--links kernel'."
+            + " The effects of a fault with its default options are listed in brackets.",
     footer = {
       "  # List the faults for all deployments",
       "  labrys faults",
@@ -170,7 +172,8 @@ public final class FaultsCommand implements Callable<Integer> {
     for (FaultKind kind : FaultKind.values()) {
       Optional<String> missing = missing(kind, generic);
       String possible = "no";
-      String text = kind.description();
+      Set<FaultEffect> effects = kind.example().effects();
+      String text = kind.description() + (effects.isEmpty() ? "" : " " + effects);
       if (missing.isEmpty()) {
         possible = "yes";
       } else if (missing(kind, supported).isEmpty()) {

@@ -3,6 +3,7 @@ package dev.labrys.experiment.events;
 import dev.labrys.history.History;
 import dev.labrys.nemesis.Evidence;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.report.RunReport;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,7 @@ public record Coverage(
         injected.stream()
                 .filter(fault ->
                     fault.outcome() == RunReport.FaultOutcome.HEALED
-                        && fault.kind().haltsProcess()
-                        && fault.kind() != FaultKind.PAUSE)
+                        && fault.fault().has(FaultEffect.STOPS_PROCESS))
                 .mapToLong(fault -> fault.fault().nodes().size())
                 .sum()
             + Evidence.of(history).stream()

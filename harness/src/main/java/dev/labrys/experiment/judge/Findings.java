@@ -325,7 +325,7 @@ public final class Findings {
   private boolean isSlow(RecordedFault fault) {
     boolean wasInjected = fault.activeNanos() != RunReport.NEVER;
     // Kubernetes decides when a container is restarted.
-    boolean mayHealLate = experiment.cluster().isOnKubernetes() && fault.kind().haltsProcess();
+    boolean mayHealLate = experiment.cluster().isOnKubernetes() && fault.fault().haltsProcess();
     boolean wasHealed = fault.healedNanos() != RunReport.NEVER && !mayHealLate;
     return (wasInjected && fault.activeNanos() - fault.startNanos() > SLOW_INJECTION_NANOS)
         || (wasHealed && fault.healedNanos() - fault.healingNanos() > SLOW_INJECTION_NANOS);

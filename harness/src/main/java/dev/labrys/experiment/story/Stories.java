@@ -399,7 +399,7 @@ public final class Stories {
         int rank = isActive ? 2 : isRecent ? 4 : MAX_RANK;
         lines.add(
             new Line(
-                rank + (sentence.isHealing() && !fault.kind().haltsProcess() ? 1 : 0),
+                rank + (sentence.isHealing() && !fault.fault().haltsProcess() ? 1 : 0),
                 sentence.nanos(),
                 0,
                 Story.Kind.FAULT,
