@@ -38,14 +38,14 @@
     <module>harness</module>
     <module>harness/junit</module>
     <module>harness/bench</module>
-    <!-- Checks of the code itself: last, so that every class it reads is compiled. -->
+    <!-- Must be last, so that all classes that it checks are compiled. -->
     <module>harness/tidy</module>
   </modules>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The application runs on 25; the libraries for other people's tests say 21 themselves. -->
+    <!-- The application requires Java 25. The libraries override this with 21. -->
     <maven.compiler.release>25</maven.compiler.release>
-    <!-- The same sources give the same jars, byte for byte. -->
+    <!-- Makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <version.junit>6.1.3</version.junit>
     <version.assertj>3.27.7</version.assertj>
@@ -55,15 +55,15 @@
     <version.archunit>1.5.0</version.archunit>
     <!-- Where the exec plugin finds java and jlink. No toolchain is selected if Maven itself runs on JDK 25. -->
     <jdk.bin>${java.home}/bin/</jdk.bin>
-    <!-- Mutation tests are bound to no phase unless -Pmutation is given. -->
+    <!-- Mutation tests are not bound to a phase unless -Pmutation is given. -->
     <pit.phase>none</pit.phase>
-    <!-- PIT does not see the selected toolchain: it forks the JDK that Maven itself runs on. -->
+    <!-- PIT ignores the selected toolchain, and forks the JDK that runs Maven. -->
     <pit.jvm>${java.home}/bin/java</pit.jvm>
-    <!-- true: FormatTest rewrites files instead of complaining. -->
+    <!-- If true, FormatTest reformats files instead of failing. -->
     <tidy.fix>false</tidy.fix>
-    <!-- Most tests end before the optimizing compiler has paid for itself. -->
+    <!-- Most tests are too short to benefit from the optimizing compiler. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
-    <!-- Test classes that run at the same time. Those that need the machine for themselves are @Isolated. -->
+    <!-- The number of concurrent test classes. Those that need the whole machine are @Isolated. -->
     <test.classes-at-once>2</test.classes-at-once>
     <!-- The JUnit tag of the second tier of tests, which only run with -Pfull. -->
     <test.excluded-tags>full</test.excluded-tags>
@@ -221,7 +221,7 @@
         <version>${version.mima}</version>
       </dependency>
       <dependency>
-        <!-- This and the next three: MIMA, Maven Resolver and Testcontainers require different versions. -->
+        <!-- Pinned, like the next three, because MIMA, Maven Resolver and Testcontainers require different versions. -->
         <groupId>org.apache.maven</groupId>
         <artifactId>maven-resolver-provider</artifactId>
         <version>${version.maven}</version>
@@ -279,13 +279,13 @@
         <version>2.0.0</version>
       </dependency>
       <dependency>
-        <!-- ArchUnit and Testcontainers log through SLF4J; nobody reads it. -->
+        <!-- Discards the SLF4J output of ArchUnit and Testcontainers. -->
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
         <version>${version.slf4j}</version>
       </dependency>
       <dependency>
-        <!-- Testcontainers asks for two older ones. -->
+        <!-- Pinned, because Testcontainers depends on two older versions. -->
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${version.slf4j}</version>
@@ -325,7 +325,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
-            <!-- A module of tests only has nothing to put into a jar. -->
+            <!-- Test-only modules produce no jar. -->
             <skipIfEmpty>true</skipIfEmpty>
           </configuration>
         </plugin>
@@ -349,13 +349,13 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Record components and parameters keep their names in messages. -->
+            <!-- Keeps the names of parameters and record components for error messages. -->
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>-Xlint:all</arg>
-              <!-- "No processor claimed any of these annotations" says nothing about our code. -->
+              <!-- Suppresses the irrelevant warning "No processor claimed any of these annotations". -->
               <arg>-Xlint:-processing</arg>
             </compilerArgs>
           </configuration>
@@ -365,10 +365,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Functions of the C library are called, and a library loaded by Testcontainers. -->
+            <!-- Labrys calls the C library, and Testcontainers loads a native library. -->
             <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
             <excludedGroups>${test.excluded-tags}</excludedGroups>
-            <!-- Tests download nothing: Testcontainers would fetch an image to clean up with, which we do ourselves, and one to find out where it runs. -->
+            <!-- Prevents Testcontainers from pulling images for cleanup, which Labrys does itself, and for host detection. -->
             <environmentVariables>
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
@@ -393,7 +393,7 @@
             <targetClasses>
               <param>dev.labrys.*</param>
             </targetClasses>
-            <!-- Layering is about class files, not about behaviour: it kills no mutant. -->
+            <!-- Layering tests check structure, not behavior, so they kill no mutants. -->
             <excludedTestClasses>
               <param>*LayeringTest</param>
             </excludedTestClasses>
@@ -403,7 +403,7 @@
             </outputFormats>
             <timestampedReports>false</timestampedReports>
             <jvm>${pit.jvm}</jvm>
-            <!-- Fewer killed mutants than this fail the build. -->
+            <!-- The minimum percentage of killed mutants. -->
             <mutationThreshold>85</mutationThreshold>
           </configuration>
           <dependencies>
@@ -428,14 +428,14 @@
             </goals>
             <configuration>
               <rules>
-                <!-- What Maven itself runs on; code is compiled and tested on the toolchain below. -->
+                <!-- The JDK that runs Maven. Code is compiled and tested with the toolchain below. -->
                 <requireJavaVersion>
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.8.7,)</version>
                 </requireMavenVersion>
-                <!-- The next rules keep the build the same tomorrow. Not reactorModuleConvergence: it breaks -pl. -->
+                <!-- These rules keep the build reproducible. reactorModuleConvergence is omitted because it breaks -pl. -->
                 <requirePluginVersions/>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
@@ -454,7 +454,8 @@
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <!-- Finds an installed JDK without a toolchains.xml, the long-term release first; a bare 25 would not match 25.0.1. -->
+              <!-- Finds an installed JDK without a toolchains.xml, preferring LTS releases. A plain 25 would not match
+                   25.0.1. -->
               <version>[25,)</version>
             </configuration>
           </execution>
@@ -471,7 +472,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- With Maven on an older Java, the exec plugin finds programs through the toolchain. -->
+      <!-- If Maven runs on an older JDK, the exec plugin finds programs through the toolchain. -->
       <id>another-jdk</id>
       <activation>
         <jdk>(,25)</jdk>
@@ -481,14 +482,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- The archive to unpack on machines without Java. -->
+      <!-- Builds the release archive, which needs no installed Java. -->
       <id>release</id>
       <modules>
         <module>harness/release</module>
       </modules>
     </profile>
     <profile>
-      <!-- With sources and documentation, as public repositories want them. -->
+      <!-- Attaches sources and Javadoc, which public repositories require. -->
       <id>publish</id>
       <build>
         <plugins>
@@ -526,7 +527,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Examples have no parent, as in a project of their own, and so take the Java that Maven runs on. -->
+      <!-- The examples are standalone projects without a parent POM, so they use the JDK that runs Maven. -->
       <id>examples</id>
       <activation>
         <jdk>[25,)</jdk>
@@ -537,14 +538,14 @@
       </modules>
     </profile>
     <profile>
-      <!-- Mutation tests of histories and checker; needs Maven itself to run on JDK 25. -->
+      <!-- Runs mutation tests on histories and checker. Maven itself must run on JDK 25. -->
       <id>mutation</id>
       <properties>
         <pit.phase>verify</pit.phase>
       </properties>
     </profile>
     <profile>
-      <!-- On unless -Dquick is given, which skips Error Prone and NullAway and nothing else. -->
+      <!-- Active unless -Dquick is given, which skips only Error Prone and NullAway. -->
       <id>static-analysis</id>
       <activation>
         <property>
@@ -559,12 +560,13 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- Error Prone asks for whole classes after attribution, also of code with errors. -->
+                  <!-- Error Prone requires fully attributed classes, even if the code has errors. -->
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- NullAway reads @Nullable on type arguments from class files. -->
+                  <!-- Lets NullAway read @Nullable on type arguments from class files. -->
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <!-- Warnings fail the build (failOnWarning), so stock severities suffice. JMH writes the generated sources. -->
+                  <!-- Warnings fail the build (failOnWarning), so the default severities suffice. The excluded sources are
+                       generated by JMH. -->
                   <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
@@ -582,7 +584,7 @@
               </configuration>
               <executions>
                 <execution>
-                  <!-- Tests are half of the code and most of the time that this would take. -->
+                  <!-- Skips the tests, which would take most of the analysis time. -->
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.self="override">
@@ -598,7 +600,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Maven on an older Java starts a compiler for each module, which takes several times as long. -->
+      <!-- On an older JDK, Maven forks a compiler for each module, which is several times slower. -->
       <id>static-analysis-in-another-jdk</id>
       <activation>
         <property>
@@ -617,7 +619,7 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- Error Prone uses the compiler's own classes; .mvn/jvm.config opens them to Maven itself. -->
+                  <!-- Error Prone uses compiler internals. .mvn/jvm.config exports them for in-process compilation. -->
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

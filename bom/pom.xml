@@ -6,7 +6,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Labrys libraries</name>
-  <description>The versions of the libraries for tests, which go together.</description>
+  <description>The bill of materials for the Labrys test libraries.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -8,9 +8,9 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-checker</artifactId>
-  <description>Decides whether a history is allowed and explains why not.</description>
+  <description>Checks histories for linearizability, and explains violations.</description>
   <properties>
-    <!-- A library for other people's projects: they may still build on 21. -->
+    <!-- Users of this library may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
@@ -41,7 +41,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Runs with -Pmutation only. -->
+        <!-- Runs only with -Pmutation. -->
         <groupId>org.pitest</groupId>
         <artifactId>pitest-maven</artifactId>
         <executions>

@@ -8,9 +8,9 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-harness</artifactId>
-  <description>The command line, and all it does: runs and their verdicts, reports, hunts, the labs and the sleep stall.</description>
+  <description>The command line: runs, hunts, suites and reproductions.</description>
   <properties>
-    <!-- Most of the time of these tests is spent waiting for elections. -->
+    <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
   </properties>
   <dependencies>
@@ -99,7 +99,7 @@
     </dependency>
   </dependencies>
   <build>
-    <!-- The launcher runs target/labrys.jar, whose manifest names the jars of target/lib. -->
+    <!-- The launcher runs target/labrys.jar, whose manifest lists the jars in target/lib. -->
     <finalName>labrys</finalName>
     <plugins>
       <plugin>
@@ -132,7 +132,7 @@
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
-              <!-- The client of Docker engines opens their sockets by JNA; packets are held and disks lose power by functions of the C library. -->
+              <!-- The Docker client opens sockets through JNA, and packet and disk faults call the C library. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
@@ -142,7 +142,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- A release says which commit it was made from. -->
+      <!-- Records the commit that a release was built from. -->
       <id>release</id>
       <build>
         <plugins>

@@ -8,9 +8,9 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-histories</artifactId>
-  <description>The vocabulary of a run, its recorder and its file formats.</description>
+  <description>The history data model, its recorder and its file formats.</description>
   <properties>
-    <!-- A library for other people's projects: they may still build on 21. -->
+    <!-- Users of this library may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
@@ -36,7 +36,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Runs with -Pmutation only. -->
+        <!-- Runs only with -Pmutation. -->
         <groupId>org.pitest</groupId>
         <artifactId>pitest-maven</artifactId>
         <executions>

@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-nemesis</artifactId>
-  <description>Chooses faults from a seed, and always heals.</description>
+  <description>Schedules, injects and heals faults.</description>
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>

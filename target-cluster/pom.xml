@@ -8,9 +8,9 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-cluster</artifactId>
-  <description>Clusters of processes and containers, with proxies between their nodes and faults of their machines.</description>
+  <description>Clusters of processes and containers, with link proxies and machine faults.</description>
   <properties>
-    <!-- Most of the time of these tests is spent waiting for elections. -->
+    <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
   </properties>
   <dependencies>
@@ -31,7 +31,7 @@
       <artifactId>testcontainers</artifactId>
     </dependency>
     <dependency>
-      <!-- Testcontainers logs much that our messages say in a sentence. -->
+      <!-- Discards the log of Testcontainers; Labrys reports its errors itself. -->
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>

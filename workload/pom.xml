@@ -8,7 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-workload</artifactId>
-  <description>What clients do, and how they use a key/value store for it.</description>
+  <description>Workloads, generators and the client pool.</description>
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>

@@ -4,7 +4,7 @@
   <groupId>example</groupId>
   <artifactId>cluster</artifactId>
   <version>1</version>
-  <description>A test of a cluster with faults.</description>
+  <description>An example test that injects faults into a cluster.</description>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>

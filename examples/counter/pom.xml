@@ -4,7 +4,7 @@
   <groupId>example</groupId>
   <artifactId>counter</artifactId>
   <version>1</version>
-  <description>A test of an object that several threads use.</description>
+  <description>An example test of a concurrent object.</description>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>21</maven.compiler.release>

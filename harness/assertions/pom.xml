@@ -8,9 +8,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-junit</artifactId>
-  <description>Assertions for tests: a history that is not linearizable fails with the explanation.</description>
+  <description>JUnit assertions that check a history for linearizability, and explain failures.</description>
   <properties>
-    <!-- A library for other people's projects: they may still build on 21. -->
+    <!-- Users of this library may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>

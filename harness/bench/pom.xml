@@ -63,7 +63,7 @@
   </dependencies>
   <profiles>
     <profile>
-      <!-- Runs a command of this module: -Dbench="corpus FOLDER"; README.md lists them. -->
+      <!-- Runs a benchmark command, for example -Dbench="corpus FOLDER". See README.md. -->
       <id>bench</id>
       <properties>
         <bench>--help</bench>
@@ -83,7 +83,7 @@
                 </goals>
                 <configuration>
                   <executable>${jdk.bin}java</executable>
-                  <!-- Paths are relative to where Maven was called, as everywhere else. -->
+                  <!-- Resolves relative paths against the project root. -->
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
                   <commandlineArgs>-XX:+UseSerialGC -cp %classpath dev.labrys.bench.Bench ${bench}</commandlineArgs>
                 </configuration>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-junit-cluster</artifactId>
-  <description>Clusters for tests, with clients and faults.</description>
+  <description>A JUnit extension that provides clusters with clients and faults.</description>
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>

@@ -9,14 +9,14 @@
   </parent>
   <artifactId>labrys-release</artifactId>
   <packaging>pom</packaging>
-  <description>The command line with a Java of its own, as an archive to unpack.</description>
+  <description>The release archive: the command line with a bundled Java runtime.</description>
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <release.system>linux</release.system>
     <release.processor>x64</release.processor>
     <release.name>labrys-${project.version}-${release.system}-${release.processor}</release.name>
-    <!-- Also what the nodes of systems in Java need, and the compiler for adapters. -->
+    <!-- Includes the modules that Java systems under test need, and the compiler for adapters. -->
     <release.java-modules>java.se,jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</release.java-modules>
   </properties>
   <dependencies>
@@ -42,7 +42,7 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- jlink writes no folder that exists, as after an earlier build. -->
+            <!-- jlink fails if its output directory exists from an earlier build. -->
             <id>java</id>
             <phase>initialize</phase>
             <goals>
@@ -185,10 +185,10 @@
               <goal>testCompile</goal>
             </goals>
             <configuration>
-              <!-- Forked as when Maven runs on an older Java, so that every build covers that case. -->
+              <!-- Always fork, so that every build covers the case of Maven running on an older JDK. -->
               <fork>true</fork>
               <compilerArgs combine.self="override">
-                <!-- This module has no main classes, and a forked compiler warns of their missing folder. -->
+                <!-- This module has no main classes, and a forked compiler warns about the missing directory. -->
                 <arg>-Xlint:all,-processing,-path</arg>
               </compilerArgs>
             </configuration>

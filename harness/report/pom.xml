@@ -8,9 +8,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-report</artifactId>
-  <description>Verdicts and runs as text, pages and JSON.</description>
+  <description>Renders verdicts and runs as text, HTML and JSON.</description>
   <properties>
-    <!-- Used by labrys-junit, and so by other people's projects: they may still build on 21. -->
+    <!-- Users of labrys-junit, which depends on this library, may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
@@ -41,7 +41,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- For its script alone, which finds faults of accessibility. -->
+      <!-- Only needed for the axe-core script, which checks accessibility. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
       <scope>test</scope>

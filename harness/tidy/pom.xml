@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-tidy</artifactId>
-  <description>Checks of the code itself.</description>
+  <description>Style and architecture checks for the code base.</description>
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -8,9 +8,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-synthetic</artifactId>
-  <description>Makes histories whose verdict is known by construction.</description>
+  <description>Generates histories whose verdict is known by construction.</description>
   <properties>
-    <!-- A library for other people's projects: they may still build on 21. -->
+    <!-- Users of this library may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>

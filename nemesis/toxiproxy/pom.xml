@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-toxiproxy</artifactId>
-  <description>A proxy for TCP that does harm on request, wire-compatible with Toxiproxy.</description>
+  <description>A fault-injecting TCP proxy that is wire-compatible with Toxiproxy.</description>
   <properties>
     <toxiproxy.url/>
   </properties>
@@ -44,7 +44,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- Empty: tests are run against an embedded server. -->
+            <!-- If this is empty, the tests use an embedded server. -->
             <toxiproxy.url>${toxiproxy.url}</toxiproxy.url>
           </systemPropertyVariables>
         </configuration>

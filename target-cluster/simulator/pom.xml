@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-simulator</artifactId>
-  <description>The simulated cluster, with invariants checked after each event.</description>
+  <description>The deterministic cluster simulator.</description>
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>

@@ -10,7 +10,7 @@
   <artifactId>labrys-systems</artifactId>
   <description>Systems under test: our own Raft, etcd, and those that a YAML file describes.</description>
   <properties>
-    <!-- Most of the time of these tests is spent waiting for elections. -->
+    <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
   </properties>
   <dependencies>
@@ -76,7 +76,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- The systems that files describe, and what they share. -->
+      <!-- The system files and their shared resources. -->
       <resource>
         <directory>.</directory>
         <targetPath>systems</targetPath>

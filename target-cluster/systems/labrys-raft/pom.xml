@@ -8,7 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-raft</artifactId>
-  <description>Labrys's own Raft, a specimen to test: the algorithm, its state machine, its process, and planted mistakes.</description>
+  <description>labrys-raft, a test subject: the algorithm, its state machine, its server and its planted bugs.</description>
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -37,7 +37,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- Nodes start sooner if they need not generate the code that joins strings. -->
+            <!-- Avoids bootstrapping string concatenation at run time, so that nodes start faster. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
