@@ -54,7 +54,7 @@ public final class Linearizability {
     throw new AssertionFailedError(
         "%n%s%n%s"
             .formatted(
-                VerdictText.render(checkResult, VerdictText.Colour.PLAIN),
+                VerdictText.render(checkResult, VerdictText.Color.PLAIN),
                 writeReport(checkResult, testName)));
   }
 

@@ -22,10 +22,10 @@ public final class VerdictText {
   private static final int SENTENCE_LIMIT = 2000;
 
   private final StringBuilder out = new StringBuilder();
-  private final Colour colour;
+  private final Color color;
 
-  /// The colour support of the terminal.
-  public enum Colour {
+  /// The color support of the terminal.
+  public enum Color {
     PLAIN,
     ANSI
   }
@@ -44,12 +44,12 @@ public final class VerdictText {
     }
   }
 
-  private VerdictText(Colour colour) {
-    this.colour = colour;
+  private VerdictText(Color color) {
+    this.color = color;
   }
 
-  public static String render(CheckResult checkResult, Colour colour) {
-    VerdictText text = new VerdictText(colour);
+  public static String render(CheckResult checkResult, Color color) {
+    VerdictText text = new VerdictText(color);
     switch (checkResult.verdict()) {
       case Verdict.Valid valid -> text.valid(checkResult, valid);
       case Verdict.Invalid invalid -> text.invalid(checkResult, invalid);
@@ -215,7 +215,7 @@ public final class VerdictText {
   }
 
   private String paint(Tone tone, String text) {
-    return colour == Colour.ANSI ? "\u001b[" + tone.code + "m" + text + "\u001b[0m" : text;
+    return color == Color.ANSI ? "\u001b[" + tone.code + "m" + text + "\u001b[0m" : text;
   }
 
   private void line(String text) {

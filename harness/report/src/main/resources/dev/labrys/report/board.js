@@ -1,6 +1,6 @@
 /* The chart board: all panels of a run, stacked on a shared time axis. */
 
-const BOARD_COLOURS = [
+const BOARD_COLORS = [
   "serves", "serves-edge", "paused", "down", "down-ink", "outage", "stall",
   "node-1", "node-2", "node-3", "node-4", "node-5", "node-6", "node-7",
 ];
@@ -63,7 +63,7 @@ class Board {
   }
 
   retheme() {
-    this.palette = readPalette(BOARD_COLOURS);
+    this.palette = readPalette(BOARD_COLORS);
     this.refresh();
   }
 
@@ -185,11 +185,11 @@ class Board {
     }
   }
 
-  #band(from, to, colour, alpha) {
+  #band(from, to, color, alpha) {
     const left = this.x(Math.min(from, to));
     const right = this.x(Math.max(from, to));
     this.ctx.globalAlpha = alpha;
-    this.ctx.fillStyle = colour;
+    this.ctx.fillStyle = color;
     this.ctx.fillRect(left, 0, Math.max(right - left, 2), this.bottom);
     this.ctx.globalAlpha = 1;
   }

@@ -7,9 +7,9 @@ const STRIP = 20;
 const TITLE = 22;
 
 /** Draws a label in the gutter. */
-function gutterText(board, text, y, colour = board.palette.faint, weight = "") {
+function gutterText(board, text, y, color = board.palette.faint, weight = "") {
   const { ctx, palette } = board;
-  ctx.fillStyle = colour;
+  ctx.fillStyle = color;
   ctx.font = weight + "12px " + palette.sans;
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";

@@ -148,10 +148,10 @@ class Painter {
   }
 
   /** Draws as much of the text as fits, left-aligned and vertically centered on `y`. */
-  write(text, x, y, space, colour, font, charWidth = this.charWidth) {
+  write(text, x, y, space, color, font, charWidth = this.charWidth) {
     const max = Math.floor(space / charWidth);
     if (max < Math.min(text.length, MIN_CHARS)) return;
-    this.ctx.fillStyle = colour;
+    this.ctx.fillStyle = color;
     this.ctx.font = font;
     this.ctx.textAlign = "left";
     this.ctx.textBaseline = "middle";
@@ -280,13 +280,13 @@ class Painter {
 
   #marks() {
     const { view, scene, ctx, palette } = this;
-    for (const [id, colour, width] of [[view.hover, palette.faint, 1.5], [view.focus, palette.focus, 3]]) {
+    for (const [id, color, width] of [[view.hover, palette.faint, 1.5], [view.focus, palette.focus, 3]]) {
       if (!scene.shows(id)) continue;
       const height = this.barHeight();
       const left = Math.max(this.x(scene.from(id)), GUTTER - 9);
       const ids = scene.rows[scene.row(id)].ids;
       const right = Math.min(this.x(scene.tail(ids, lowerBound(ids, id))), this.width + 9);
-      ctx.strokeStyle = colour;
+      ctx.strokeStyle = color;
       ctx.lineWidth = width;
       ctx.beginPath();
       ctx.roundRect(left - 3, this.rowMiddle(scene.row(id)) - height / 2 - 3, Math.max(right - left, MIN_BAR_WIDTH) + 6, height + 6, 7);
@@ -301,8 +301,8 @@ class Painter {
     ctx.strokeStyle = palette.line;
     ctx.lineWidth = 1;
     ctx.strokeRect(GUTTER - 0.5, this.top, 0, this.body);
-    const write = (text, y, colour, weight = "") =>
-      this.write(text, 14, y, GUTTER - 18, colour, weight + "12px " + palette.sans, 6.4);
+    const write = (text, y, color, weight = "") =>
+      this.write(text, 14, y, GUTTER - 18, color, weight + "12px " + palette.sans, 6.4);
     this.#clipped(0, this.top, GUTTER, this.body, () => {
       this.scene.rows.forEach((row, index) => {
         const hasCulprit = this.model.culprit !== NONE && this.model.process[this.model.culprit] === row.process;

@@ -1,6 +1,6 @@
 /* The canvas colors and patterns, read from the style sheet so that they are defined only once. */
 
-const COLOURS = [
+const COLORS = [
   "paper", "ink", "faint", "line", "stripe", "ok", "ok-edge", "ok-ink", "unknown", "unknown-edge",
   "unknown-ink", "failed-edge", "failed-ink", "bad", "bad-edge", "bad-ink", "accent", "accent-ink",
   "fault", "fault-edge", "fault-ink", "state", "state-edge", "state-ink", "focus",
@@ -11,7 +11,7 @@ function readPalette(more = []) {
   const style = getComputedStyle(document.documentElement);
   const probe = document.body.appendChild(document.createElement("i"));
   const palette = {};
-  for (const name of [...COLOURS, ...more]) {
+  for (const name of [...COLORS, ...more]) {
     probe.style.color = "var(--" + name + ")";
     palette[name.replace(/-(.)/g, (_, letter) => letter.toUpperCase())] = getComputedStyle(probe).color;
   }

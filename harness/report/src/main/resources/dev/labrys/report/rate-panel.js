@@ -15,7 +15,7 @@ class RatePanel {
     gutterText(board, "ops/s", this.top + 8, palette.ink, "600 ");
     const plot = this.height - TITLE;
     for (const part of [0, 0.5, 1]) scaleMark(board, this.#label(max * part), this.top + this.height - part * plot);
-    const colours = [palette.okEdge, palette.unknownEdge, palette.failedEdge];
+    const colors = [palette.okEdge, palette.unknownEdge, palette.failedEdge];
     const first = Math.max(0, Math.floor(board.camera.left / this.model.bucket));
     const last = Math.min(series.ok.length - 1, Math.ceil(board.camera.right / this.model.bucket));
     board.clipped(this.top, this.height, () => {
@@ -27,7 +27,7 @@ class RatePanel {
           if (!view.shown[outcome]) continue;
           const height = (this.#rate(series[OUTCOMES[outcome]][i]) / max) * plot;
           ctx.globalAlpha = outcome === OK ? 0.55 : 0.9;
-          ctx.fillStyle = colours[outcome];
+          ctx.fillStyle = colors[outcome];
           ctx.fillRect(left, bottom - height, Math.max(right - left - (right - left > 5 ? 1 : 0), 0.7), height);
           bottom -= height;
         }

@@ -57,10 +57,10 @@ class NodePanel {
 
 /** Shows cluster-wide problems: service outages or host stalls. */
 class IntervalPanel {
-  constructor(name, intervals, colour) {
+  constructor(name, intervals, color) {
     this.name = name;
     this.intervals = intervals;
-    this.colour = colour;
+    this.color = color;
     this.height = STRIP - 4;
   }
 
@@ -72,7 +72,7 @@ class IntervalPanel {
     board.clipped(this.top, this.height, () => {
       for (const interval of this.intervals) {
         const text = duration(interval.to - interval.from);
-        stripBar(board, interval, this.top, this.height, palette[this.colour], text, palette.badInk);
+        stripBar(board, interval, this.top, this.height, palette[this.color], text, palette.badInk);
       }
     });
   }

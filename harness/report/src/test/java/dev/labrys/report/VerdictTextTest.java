@@ -12,7 +12,7 @@ import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.report.VerdictText.Colour;
+import dev.labrys.report.VerdictText.Color;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ final class VerdictTextTest {
   @Test
   void usesColorOnlyWhenEnabled() {
     assertThat(plain(CheckResults.staleRead())).doesNotContain("\u001b");
-    assertThat(VerdictText.render(CheckResults.staleRead(), Colour.ANSI))
+    assertThat(VerdictText.render(CheckResults.staleRead(), Color.ANSI))
         .contains("\u001b[31;1mINVALID\u001b[0m");
   }
 
@@ -73,7 +73,7 @@ final class VerdictTextTest {
   }
 
   private static String plain(CheckResult checkResult) {
-    return VerdictText.render(checkResult, Colour.PLAIN);
+    return VerdictText.render(checkResult, Color.PLAIN);
   }
 
   private static CheckResult manyLongWrites(int count) {

@@ -13,10 +13,10 @@ public sealed interface FileVerdict {
   ExitCode exitCode();
 
   /// The history was checked.
-  record Checked(String name, CheckResult judgement) implements FileVerdict {
+  record Checked(String name, CheckResult result) implements FileVerdict {
     @Override
     public ExitCode exitCode() {
-      return ExitCode.of(judgement.status());
+      return ExitCode.of(result.status());
     }
   }
 

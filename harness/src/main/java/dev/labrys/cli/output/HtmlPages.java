@@ -47,12 +47,12 @@ public final class HtmlPages {
   ///
   /// @param tally counts errors
   public void add(FileVerdict verdict, Tally tally) {
-    if (!(verdict instanceof FileVerdict.Checked(_, CheckResult judgement))) {
+    if (!(verdict instanceof FileVerdict.Checked(_, CheckResult result))) {
       return;
     }
-    Path page = isFolder ? path.resolve(uniqueName(judgement.source()) + ".html") : path;
+    Path page = isFolder ? path.resolve(uniqueName(result.source()) + ".html") : path;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(page))) {
-      VerdictPage.write(judgement, out);
+      VerdictPage.write(result, out);
     } catch (IOException e) {
       terminal.warn("labrys: cannot write the page: %s%n".formatted(Diagnosis.of(e).message()));
       tally.addError(ExitCode.UNAVAILABLE);

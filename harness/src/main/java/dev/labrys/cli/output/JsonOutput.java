@@ -44,7 +44,7 @@ public final class JsonOutput implements VerdictOutput {
     switch (verdict) {
       case FileVerdict.Checked judged -> {
         json.writeFieldName("judgement");
-        json.writeRawValue(VerdictJson.render(judged.judgement()).strip());
+        json.writeRawValue(VerdictJson.render(judged.result()).strip());
       }
       case FileVerdict.Vacuous(_, String reason) -> json.writeStringField("reason", reason);
       case FileVerdict.Failed(_, Diagnosis diagnosis, _) ->

@@ -45,21 +45,21 @@ public final class TextOutput implements VerdictOutput {
 
   private void printChecked(FileVerdict.Checked judged) {
     if (!explain) {
-      line(judged, judged.name(), summary(judged.judgement().verdict()));
+      line(judged, judged.name(), summary(judged.result().verdict()));
       return;
     }
-    print(terminal, judged.judgement());
+    print(terminal, judged.result());
     if (histories.isMultiple()) {
       terminal.print("\n");
     }
   }
 
   /// Prints a verdict with its explanation.
-  public static void print(Terminal terminal, CheckResult judgement) {
+  public static void print(Terminal terminal, CheckResult result) {
     terminal.printAsIs(
         VerdictText.render(
-            judgement,
-            terminal.supportsColor() ? VerdictText.Colour.ANSI : VerdictText.Colour.PLAIN));
+            result,
+            terminal.supportsColor() ? VerdictText.Color.ANSI : VerdictText.Color.PLAIN));
   }
 
   private static String summary(Verdict verdict) {
