@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// A run that starts two nodes and is then killed, to see what becomes of them.
+/// A run that starts two nodes and is then killed, to test their cleanup.
 public final class AbandonedRun {
 
   private AbandonedRun() {}
 
-  /// Folder of the run, and registry; if there is more, the disk of the first node stands still.
+  /// Takes the run folder and the registry. A third argument stalls the disk of the first node.
   public static void main(String... arguments) throws IOException {
     ProcessOptions options = ProcessOptions.of(Path.of(arguments[0]), 2, Path.of(arguments[1]));
     if (arguments.length == 2) {
@@ -38,7 +38,7 @@ public final class AbandonedRun {
     }
   }
 
-  /// Starts one as a process of its own, and returns when its nodes serve.
+  /// Starts a run in a separate process, and returns once its nodes are ready.
   public static Process start(Path folder, Path registry, String... more) throws IOException {
     List<String> command = java(AbandonedRun.class, folder.toString(), registry.toString());
     command.addAll(List.of(more));
@@ -52,7 +52,7 @@ public final class AbandonedRun {
     return run;
   }
 
-  /// The command that runs the `main` of a class of the tests.
+  /// Returns the command that runs the `main` of a test class.
   public static List<String> java(Class<?> program, String... arguments) {
     List<String> command =
         new ArrayList<>(
@@ -67,7 +67,7 @@ public final class AbandonedRun {
     return command;
   }
 
-  /// Says READY and then does nothing for long.
+  /// A program that prints READY and then sleeps.
   private record Sleeper() implements Program {
     @Override
     public String name() {

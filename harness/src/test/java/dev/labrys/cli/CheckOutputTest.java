@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What `labrys check` writes for programs and for eyes.
+/// Tests the JSON and HTML output of `labrys check`.
 final class CheckOutputTest {
   @TempDir private Path directory = Path.of("");
 
@@ -30,7 +30,7 @@ final class CheckOutputTest {
   }
 
   @Test
-  void jsonIsOneDocumentForAllHistories() throws IOException {
+  void writesOneJsonDocumentForAllHistories() throws IOException {
     Typed typed = check("good.jsonl", "bad.jsonl", "torn.edn", "none.jsonl", "--json");
 
     assertThat(typed.exitCode()).isEqualTo(1);
@@ -65,14 +65,14 @@ final class CheckOutputTest {
   }
 
   @Test
-  void jsonOfOneHistoryHasTheSameForm() throws IOException {
+  void usesSameJsonFormatForSingleHistory() throws IOException {
     List<String> paths = paths(check("good.jsonl", "--json").out());
 
     assertThat(paths).contains(".histories.file=good.jsonl", ".totals.valid=1", ".exitCode=0");
   }
 
   @Test
-  void jsonSaysWhatIsWrongWithASingleHistory() throws IOException {
+  void reportsErrorOfSingleHistoryInJson() throws IOException {
     Typed typed = check("missing.jsonl", "--json");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -80,7 +80,7 @@ final class CheckOutputTest {
   }
 
   @Test
-  void onePageForOneHistory() throws IOException {
+  void writesOnePageForOneHistory() throws IOException {
     Typed typed = check("bad.jsonl", "--html", "bad.html");
 
     assertThat(typed.exitCode()).isEqualTo(1);
@@ -88,7 +88,7 @@ final class CheckOutputTest {
   }
 
   @Test
-  void aFolderOfPagesForMany() throws IOException {
+  void writesFolderOfPagesForManyHistories() throws IOException {
     Files.createDirectory(directory.resolve("runs"));
     Files.copy(directory.resolve("good.jsonl"), directory.resolve("runs/good.jsonl"));
 
@@ -102,7 +102,7 @@ final class CheckOutputTest {
   }
 
   @Test
-  void pagesOfManyDoNotFitIntoAFile() {
+  void rejectsSingleFileForManyPages() {
     Typed typed = check("good.jsonl", "bad.jsonl", "--html", "torn.edn");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -111,7 +111,7 @@ final class CheckOutputTest {
   }
 
   @Test
-  void aPageNeedsAFolderThatIsThere() {
+  void requiresParentFolderOfPage() {
     Typed typed = check("good.jsonl", "--html", "nowhere/good.html");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -119,7 +119,7 @@ final class CheckOutputTest {
   }
 
   @Test
-  void aPageThatCannotBeWrittenIsNotKeptQuiet() throws IOException {
+  void reportsPageThatCannotBeWritten() throws IOException {
     Files.createDirectories(directory.resolve("pages/good.jsonl.html"));
 
     Typed typed = check("good.jsonl", "--html", "pages");
@@ -135,7 +135,7 @@ final class CheckOutputTest {
     return Typed.in(directory, all.toArray(String[]::new));
   }
 
-  /// Every scalar of a document, as `.field.field=value`.
+  /// Returns every scalar of a document as `.field.field=value`.
   private static List<String> paths(String json) throws IOException {
     List<String> paths = new ArrayList<>();
     try (JsonParser parser = new JsonFactory().createParser(json)) {

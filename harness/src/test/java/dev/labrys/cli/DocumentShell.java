@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// As much of a shell as documents need: `labrys` commands run in this process, `echo`, `cat`,
-/// pipes, `> file`, `$?`, and quotes. One shell runs the commands of one document in its own
-/// directory, so that a later command finds what an earlier one wrote.
+/// A minimal shell for documentation examples. It supports `labrys` (in this process), `echo`,
+/// `cat`, pipes, `> file`, `$?` and quotes. Each document has its own shell and directory, so later
+/// commands see the files of earlier ones.
 final class DocumentShell {
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|([^\\s'\"]+)");
 
@@ -46,7 +46,7 @@ final class DocumentShell {
     return result.output();
   }
 
-  /// What `command` prints on a terminal: standard output and standard error as they come.
+  /// Returns the interleaved standard output and standard error of `command`.
   private String run(String command) throws IOException {
     ByteArrayOutputStream shown = new ByteArrayOutputStream();
     String input = "";

@@ -18,12 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Every command that a document shows in a ` ```console ` block is run, in order, and prints what
-/// the document says it prints.
+/// Runs the commands of every ` ```console ` block in the documentation in order, and compares
+/// their output with the documented one.
 final class DocumentationTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-  /// What a test can't run without the network or a second build: shown, not run.
+  /// The commands that are skipped, because they need the network or a second build.
   private static final Set<String> NOT_RUN = Set.of("git", "mvn", "cd", "java", "sudo", "brew");
 
   private final Map<List<String>, DocumentShell.Result> hunts = new HashMap<>();
@@ -32,8 +32,8 @@ final class DocumentationTest {
 
   @TestFactory
   @Execution(ExecutionMode.CONCURRENT)
-  List<DynamicTest> documentsKeepTheirPromises() throws IOException {
-    // Documents show what `clean` says where killed runs of other builds have left nothing.
+  List<DynamicTest> commandsPrintDocumentedOutput() throws IOException {
+    // The documented output of `clean` assumes that there are no leftovers from other builds.
     Typed.in(temporary, "clean", "--deploy", "processes", "--registry", "notes");
     return documents().stream()
         .map(file -> DynamicTest.dynamicTest(ROOT.relativize(file).toString(), () -> check(file)))
@@ -72,7 +72,7 @@ final class DocumentationTest {
   }
 
   @Test
-  void theReferenceOfTheCommandLineShowsCommands() throws IOException {
+  void cliReferenceContainsCommands() throws IOException {
     assertThat(DocumentedCommand.in(ROOT.resolve("docs/cli.md"))).hasSizeGreaterThan(10);
   }
 

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A command that a Markdown document shows in a ` ```console ` block, with the output it promises.
+/// A command in a ` ```console ` block of a Markdown document, with its expected output.
 ///
-/// A line that starts with `$ ` is a command; the lines below it are its output, standard error
-/// included. `…` stands for anything in a line, a line of only `…` for any lines. No output is
-/// shown: anything goes.
+/// A line that starts with `$ ` is a command, and the following lines are its output, including
+/// standard error. `…` matches any text within a line, and a line of only `…` matches any number of
+/// lines. If no output is shown, any output matches.
 ///
-/// @param document the document it stands in
-/// @param line its line there, from 1
-/// @param command what is typed
-/// @param expected the output promised
+/// @param document the document that contains the command
+/// @param line the line number, from 1
+/// @param command the command line
+/// @param expected the documented output
 record DocumentedCommand(Path document, int line, String command, List<String> expected) {
   DocumentedCommand {
     expected = List.copyOf(expected);
@@ -62,7 +62,7 @@ record DocumentedCommand(Path document, int line, String command, List<String> e
     return i;
   }
 
-  /// Whether `output` is what the document promises.
+  /// Returns whether `output` matches the documented output.
   boolean promises(String output) {
     return expected.isEmpty() || pattern().matcher(output.stripTrailing()).matches();
   }

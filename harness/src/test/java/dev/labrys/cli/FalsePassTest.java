@@ -37,7 +37,7 @@ final class FalsePassTest {
   }
 
   @Test
-  void nodesThatNeverExchangeAByteDoNotPassAPartition() throws IOException {
+  void partitionWithoutPeerTrafficDoesNotPass() throws IOException {
     Typed typed = run("200ms..1500ms isolate:target=n1\n");
 
     assertThat(typed.out()).as(typed.err()).doesNotStartWith("VALID");
@@ -45,8 +45,8 @@ final class FalsePassTest {
   }
 
   @Test
-  void anAdapterThatAnswersFromItsCacheDoesNotPassAKillOfAllNodes() throws IOException {
-    // Both adapters are stores of their own, and only one of them serves.
+  void cachingAdapterDoesNotPassKillOfAllNodes() throws IOException {
+    // Each adapter is a separate store, and only one of them serves requests.
     Files.writeString(
         folder.resolve("mystore/adapter.sh"),
         """

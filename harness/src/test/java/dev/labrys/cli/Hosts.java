@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/// Three hosts of this test, each with an address, an SSH server and a service, as somebody would
-/// set them up without Labrys. The script `hosts.sh` does the work.
+/// Three hosts, each with an address, an SSH server and a service, set up independently of Labrys
+/// by `hosts.sh`.
 record Hosts(Path folder, String id, String network) implements AutoCloseable {
   static final int COUNT = 3;
 
@@ -48,7 +48,7 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
     }
   }
 
-  /// A program that serves at each host.
+  /// A program that runs on each host.
   @FunctionalInterface
   interface Service {
     /// Returns the command, without quotes.
@@ -81,7 +81,7 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
     return Path.of("src/test/resources/dev/labrys/cli/hosts.sh").toAbsolutePath().toString();
   }
 
-  /// Writes the description of the cluster that the services are.
+  /// Writes the cluster file for the services.
   ///
   /// @param more additional lines
   Path describe(String system, int port, String more) throws IOException {
@@ -99,7 +99,7 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
     return Files.writeString(folder.resolve("hosts.yaml"), text);
   }
 
-  /// Returns the rules for packets at each host.
+  /// Returns the packet filter rules of each host.
   Map<Integer, String> packetRules() {
     return IntStream.rangeClosed(1, COUNT)
         .boxed()

@@ -14,7 +14,7 @@ final class LabrysTest {
   private static final Path HERE = Path.of("");
 
   @Test
-  void versionNamesTheProductAndItsJava() {
+  void versionShowsProductAndJava() {
     Typed typed = Typed.in(HERE, "--version");
 
     assertThat(typed.exitCode()).isZero();
@@ -55,7 +55,7 @@ final class LabrysTest {
         "doctor",
         "toxiproxy"
       })
-  void everyCommandTeachesItself(String command) {
+  void everyCommandHasHelp(String command) {
     Typed typed = Typed.in(HERE, command, "--help");
 
     assertThat(typed.exitCode()).isZero();
@@ -70,7 +70,7 @@ final class LabrysTest {
   }
 
   @Test
-  void theOptionsOfARunAreInGroups() {
+  void groupsRunOptions() {
     assertThat(Typed.in(HERE, "run", "--help").out())
         .containsSubsequence(
             "Cluster:",
@@ -86,7 +86,7 @@ final class LabrysTest {
   }
 
   @Test
-  void nothingToDoIsWrongUsage() {
+  void missingCommandIsUsageError() {
     Typed typed = Typed.in(HERE);
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -95,7 +95,7 @@ final class LabrysTest {
   }
 
   @Test
-  void anUnknownCommandIsAnsweredWithItsNeighbour() {
+  void suggestsSimilarCommand() {
     Typed typed = Typed.in(HERE, "chekc");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -103,7 +103,7 @@ final class LabrysTest {
   }
 
   @Test
-  void anUnknownOptionIsAnsweredWithItsNeighbour() {
+  void suggestsSimilarOption() {
     Typed typed = Typed.in(HERE, "check", "x", "--modle", "register");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -111,7 +111,7 @@ final class LabrysTest {
   }
 
   @Test
-  void whatIsTypedCannotActOnTheTerminal() {
+  void escapesControlCharactersInArguments() {
     assertThat(Typed.in(HERE, "\u001b[2J").err()).doesNotContain("\u001b");
     assertThat(Typed.in(HERE, "check", "\u001b[2J", "-m", "queue").err()).doesNotContain("\u001b");
   }

@@ -39,7 +39,7 @@ final class MaelstromRunTest {
   }
 
   @Test
-  void aRightNodeIsValid() throws IOException {
+  void correctNodeIsValid() throws IOException {
     Typed typed = run("python3 {here}/single_copy.py");
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
@@ -49,7 +49,7 @@ final class MaelstromRunTest {
   }
 
   @Test
-  void aWrongNodeIsInvalid() throws IOException {
+  void buggyNodeIsInvalid() throws IOException {
     Typed typed = run("python3 {here}/single_copy.py stale-reads");
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
@@ -57,7 +57,7 @@ final class MaelstromRunTest {
   }
 
   @Test
-  void aNodeWithoutCommandIsRefused() {
+  void rejectsNodeWithoutCommand() {
     Typed typed = Typed.in(folder, "run", "--system", "maelstrom");
 
     assertThat(typed.exitCode()).isEqualTo(64);

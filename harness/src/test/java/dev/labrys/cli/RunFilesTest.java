@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Files that are not what a command takes them for: each message is a line that names the file and
-/// what is wrong with it, and is no bug.
+/// Tests that a file of the wrong kind causes a one-line error that names the file and the problem,
+/// not an internal error.
 @Timeout(300)
 final class RunFilesTest {
   private static final byte[] BINARY = {(byte) 0xff, (byte) 0xfe, 0, 1, 2, 3};
@@ -53,7 +53,7 @@ final class RunFilesTest {
           runs --out file                   | 64 | file is a file; expected a directory
           runs prune --keep 1 --out file    | 64 | file is a file; expected a directory
           """)
-  void aFileThatIsSomethingElseIsNamed(String command, int exitCode, String message) {
+  void reportsFileOfWrongKind(String command, int exitCode, String message) {
     String[] words = command.split(" ", -1);
     boolean isRun = words[0].equals("run");
 
@@ -74,7 +74,7 @@ final class RunFilesTest {
   }
 
   @Test
-  void aRunIsCalledSomething() {
+  void rejectsEmptyRunName() {
     Typed typed = Typed.in(folder, "run", "--deploy", "simulation", "--name", "");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -92,7 +92,7 @@ final class RunFilesTest {
   }
 
   @Test
-  void aRunThatIsDamagedIsNamed() throws IOException {
+  void reportsDamagedRun() throws IOException {
     Path run = run();
     String name = "runs/" + run.getFileName();
     Path experiment = run.resolve("experiment.json");

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs against clusters that somebody else started, at hosts reached by SSH. They need root.
-/// `-Dkills=100` kills a hundred runners and not two.
+/// Tests runs on existing clusters, whose hosts are reached over SSH. Requires root. `-Dkills=100`
+/// kills 100 runners instead of two.
 @Tag("full")
 @Timeout(1800)
 final class RunningClusterTest {
@@ -58,7 +58,7 @@ final class RunningClusterTest {
   }
 
   @Test
-  void aClusterIsTestedAndLeftAsItWas() throws IOException {
+  void restoresClusterAfterTest() throws IOException {
     try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
       Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\nallow-majority-loss: yes\n");
       Address first = new Address(hosts.address(1), 2379);
@@ -73,7 +73,7 @@ final class RunningClusterTest {
 
       Typed checked = Typed.in(folder, "cluster", "check", file.toString());
       Typed right = run(file, "--time", "14s", "--schedule", schedule.toString());
-      // It ends with the first violation.
+      // The run stops at the first violation.
       Typed wrong =
           run(
               file,
@@ -96,7 +96,7 @@ final class RunningClusterTest {
       assertThat(wrong.out()).startsWith("INVALID");
       assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
       assertThat(timers()).isEmpty();
-      // Nothing is there but what was there before, and the claim that has ended.
+      // Only the original key and the released claim remain.
       assertThat(keys(first)).contains("\"count\":\"2\"").contains(base64("labrys"));
     }
   }
@@ -126,7 +126,7 @@ final class RunningClusterTest {
   }
 
   @Test
-  void aKilledRunnerLeavesAClusterThatHealsItself() throws Exception {
+  void clusterHealsItselfAfterRunnerIsKilled() throws Exception {
     try (Hosts hosts = Hosts.start(folder, RunningClusterTest::raft)) {
       Path file = hosts.describe("labrys-raft", 8001, "allow-faults: hosts\nheal-timeout: 4s\n");
       List<String> faults =

@@ -92,7 +92,7 @@ final class SimulatedSystemFileTest {
 
     assertThat(replayed.exitCode()).as(replayed.err()).isEqualTo(1);
     assertThat(labrys(1, "replay " + printed[2] + " --trust --trace").out()).contains("n1 start");
-    // A folder from someone else must not suggest the option.
+    // A folder from an untrusted source must not suggest the option.
     assertThat(labrys(1, "check " + printed[2]).out())
         .contains("labrys replay")
         .doesNotContain("--trust");

@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Runs with a fault each, half of them killed: nothing of them is left once `labrys clean` is
-/// done, and the file system that they are on is intact.
+/// Runs with one fault each, half of which are killed. Checks that `labrys clean` removes all
+/// leftovers, and that the file system is intact.
 ///
-/// Three runs are part of the full build. `-Dsoak=400` makes so many, with all faults in turn,
-/// which takes an hour.
+/// The full build performs three runs. `-Dsoak=400` performs 400, cycling through all faults, which
+/// takes an hour.
 @Tag("full")
 @Isolated("It looks for leftovers on the whole machine.")
 final class SoakTest {
@@ -32,7 +32,7 @@ final class SoakTest {
   @TempDir private Path folder;
 
   @Test
-  void nothingIsLeftBehindAndTheMachineIsIntact() throws IOException {
+  void leavesNothingBehindAndMachineIntact() throws IOException {
     Optional<String> message = MachineConditions.probe().unsupportedReason(Capability.FILL_DISK);
     Assumptions.assumeTrue(message.isEmpty(), () -> message.orElse(""));
     Process soak = start();
@@ -51,12 +51,13 @@ final class SoakTest {
     }
   }
 
-  /// Process numbers and mounts of its own end with it, and hide those of others from it.
+  /// Uses separate PID and mount namespaces, which end with the process and hide other runs from
+  /// it.
   private Process start() throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc", "--"));
-    // The first process of such a space has to take note of the end of orphans; a shell does.
+    // The first process of a PID namespace must reap orphans, which a shell does.
     command.addAll(List.of("/bin/sh", "-c", "\"$@\"; exit $?", "soak"));
     command.addAll(AbandonedRun.java(Soak.class, folder.toString()));
     faults().forEach(kind -> command.add(kind.name()));

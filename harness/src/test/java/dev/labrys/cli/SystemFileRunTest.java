@@ -59,7 +59,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aStoreThatKeepsItsDataIsValid() {
+  void durableStoreIsValid() {
     Typed typed = run();
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
@@ -69,7 +69,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aStoreThatForgetsItsDataIsInvalid() throws IOException {
+  void storeThatLosesDataIsInvalid() throws IOException {
     FileTrees.delete(folder.resolve("mystore"));
     create("java");
     Typed typed = run("--set", "data-after-a-crash=lost");
@@ -79,7 +79,7 @@ final class SystemFileRunTest {
     assertThat(typed.out()).startsWith("INVALID").doesNotContainPattern("(by|through) n[23]");
   }
 
-  /// Replaces a text in a file, which must have it.
+  /// Replaces text in a file, which must contain it.
   private void replace(String file, String text, String replacement) throws IOException {
     Path path = folder.resolve(file);
     String before = Files.readString(path);
@@ -88,7 +88,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void differentHashesAtTheSameIndexAreFoundWithoutAnyClient() throws IOException {
+  void detectsDivergentHashesWithoutClients() throws IOException {
     replace(FILE, "status: false", "status: true");
     replace(
         "mystore/node.py",
@@ -130,7 +130,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void checksThatANodeDoesNotSupportAfterAllAreReported() throws IOException {
+  void reportsChecksThatNodeDoesNotSupport() throws IOException {
     replace(FILE, "status: false", "status: true\nadmin: [snapshot]\nenvironment: {E: '{events}'}");
     replace(
         "mystore/node.py",
@@ -155,7 +155,7 @@ final class SystemFileRunTest {
 
   /// A kill at a random time would rarely fall between the reply and the write.
   @Test
-  void aCrashAfterAReplyFindsAWriteThatIsStoredJustAfterIt() throws IOException {
+  void crashAfterReplyExposesLatePersist() throws IOException {
     Files.writeString(
         folder.resolve("faults"),
         IntStream.range(0, 8)
@@ -172,10 +172,10 @@ final class SystemFileRunTest {
     assertThat(broken.out()).as(broken.err()).startsWith("INVALID");
   }
 
-  /// It blocks the signal that ends a pause, which stays pending.
+  /// The store blocks the signal that ends a pause, so the signal stays pending.
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aStoreThatNeverAnswersAgainAfterAStallIsInvalid() throws IOException {
+  void storeThatHangsAfterStallIsInvalid() throws IOException {
     replace(FILE, "start: ", "start: env --block-signal=CONT ");
     replace(
         "mystore/node.py",
@@ -214,7 +214,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aCrashThatIsOnlyLoggedIsInvalidEvenInAFloodedLog() throws IOException {
+  void loggedCrashIsInvalidEvenInFloodedLog() throws IOException {
     replace(
         FILE, "name: mystore\n", "name: mystore\nversion: echo 4.7\ncrash-texts: [lost my data]\n");
     replace(
@@ -241,7 +241,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aFileThatIsWrongIsRefusedWithItsLine() throws IOException {
+  void reportsLineOfInvalidFile() throws IOException {
     Files.writeString(folder.resolve(FILE), "name: a\nstart: b {c}\nelection-timeout: 1s");
 
     Typed typed = run();
@@ -251,7 +251,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aCommandThatFailsShowsItsLastWords() throws IOException {
+  void showsLastOutputOfFailedCommand() throws IOException {
     Files.writeString(
         folder.resolve(FILE),
         "name: a\nstart: [sh, -c, 'echo I have no disk; exit 3']\nelection-timeout: 1s");
@@ -263,7 +263,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aNewSystemIsHonest() {
+  void newSystemPassesSystemsCheck() {
     Typed typed = Typed.in(folder, "systems", "check", FILE);
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
@@ -272,9 +272,9 @@ final class SystemFileRunTest {
     assertThat(folder.resolve("runs")).isEmptyDirectory();
   }
 
-  /// It refuses some requests after it has performed them.
+  /// The store rejects some requests after it has executed them.
   @Test
-  void aDishonestReplyIsFound() throws IOException {
+  void detectsFalseFailureReply() throws IOException {
     replace(
         "mystore/node.py",
         "        return \"ok\"\n",
@@ -288,7 +288,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aBuildThatFailsShowsItsLastWords() throws IOException {
+  void showsLastOutputOfFailedBuild() throws IOException {
     FileTrees.delete(folder.resolve("mystore"));
     create("java");
     Files.writeString(folder.resolve("mystore/Node.java"), "class Node {");
@@ -313,7 +313,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aSystemIsNotOverwritten() {
+  void doesNotOverwriteExistingSystem() {
     Typed typed = Typed.in(folder, "systems", "new", "mystore");
 
     assertThat(typed.exitCode()).isEqualTo(64);

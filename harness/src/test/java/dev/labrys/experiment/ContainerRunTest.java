@@ -30,17 +30,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
-/// A whole run in containers.
+/// Tests complete runs in containers.
 @Tag("full")
 @Timeout(600)
 @ResourceLock("container engine")
 final class ContainerRunTest {
   @TempDir private Path folder;
 
-  /// Ours, as the real one can't be had everywhere; it takes the same options.
+  /// Uses the Labrys server, which takes the same options, since the original is not always
+  /// available.
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
-  void proxiesMayBeInAContainerAsWell() throws IOException {
+  void supportsToxiproxyInContainer() throws IOException {
     Engine engine = Engine.find();
     String base = "localhost/labrys-toxiproxy-classes:test";
     new ImageBuild(engine)
@@ -78,9 +79,8 @@ final class ContainerRunTest {
 
     RunReport report = Run.of(experiment, made, folder.resolve("registry")).perform();
 
-    // Whoever leads may be another, so that the run shows little; that it is cut off and heard
-    // again
-    // is what is asked here.
+    // The leader may differ, so the verdict may be weak. This only checks that the node is isolated
+    // and reconnected.
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())
         .isNotEqualTo(Status.INVALID);
@@ -94,10 +94,10 @@ final class ContainerRunTest {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().getPath());
   }
 
-  /// Of the etcd of this machine.
+  /// Uses the locally installed etcd.
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
-  void etcdRunsInContainersAsWell() throws IOException {
+  void runsEtcdInContainers() throws IOException {
     Experiment experiment =
         new Experiment(
             "register",
@@ -128,7 +128,7 @@ final class ContainerRunTest {
   }
 
   @Test
-  void aGoodRaftIsValidAndLeavesNothingBehind() throws IOException {
+  void correctRaftIsValidAndLeavesNothingBehind() throws IOException {
     Engine engine = Engine.find();
     Experiment experiment =
         new Experiment(

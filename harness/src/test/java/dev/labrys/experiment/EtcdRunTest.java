@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Whole runs on the etcd of this machine.
+/// Tests complete runs on the locally installed etcd.
 @Tag("full")
 @Timeout(300)
 final class EtcdRunTest {
@@ -33,7 +33,7 @@ final class EtcdRunTest {
       6s..8s kill:target=leader
       """;
 
-  /// The old leader has clients of its own, and hears nothing of what the others agree on.
+  /// The old leader keeps its own clients, but does not see the other nodes' commits.
   private static final String LONG_ISOLATION = "1s..12s isolate:target=leader,direction=both\n";
 
   @TempDir private Path folder;
@@ -60,7 +60,7 @@ final class EtcdRunTest {
   }
 
   @Test
-  void itIsValidAndLeavesNothingBehind() throws IOException {
+  void isValidAndLeavesNothingBehind() throws IOException {
     Experiment experiment = experiment(Deployment.PROCESSES, Duration.ofSeconds(14), SCHEDULE);
 
     RunReport report = run(experiment).perform();
@@ -92,9 +92,9 @@ final class EtcdRunTest {
         .containsExactly(RunReport.FaultOutcome.HEALED);
   }
 
-  /// What etcd itself does not promise of reads that ask one server only.
+  /// etcd does not guarantee that serializable reads are linearizable.
   @Test
-  void readsThatAskOneServerOnlyAreFoundToBeOld() throws IOException {
+  void detectsStaleSerializableReads() throws IOException {
     Experiment experiment =
         experiment(Deployment.PROCESSES, Duration.ofSeconds(30), LONG_ISOLATION, "reads=local");
 
@@ -106,7 +106,7 @@ final class EtcdRunTest {
   }
 
   @Test
-  void itIsNotSimulated() {
+  void rejectsSimulation() {
     Experiment experiment = experiment(Deployment.SIMULATION, Duration.ofSeconds(30), SCHEDULE);
 
     assertThatThrownBy(() -> Run.check(experiment))

@@ -29,7 +29,7 @@ final class FaultPlanTest {
   }
 
   @Test
-  void ofASelectionThePossiblePartIsPlayedIfThatIsWanted() {
+  void injectsSupportedSubsetOnRequest() {
     Experiment strict = Samples.simulated("register", "kill,latency", 1);
     Experiment lenient = Samples.simulated("register", "auto:kill,latency", 1);
 
@@ -106,7 +106,7 @@ final class FaultPlanTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"partition:direction=inbound", "split:layout=majorities-ring"})
-  void aOneWayCutThatWasAskedForIsRefused(String faults) {
+  void rejectsExplicitOneWayCutIfUnsupported(String faults) {
     for (Experiment experiment :
         List.of(Samples.simulated("register", faults, 1), planned(faults))) {
       assertThatExceptionOfType(UnsupportedOperationException.class)

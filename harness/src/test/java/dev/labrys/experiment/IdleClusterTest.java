@@ -10,23 +10,23 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Without clients, a cluster has to commit by itself what it has.
+/// Tests that a cluster without clients commits its pending entries.
 final class IdleClusterTest {
   private static final String CUT_OFF = "{fault: 'cut-clients:target=all', at: 1s, for: 10s}";
   private static final String RESTART = "{fault: 'kill:target=all', at: 1s, for: 1s}";
 
   @Test
-  void aLeaderWithoutANoOpIsNoticed() throws IOException {
+  void detectsLeaderWithoutNoOp() throws IOException {
     assertThat(violations("no-op=false", RESTART, CUT_OFF)).containsExactly("replicas");
   }
 
   @Test
-  void requestsHideIt() throws IOException {
+  void clientRequestsMaskMissingNoOp() throws IOException {
     assertThat(violations("no-op=false", RESTART)).isEmpty();
   }
 
   @Test
-  void aLeaderWithANoOpIsFine() throws IOException {
+  void acceptsLeaderWithNoOp() throws IOException {
     assertThat(violations("no-op=true", RESTART, CUT_OFF)).isEmpty();
   }
 

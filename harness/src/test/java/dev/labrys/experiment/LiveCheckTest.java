@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is seen while a run is made.
+/// Tests the check that runs during the load.
 @Timeout(300)
 final class LiveCheckTest {
   private static final Workload REGISTER = Workloads.named("register");
@@ -48,7 +48,7 @@ final class LiveCheckTest {
   }
 
   @Test
-  void aViolationIsSeenAtOnce() throws IOException {
+  void detectsViolationImmediately() throws IOException {
     try (LiveCheck check = new LiveCheck(REGISTER, progress, () -> isViolated.set(true), false);
         Recorder recorder = recorder(check)) {
       writeAndRead(recorder, 1, 1);
@@ -59,7 +59,7 @@ final class LiveCheckTest {
   }
 
   @Test
-  void aCheckThatWouldStarveTheClusterIsPutOff() throws IOException {
+  void defersCheckThatWouldStarveCluster() throws IOException {
     try (LiveCheck check =
             new LiveCheck(REGISTER, progress, () -> {}, false, Long.MAX_VALUE, () -> true);
         Recorder recorder = recorder(check)) {
@@ -71,9 +71,9 @@ final class LiveCheckTest {
     }
   }
 
-  /// A run of any length fits into memory: beyond its bound it is judged at its end only.
+  /// Memory use is bounded: beyond the limit, the history is only checked at the end of the run.
   @Test
-  void moreKeysThanFitArePutOff() throws IOException {
+  void defersCheckIfTooManyKeys() throws IOException {
     try (LiveCheck check =
             new LiveCheck(
                 REGISTER, progress, () -> isViolated.set(true), false, 1_000, () -> false);

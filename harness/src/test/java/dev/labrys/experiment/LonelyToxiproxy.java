@@ -5,13 +5,13 @@ import dev.labrys.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.util.Random;
 
-/// A Toxiproxy for an image.
+/// Runs the Toxiproxy server in a container image.
 final class LonelyToxiproxy {
   private LonelyToxiproxy() {}
 
-  /// Serves until it is ended.
+  /// Serves until it is terminated.
   ///
-  /// @param arguments `--host=` and `--port=`, as the real one takes them
+  /// @param arguments `--host=` and `--port=`, as for the original server
   public static void main(String... arguments) throws IOException, InterruptedException {
     String host = arguments[0].replace("--host=", "");
     int port = Integer.parseInt(arguments[1].replace("--port=", ""));

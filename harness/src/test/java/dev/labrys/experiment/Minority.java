@@ -5,20 +5,20 @@ import dev.labrys.cluster.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a minority that does not belong to the rest for good is connected with it.
+/// How a permanently partitioned minority is connected to the majority.
 public enum Minority {
-  /// Not at all.
+  /// No connection.
   CUT_OFF,
-  /// One way: it hears the rest, and is not heard.
+  /// The minority receives messages, but cannot send any.
   UNHEARD,
-  /// One way: it is heard by the rest, and does not hear.
+  /// The minority sends messages, but receives none.
   DEAF,
-  /// Bridged: one of the rest hears all of it, and is heard.
+  /// One node of the majority is connected to the whole minority.
   BRIDGED,
-  /// Chained: each hears the one before and the one after, and the last of them one of the rest.
+  /// The minority forms a chain, whose last node is connected to one node of the majority.
   CHAINED;
 
-  /// What to cut.
+  /// Returns the links to cut.
   List<DirectedLink> ways(List<NodeId> minority, List<NodeId> majority) {
     return switch (this) {
       case CUT_OFF -> Scene.between(minority, majority);

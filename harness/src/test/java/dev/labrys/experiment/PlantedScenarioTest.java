@@ -12,13 +12,13 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Planted bugs that need so many coincidences that a script has to trigger them.
+/// Tests planted bugs that are so rarely triggered that they need a script.
 final class PlantedScenarioTest {
   private static final long SECOND = 1_000_000_000L;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void committingEarlierTermsByCountingIsFound(long seed) {
+  void detectsCommitOfEarlierTermByCounting(long seed) {
     assertThatThrownBy(() -> figure8(cluster(5, Mutant.named("commits-old-terms").variant(), seed)))
         .isInstanceOf(ViolationException.class)
         .hasMessageContaining("Own-Term Commitment");
@@ -26,7 +26,7 @@ final class PlantedScenarioTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void figure8IsSurvived(long seed) {
+  void correctRaftSurvivesFigure8(long seed) {
     ScriptedCluster cluster = cluster(5, RaftVariant.CORRECT, seed);
 
     figure8(cluster);
@@ -65,7 +65,7 @@ final class PlantedScenarioTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void refusingABetterLogThatIsShorterIsFound(long seed) {
+  void detectsRejectionOfShorterUpToDateLog(long seed) {
     ScriptedCluster cluster =
         cluster(3, Mutant.named("up-to-date-check-too-strict").variant(), seed);
     cross(cluster);
@@ -77,7 +77,7 @@ final class PlantedScenarioTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void logsThatCrossAreSurvived(long seed) {
+  void correctRaftElectsShorterUpToDateLog(long seed) {
     ScriptedCluster cluster = cluster(3, RaftVariant.CORRECT, seed);
     cross(cluster);
 

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RaftScenarioTest {
   private static final long SECOND = 1_000_000_000L;
 
-  /// A leader removes itself, and crashes while it alone has the entry that says so. No node can be
-  /// elected without that entry, so it has to campaign once more (thesis §4.2.2).
+  /// A leader removes itself, and crashes while it is the only node with that entry. No node can be
+  /// elected without the entry, so it has to campaign again (thesis §4.2.2).
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void aServerThatItsOwnLogRemovesMayBeNeeded(long seed) {
+  void serverCampaignsUntilItsRemovalIsCommitted(long seed) {
     ScriptedCluster cluster = new ScriptedCluster(RaftSetup.parse(List.of()), 1, 2, new Seed(seed));
     cluster.await(() -> cluster.status(1).log().applied() > 0);
 
@@ -42,7 +42,7 @@ final class RaftScenarioTest {
   /// one. Until then it does not know which configuration a snapshot would have to record.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void aServerTakesNoSnapshotOfAClusterThatItDoesNotKnow(long seed) {
+  void takesNoSnapshotBeforeLearningConfiguration(long seed) {
     RaftSetup oneByOne =
         RaftSetup.parse(List.of("batch-entries=1", "pipeline=1", "snapshot-entries=0"));
     ScriptedCluster cluster = new ScriptedCluster(oneByOne, 3, 4, new Seed(seed));

@@ -16,14 +16,15 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Isolated, as other tests of this process open ports.
+/// Isolated, because other tests in this process open ports.
 @Isolated
 final class RunLinksTest {
 
-  /// Else any user of the machine could have root's runner listen and connect where it likes.
+  /// Otherwise, any local user could make a runner with root privileges listen on and connect to
+  /// arbitrary addresses.
   @Test
   @EnabledOnOs(OS.LINUX)
-  void nobodyElseCanAskTheEmbeddedToxiproxy() throws IOException {
+  void embeddedToxiproxyOpensNoApiPort() throws IOException {
     Set<String> before = listeningSockets();
 
     try (RunLinks _ = RunLinks.open(new LinkPlan.Embedded(), Optional.of("labrys"), new Seed(1))) {
@@ -31,7 +32,7 @@ final class RunLinksTest {
     }
   }
 
-  /// Those of this process, as the kernel calls them.
+  /// Returns the kernel's names for the listening sockets of this process.
   private static Set<String> listeningSockets() throws IOException {
     Set<String> own = new HashSet<>();
     try (var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
@@ -39,7 +40,7 @@ final class RunLinksTest {
         try {
           own.add(Files.readSymbolicLink(each).toString());
         } catch (NoSuchFileException closed) {
-          // It was that of the listing itself.
+          // The descriptor belonged to the directory listing itself.
         }
       }
     }

@@ -38,7 +38,7 @@ public final class Samples {
         nemesis);
   }
 
-  /// A short run in which all nodes start again shortly before the load should end.
+  /// Returns a short run in which all nodes restart shortly before the planned end of the load.
   public static Experiment recoveringLate(Deployment deployment, int nodes, String... settings) {
     return new Experiment(
         "late",

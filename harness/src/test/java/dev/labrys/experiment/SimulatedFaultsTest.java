@@ -44,7 +44,7 @@ final class SimulatedFaultsTest {
   }
 
   @Test
-  void aCrashThatNeverFiresTestsNothing() throws IOException {
+  void crashThatNeverFiresIsVacuous() throws IOException {
     Trial trial = run("2s..3s crash:target=all,after=snapshot-message");
 
     assertThat(crashed(trial)).isEmpty();
@@ -60,7 +60,7 @@ final class SimulatedFaultsTest {
   }
 
   @Test
-  void delayedRequestsOvertakeEachOther() throws IOException {
+  void delayReordersRequests() throws IOException {
     String delay = "1s..4s delay-clients:target=all,delay=0s..3s";
 
     assertThat(run(delay, "mutant=reexecutes-evicted-requests").violations())

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Whole runs in simulation with what goes wrong in machines: clocks, disks and files.
+/// Tests complete simulated runs with clock, disk and file faults.
 final class SimulatedMachinesTest {
   private static final String ALL = "timer-drift,damage,disk,power-loss,kill";
 
@@ -40,7 +40,7 @@ final class SimulatedMachinesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void aGoodRaftBearsItTheSameWayToTheByte(long seed) throws IOException {
+  void toleratesMachineFaultsDeterministically(long seed) throws IOException {
     Experiment experiment = Samples.simulated("mixed", ALL, seed);
     RunFolder one = make(experiment);
     RunFolder other = make(experiment);
@@ -52,9 +52,9 @@ final class SimulatedMachinesTest {
     assertThat(Files.mismatch(one.history(), other.history())).isEqualTo(-1);
   }
 
-  /// The recorded faults are a schedule that repeats them.
+  /// The recorded faults form a schedule that reproduces them.
   @Test
-  void whatWasDoneCanBeDoneAgain() throws IOException {
+  void replaysRecordedFaults() throws IOException {
     RunFolder drawn = make(Samples.simulated("register", ALL, 4));
     Run.of(Samples.simulated("register", ALL, 4), drawn, folder).perform();
     Schedule done = drawn.injectedFaults();
@@ -75,15 +75,15 @@ final class SimulatedMachinesTest {
   }
 
   @Test
-  void whoSyncsNothingLosesWhatItAcknowledgedWithThePower() throws IOException {
+  void powerLossDropsAcknowledgedWritesWithoutFsync() throws IOException {
     String faults = "power-loss:target=all";
 
     requireStatus(Status.VALID, run(Samples.simulated("register", faults, 5)));
     requireStatus(Status.INVALID, run(Samples.simulated("register", faults, 5, "fsync=never")));
   }
 
-  /// A lease of 90 % of the shortest election time covers clocks of which one goes a ninth faster
-  /// than another, and no more than that. Who asks a majority depends on no clock.
+  /// A lease of 90% of the minimum election timeout tolerates clock rates that differ by at most
+  /// one ninth. Read index reads do not depend on clocks.
   @ParameterizedTest
   @CsvSource({
     "lease,-5%,5%,VALID",
@@ -92,7 +92,7 @@ final class SimulatedMachinesTest {
     "lease,-0.1%,50%,INVALID",
     "index,-50%,50%,VALID"
   })
-  void leasesHoldAsLongAsTimersRunAlmostAlike(
+  void leasesTolerateOnlyBoundedClockDrift(
       String reads, String leader, String followers, Status status) throws IOException {
     String plan =
         """

@@ -24,19 +24,19 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// Runs on a machine that is far too small for them: no good Raft is invalid there, and no Raft
-/// that is stuck is valid.
+/// Tests that on a heavily overloaded machine, a correct Raft is never invalid and a stuck one is
+/// never valid.
 ///
-/// That takes minutes, so it has to be asked for: `-Dstarved=200` makes so many runs, ten at a
-/// time, of which every tenth has a Raft that never elects a leader. To starve them more, start
-/// Maven in a control group with a quota.
+/// This takes minutes, so it only runs on request: `-Dstarved=200` performs 200 runs, ten at a
+/// time, of which every tenth never elects a leader. For more starvation, run Maven in a control
+/// group with a CPU quota.
 @EnabledIfSystemProperty(named = "starved", matches = "\\d+")
 final class StarvedRunTest {
   private static final Path RUNS = Path.of("target", "starved");
   private static final int TOGETHER = 10;
 
   @Test
-  void theMachineIsNobodysFault() throws InterruptedException, ExecutionException {
+  void overloadCausesNoWrongVerdict() throws InterruptedException, ExecutionException {
     Map<String, Integer> verdicts = new TreeMap<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(TOGETHER)) {
       List<Future<String>> runs = new ArrayList<>();
@@ -72,7 +72,7 @@ final class StarvedRunTest {
     return Run.of(experiment, folder, RUNS.resolve("registry")).perform();
   }
 
-  /// Some have three nodes, and some kill all of them, which have to start again.
+  /// Some runs have three nodes, and some kill and restart all of them.
   private static Experiment experiment(String kind, long seed, boolean isStuck) {
     List<String> options = isStuck ? List.of("election-min=60m", "election-max=60m") : List.of();
     return new Experiment(

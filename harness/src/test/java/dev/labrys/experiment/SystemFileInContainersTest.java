@@ -161,7 +161,7 @@ final class SystemFileInContainersTest {
   }
 
   @Test
-  void withoutAnImageANodeRunsTheProgramsOfThisMachine() throws IOException {
+  void runsHostProgramsWithoutImage() throws IOException {
     Files.writeString(
         folder.resolve("node.py"),
         """

@@ -121,7 +121,7 @@ final class ShrinkerTest {
   }
 
   @Test
-  void aRunThatCanNotBePerformedIsAnErrorAndNotAViolationThatIsGone() throws IOException {
+  void failureToRunIsErrorRatherThanPass() throws IOException {
     Files.writeString(folder.resolve("runs"), "not a folder");
     Shrinker shrinker = shrinker(trials(1), Deployment.PROCESSES);
 

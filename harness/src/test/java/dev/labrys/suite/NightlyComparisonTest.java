@@ -206,7 +206,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void aNightGoesOnWhereItWas() throws Exception {
+  void resumesInterruptedNight() throws Exception {
     Suite suite = Samples.suite(Samples.TEXT);
     NightlyRun begun = NightlyRun.begin(folder, suite, FIRST);
     begun.add(Samples.expected(suite.cells().getFirst()));
@@ -226,7 +226,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void textsOfSystemsHaveNoPower() throws Exception {
+  void escapesUntrustedText() throws Exception {
     Suite suite = Samples.suite(Samples.TEXT);
     NightlyRun night = night(0, suite, Set.of());
     Cell cell =

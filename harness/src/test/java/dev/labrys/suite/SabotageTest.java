@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// No night passes whose runs, results or harness are broken, in whatever way.
+/// Tests that no night passes if its runs, results or harness are broken.
 final class SabotageTest {
   private static final Instant TIME = Instant.parse("2026-12-24T02:00:00Z");
   private static final LocalDate TODAY = LocalDate.parse("2026-12-24");
@@ -51,7 +51,7 @@ final class SabotageTest {
     };
   }
 
-  /// Damages the file with the results of a good night.
+  /// Corrupts the results file of a passing night.
   private static Sabotage file(String regex, String replacement) {
     return parent -> {
       Suite suite = Samples.suite(Samples.TEXT);
@@ -183,7 +183,7 @@ final class SabotageTest {
   }
 
   @Test
-  void aNightAsExpectedPasses() throws Exception {
+  void nightWithExpectedResultsPasses() throws Exception {
     assertThat(runs(but(_ -> false, (_, _, _) -> null)).verdict(folder)).isEqualTo(Status.VALID);
   }
 
@@ -200,16 +200,16 @@ final class SabotageTest {
                 }));
   }
 
-  /// Results that can't be stored end the suite with an error, and not with a verdict.
+  /// If results cannot be stored, the suite ends with an error instead of a verdict.
   @Test
-  void aFullDiskIsNoPass() {
+  void fullDiskDoesNotPass() {
     org.assertj.core.api.Assertions.assertThatThrownBy(() ->
             Samples.night(
                 folder,
                 Samples.suite(Samples.TEXT),
                 TIME,
                 (cell, _, runs) -> {
-                  // The file can't be written to any more.
+                  // Make the file unwritable.
                   Files.createDirectories(runs.resolveSibling("results.jsonl"));
                   return Samples.expected(cell);
                 }))

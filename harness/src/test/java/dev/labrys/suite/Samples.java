@@ -31,7 +31,7 @@ final class Samples {
     return Suite.parse(Path.of("/etc/sample.yaml"), text);
   }
 
-  /// Returns the results of a system that is as expected.
+  /// Returns the expected result for a cell.
   static Result expected(Cell cell) {
     return result(
         cell,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class SuiteTest {
   @Test
-  void everyCombinationIsThereAndTheCanariesComeFirst() {
+  void expandsMatrixWithCanariesFirst() {
     Suite suite = Samples.suite(Samples.TEXT);
 
     assertThat(suite.cells())
@@ -32,7 +32,7 @@ final class SuiteTest {
   }
 
   @Test
-  void aSystemThatAlreadyHasTheSettingOfACanaryAddsNoSecondOne() {
+  void doesNotDuplicateCanarySettingOfSystem() {
     Suite suite = Samples.suite(Samples.TEXT.replace(", expect: violation", ""));
 
     assertThat(suite.cells())
@@ -42,7 +42,7 @@ final class SuiteTest {
   }
 
   @Test
-  void partsHaveEachCombinationOnce() {
+  void shardsCoverEachCombinationOnce() {
     Suite suite = Samples.suite(Samples.TEXT);
 
     assertThat(suite.shard(1, 2).cells()).hasSize(3);
@@ -66,7 +66,7 @@ final class SuiteTest {
         "faults: [kill, partition] | canaries: maybe     | line 8: expected 'yes' or 'no'",
         "faults: [kill, partition] | canaries: no        | there is nothing to run"
       })
-  void anErrorNamesTheLineAndTheCure(String right, String wrong, String message) {
+  void errorNamesLineAndFix(String right, String wrong, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Samples.suite(Samples.TEXT.replace(right, wrong)))
         .withMessageStartingWith("/etc/sample.yaml: line ")

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/// A cluster that refuses some of what it is told.
+/// A cluster that fails some operations on demand.
 final class StubbornCluster implements Cluster {
   private final Cluster cluster;
   private Map<DirectedLink, LinkState> links = Map.of();
@@ -30,17 +30,17 @@ final class StubbornCluster implements Cluster {
     this.cluster = cluster;
   }
 
-  /// Refuses the next `count` things.
+  /// Fails the next `count` operations.
   void refuse(int count) {
     refusals = count;
   }
 
-  /// Lets `node` not be told anything while it runs.
+  /// Fails all requests to `node` while it is running.
   void disobey(NodeId node) {
     disobedient = Optional.of(node);
   }
 
-  /// Tells the status of no node any more.
+  /// Stops reporting node statuses.
   void silence() {
     isSilent = true;
   }

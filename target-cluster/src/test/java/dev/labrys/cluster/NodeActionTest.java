@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 final class NodeActionTest {
   @Test
-  void movesANodeThatItAppliesTo() {
+  void changesStateIfApplicable() {
     assertThat(NodeAction.START.after(STOPPED)).isEqualTo(RUNNING);
     assertThat(NodeAction.PAUSE.after(RUNNING)).isEqualTo(PAUSED);
     assertThat(NodeAction.RESUME.after(PAUSED)).isEqualTo(RUNNING);
@@ -21,7 +21,7 @@ final class NodeActionTest {
   }
 
   @Test
-  void leavesANodeThatItDoesNotApplyTo() {
+  void keepsStateIfNotApplicable() {
     assertThat(NodeAction.START.after(PAUSED)).isEqualTo(PAUSED);
     assertThat(NodeAction.PAUSE.after(STOPPED)).isEqualTo(STOPPED);
     assertThat(NodeAction.RESUME.after(STOPPED)).isEqualTo(STOPPED);
@@ -29,7 +29,7 @@ final class NodeActionTest {
 
   @ParameterizedTest
   @EnumSource
-  void twiceIsOnce(NodeAction action) {
+  void isIdempotent(NodeAction action) {
     for (NodeState before : NodeState.values()) {
       NodeState once = action.after(before);
 
@@ -39,7 +39,7 @@ final class NodeActionTest {
 
   @ParameterizedTest
   @EnumSource
-  void resumingAndStartingHealsWhateverWasDone(NodeAction action) {
+  void resumeAndStartHealAnyState(NodeAction action) {
     NodeState broken = action.after(RUNNING);
 
     assertThat(NodeAction.START.after(NodeAction.RESUME.after(broken))).isEqualTo(RUNNING);

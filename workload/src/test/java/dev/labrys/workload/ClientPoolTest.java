@@ -231,14 +231,14 @@ final class ClientPoolTest {
         clients, timeout, timeline, new OperationRecorder(recorder, false), listener);
   }
 
-  private static List<Client> clients(int number, Function<Action, Reply> behaviour) {
-    return IntStream.range(0, number).<Client>mapToObj(_ -> new Made(behaviour)).toList();
+  private static List<Client> clients(int number, Function<Action, Reply> behavior) {
+    return IntStream.range(0, number).<Client>mapToObj(_ -> new Made(behavior)).toList();
   }
 
-  private record Made(Function<Action, Reply> behaviour) implements Client {
+  private record Made(Function<Action, Reply> behavior) implements Client {
     @Override
     public Reply invoke(Action action, Duration timeout) {
-      return behaviour.apply(action);
+      return behavior.apply(action);
     }
 
     @Override

@@ -58,8 +58,7 @@ public final class TextOutput implements VerdictOutput {
   public static void print(Terminal terminal, CheckResult result) {
     terminal.printAsIs(
         VerdictText.render(
-            result,
-            terminal.supportsColor() ? VerdictText.Color.ANSI : VerdictText.Color.PLAIN));
+            result, terminal.supportsColor() ? VerdictText.Color.ANSI : VerdictText.Color.PLAIN));
   }
 
   private static String summary(Verdict verdict) {

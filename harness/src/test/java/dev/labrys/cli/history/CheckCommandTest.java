@@ -56,7 +56,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void aValidHistoryEndsWithZero() {
+  void exitsWithZeroForValidHistory() {
     Typed typed = check("good.edn", "-m", "register");
 
     assertThat(typed.exitCode()).isZero();
@@ -65,7 +65,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void anInvalidHistoryIsExplainedAndEndsWithOne() {
+  void explainsInvalidHistoryAndExitsWithOne() {
     Typed typed = check("bad.edn", "-m", "register");
 
     assertThat(typed.exitCode()).isEqualTo(1);
@@ -73,7 +73,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void ofManyHistoriesEachGetsALineAndTheWorstDecides() {
+  void printsOneLinePerHistoryAndExitsWithWorstVerdict() {
     Typed typed = check("good.edn", "open.edn", "bad.edn", "-m", "register");
 
     assertThat(typed.exitCode()).isEqualTo(1);
@@ -86,14 +86,14 @@ final class CheckCommandTest {
   }
 
   @Test
-  void everyOneOfManyIsExplainedOnDemand() {
+  void explainsEveryHistoryOnRequest() {
     Typed typed = check("bad.edn", "good.edn", "-m", "register", "--explain");
 
     assertThat(typed.out()).contains("culprit", "2 histories: 1 valid, 1 invalid");
   }
 
   @Test
-  void aFolderStandsForItsHistories() throws IOException {
+  void checksAllHistoriesInFolder() throws IOException {
     write("runs/1/history.edn", GOOD);
     write("runs/2/history.edn", GOOD);
 
@@ -105,7 +105,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void aBadFileAmongManyKeepsNoOtherFromBeingJudged() {
+  void continuesAfterMalformedFile() {
     Typed typed = check("missing.edn", "torn.edn", "good.edn", "-m", "register");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -117,7 +117,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void malformedInputIsNamedByFileLineAndColumn() {
+  void reportsFileLineAndColumnOfMalformedInput() {
     Typed typed = check("torn.edn", "-m", "register");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -126,7 +126,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void anImpossibleHistoryIsMalformedToo() throws IOException {
+  void treatsIllFormedHistoryAsMalformed() throws IOException {
     write("twice.edn", OPEN + OPEN);
 
     Typed typed = check("twice.edn", "-m", "register");
@@ -136,7 +136,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void aMissingFileIsWrongUsage() {
+  void missingFileIsUsageError() {
     Typed typed = check("missing.edn", "-m", "register");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -145,7 +145,7 @@ final class CheckCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n\n", OPEN})
-  void aHistoryInWhichNothingIsAnsweredIsVacuous(String content) throws IOException {
+  void historyWithoutResponsesIsVacuous(String content) throws IOException {
     write("nothing.edn", content);
 
     Typed typed = check("nothing.edn", "-m", "register", "--format", "edn");
@@ -155,7 +155,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void anUnknownModelIsAnsweredWithItsNeighbours() {
+  void suggestsSimilarModels() {
     Typed typed = check("good.edn", "-m", "regsiter");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -163,7 +163,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void aModelThatDoesNotFitIsRefusedWithThoseThatWould() {
+  void rejectsMismatchedModelAndListsAlternatives() {
     Typed typed = check("good.edn", "-m", "queue");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -174,7 +174,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void argumentsThatDoNotFitAreRefusedWithTheOperation() throws IOException {
+  void reportsOperationWithInvalidArguments() throws IOException {
     write("odd.edn", GOOD.replace(":write, :value 1", ":add, :value \"x\""));
 
     Typed typed = check("odd.edn", "-m", "counter");
@@ -184,7 +184,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void theModelIsNeverGuessed() {
+  void neverGuessesModel() {
     Typed typed = check("good.edn");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -200,12 +200,12 @@ final class CheckCommandTest {
     "field,kv,1",
     "none,kv,1"
   })
-  void keysAreFoundWhereTheRuleSays(String rule, String model, int exitCode) {
+  void extractsKeysByRule(String rule, String model, int exitCode) {
     assertThat(check("tuples.edn", "-m", model, "--keys", rule).exitCode()).isEqualTo(exitCode);
   }
 
   @Test
-  void aTupleRuleNeedsTuples() {
+  void tupleRuleRequiresTuples() {
     Typed typed = check("good.edn", "-m", "kv");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -213,14 +213,14 @@ final class CheckCommandTest {
   }
 
   @Test
-  void standardInputIsAHistory() {
+  void readsHistoryFromStandardInput() {
     Typed typed = Typed.withInput(directory, BAD, "check", "-", "-m", "register");
 
     assertThat(typed.exitCode()).isEqualTo(1);
   }
 
   @Test
-  void quietSaysNothingButErrors() {
+  void quietPrintsOnlyErrors() {
     Typed found = check("bad.edn", "-m", "register", "--quiet");
     Typed refused = check("bad.edn", "torn.edn", "-m", "register", "--quiet");
 
@@ -231,7 +231,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void whatAProcedureCannotDecideIsUnknown() throws IOException {
+  void reportsUnknownIfProcedureCannotDecide() throws IOException {
     write("reused.edn", GOOD + GOOD.replaceAll(":time ", ":time 1"));
 
     Typed typed = check("reused.edn", "-m", "register", "--algorithm", "specialized");
@@ -242,13 +242,13 @@ final class CheckCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"auto", "generic", "depth-first", "frontier", "specialized"})
-  void everyAlgorithmFindsTheSame(String algorithm) {
+  void allAlgorithmsAgree(String algorithm) {
     assertThat(check("good.edn", "-m", "register", "--algorithm", algorithm).exitCode()).isZero();
     assertThat(check("bad.edn", "-m", "register", "--algorithm", algorithm).exitCode()).isOne();
   }
 
   @Test
-  void nothingInAHistoryCanActOnTheTerminal() throws IOException {
+  void escapesControlCharactersInHistory() throws IOException {
     write("evil.edn", GOOD.replace(":write", ":wr\u001b[2Jite").replace("1", "\"\u009b31m\""));
 
     Typed typed = check("evil.edn", "-m", "register");
@@ -257,7 +257,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void anInterruptSaysWhatWasFoundSoFar() {
+  void printsPartialResultsOnInterrupt() {
     String out = interruptedAtStandardInput("good.edn", "-", "bad.edn", "-m", "register");
 
     assertThat(out.lines())
@@ -268,7 +268,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void anInterruptedDocumentIsComplete() {
+  void writesCompleteDocumentOnInterrupt() {
     String out = interruptedAtStandardInput("good.edn", "-", "bad.edn", "-m", "register", "--json");
 
     assertThat(out)
@@ -300,7 +300,7 @@ final class CheckCommandTest {
   }
 
   @Test
-  void aBugOfOursIsOneLineAndAHint() {
+  void reportsInternalErrorWithHint() {
     Typed typed = failing("check", "-", "-m", "register");
     Typed traced = failing("check", "-", "-m", "register", "--debug");
 
@@ -314,7 +314,7 @@ final class CheckCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--timeout=3", "--memory=1", "--memory=1K", "--threads=0", "--keys=some"})
-  void valuesThatMakeNoSenseAreWrongUsage(String option) {
+  void invalidValuesAreUsageErrors(String option) {
     Typed typed = check("good.edn", "-m", "register", option);
 
     assertThat(typed.exitCode()).isEqualTo(64);

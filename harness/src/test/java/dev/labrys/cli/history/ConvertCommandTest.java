@@ -28,7 +28,7 @@ final class ConvertCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"out.edn", "out.jsonl.gz", "out.edn.gz", "out.log", "out.txt"})
-  void aHistoryKeepsItsVerdictInEveryFormat(String out) {
+  void preservesVerdictInEveryFormat(String out) {
     Typed typed = convert("run.jsonl", out);
 
     assertThat(typed.exitCode()).isZero();
@@ -37,7 +37,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void thereAndBackAgainIsTheSame() throws IOException {
+  void roundTripIsLossless() throws IOException {
     convert("run.jsonl", "there.edn");
     convert("there.edn", "back.jsonl");
 
@@ -46,7 +46,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void standardStreamsAreTheDataAlone() {
+  void writesOnlyDataToStandardOutput() {
     Typed typed = Typed.withInput(directory, TUPLES, "convert", "-", "-", "--to", "jsonl");
 
     assertThat(typed.exitCode()).isZero();
@@ -55,7 +55,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void keysComeOutOfTheirTuples() {
+  void extractsKeysFromTuples() {
     Typed typed =
         Typed.withInput(directory, TUPLES, "convert", "-", "-", "--to=edn", "--keys=tuple");
 
@@ -63,7 +63,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void malformedInputIsNamedAndLeavesNothingBehind() throws IOException {
+  void reportsMalformedInputAndWritesNoFile() throws IOException {
     Files.writeString(directory.resolve("torn.edn"), TUPLES + "\n{:process }\n");
 
     Typed typed = convert("torn.edn", "out.jsonl");
@@ -74,7 +74,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void anImpossibleHistoryIsNotPassedOn() {
+  void rejectsIllFormedHistory() {
     Typed typed =
         Typed.withInput(
             directory, TUPLES.lines().skip(1).toList().getFirst(), "convert", "-", "out.jsonl");
@@ -84,7 +84,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void aTornTailIsDroppedWithAWarning() throws IOException {
+  void dropsTornTailWithWarning() throws IOException {
     Path file = directory.resolve("run.jsonl");
     byte[] whole = Files.readAllBytes(file);
     Files.write(file, java.util.Arrays.copyOf(whole, whole.length - 9));
@@ -96,7 +96,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void whatTheOtherFormatCannotSayIsAnError() {
+  void failsIfTargetFormatCannotRepresentHistory() {
     Typed.in(directory, "gen", "-m", "kv", "-n", "5", "-o", "kv.jsonl");
 
     Typed typed = convert("kv.jsonl", "kv.log");
@@ -107,7 +107,7 @@ final class ConvertCommandTest {
   }
 
   @Test
-  void aHistoryIsNotOverwrittenByItself() {
+  void doesNotOverwriteInput() {
     Typed typed = convert("run.jsonl", "./run.jsonl");
 
     assertThat(typed.exitCode()).isEqualTo(64);
@@ -116,7 +116,7 @@ final class ConvertCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"run.jsonl", "missing.edn out.edn", "run.jsonl out.edn --to word"})
-  void whatCannotBeConvertedIsWrongUsage(String arguments) {
+  void unsupportedConversionIsUsageError(String arguments) {
     Typed typed = convert(arguments.split(" "));
 
     assertThat(typed.exitCode()).isEqualTo(64);

@@ -23,7 +23,7 @@ final class GenCommandTest {
 
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
-  void everyKindIsJudgedAsItWasMade(ObjectKind kind) {
+  void everyKindHasExpectedVerdict(ObjectKind kind) {
     Typed made = gen("--model", kind.label(), "--ops", "60", "--seed", "3", "-o", "run.jsonl");
 
     assertThat(made.exitCode()).isZero();
@@ -34,7 +34,7 @@ final class GenCommandTest {
 
   @ParameterizedTest
   @EnumSource(Corruption.class)
-  void everyCorruptionSaysWhatItDid(Corruption corruption) {
+  void describesEveryCorruption(Corruption corruption) {
     for (ObjectKind kind : ObjectKind.values()) {
       if (corruption.appliesTo(kind)) {
         Typed made = firstPossible(kind, corruption);
@@ -45,7 +45,7 @@ final class GenCommandTest {
     }
   }
 
-  /// Not every history has a place for every corruption.
+  /// Not every corruption applies to every history.
   private Typed firstPossible(ObjectKind kind, Corruption corruption) {
     for (int seed = 1; seed <= 50; seed++) {
       Typed made =
@@ -58,7 +58,7 @@ final class GenCommandTest {
       }
       assertThat(made.err()).contains("cannot be applied", "more operations");
     }
-    throw new AssertionError("no place for %s in any %s".formatted(corruption, kind));
+    throw new AssertionError("%s does not apply to any %s".formatted(corruption, kind));
   }
 
   @ParameterizedTest
@@ -69,7 +69,7 @@ final class GenCommandTest {
     "mutex,double-lock",
     "unique-id,duplicate-id"
   })
-  void aCorruptedHistoryIsFoundOut(String kind, String corruption) {
+  void corruptedHistoryIsInvalid(String kind, String corruption) {
     gen("-m", kind, "-n", "60", "-s", "3", "--corrupt", corruption, "-o", "bad.edn");
 
     assertThat(Typed.in(directory, "check", "bad.edn").exitCode()).isOne();
@@ -77,7 +77,7 @@ final class GenCommandTest {
 
   @ParameterizedTest
   @EnumSource(Adversary.class)
-  void everyAdversaryIsJudgedAsItWasMade(Adversary adversary) {
+  void everyAdversaryHasExpectedVerdict(Adversary adversary) {
     Typed made = gen("--adversary", adversary.label(), "--size", "4", "-s", "1", "-o", "a.jsonl");
 
     assertThat(made.exitCode()).isZero();
@@ -87,7 +87,7 @@ final class GenCommandTest {
   }
 
   @Test
-  void standardOutputIsTheHistoryAlone() {
+  void writesOnlyHistoryToStandardOutput() {
     Typed made = gen("--model", "set", "--ops", "5", "--seed", "9");
 
     assertThat(made.out()).startsWith("{\"labrys-history\":1}\n").hasLineCount(13);
@@ -96,13 +96,13 @@ final class GenCommandTest {
   }
 
   @Test
-  void equalSeedsMakeEqualHistories() {
+  void isDeterministicForSeed() {
     assertThat(gen("-m", "kv", "-s", "4").out()).isEqualTo(gen("-m", "kv", "-s", "4").out());
     assertThat(gen("-m", "kv", "-s", "4").out()).isNotEqualTo(gen("-m", "kv", "-s", "5").out());
   }
 
   @Test
-  void withoutASeedANewOneIsPrinted() {
+  void printsGeneratedSeed() {
     Typed made = gen("-m", "kv");
     String seed = made.err().lines().findFirst().orElseThrow().replaceFirst(".*seed ", "");
 
@@ -110,7 +110,7 @@ final class GenCommandTest {
   }
 
   @Test
-  void theVerdictIsRecordedInTheHistory() throws IOException {
+  void recordsVerdictInHistory() throws IOException {
     gen("-m", "queue", "-s", "1", "--corrupt", "double-dequeue", "-o", "bad.jsonl");
 
     assertThat(Files.readAllLines(directory.resolve("bad.jsonl")).subList(1, 3))
@@ -122,7 +122,7 @@ final class GenCommandTest {
   }
 
   @Test
-  void theFormatsOfOtherToolsGetNoRemarks() throws IOException {
+  void omitsNotesFromThirdPartyFormats() throws IOException {
     gen("-m", "register", "-n", "3", "-o", "run.log");
     gen("-m", "kv-string", "-n", "3", "-o", "run.txt");
 
@@ -131,7 +131,7 @@ final class GenCommandTest {
   }
 
   @Test
-  void theListShowsAllThereIs() {
+  void listsKindsCorruptionsAndAdversaries() {
     String list = gen("--list").out();
 
     for (ObjectKind kind : ObjectKind.values()) {
@@ -166,7 +166,7 @@ final class GenCommandTest {
         "-m queue -o nowhere/run.jsonl",
         "-m kv --keys 3 -o kv.log"
       })
-  void whatCannotBeMadeIsWrongUsage(String arguments) {
+  void invalidRecipeIsUsageError(String arguments) {
     Typed made = gen(arguments.isEmpty() ? new String[0] : arguments.split(" "));
 
     assertThat(made.exitCode()).isEqualTo(64);

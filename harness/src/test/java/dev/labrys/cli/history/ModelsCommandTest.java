@@ -23,7 +23,7 @@ final class ModelsCommandTest {
   }
 
   @Test
-  void everyModelTellsItsFunctions() {
+  void describesFunctionsOfEveryModel() {
     for (ModelDescription model : Models.descriptions()) {
       Typed typed = Typed.in(HERE, "models", model.name());
 
@@ -36,7 +36,7 @@ final class ModelsCommandTest {
   }
 
   @Test
-  void anUnknownModelIsAnsweredWithItsNeighbours() {
+  void suggestsSimilarModels() {
     Typed typed = Typed.in(HERE, "models", "qeue");
 
     assertThat(typed.exitCode()).isEqualTo(64);

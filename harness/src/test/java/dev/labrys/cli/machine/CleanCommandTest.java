@@ -46,13 +46,13 @@ final class CleanCommandTest {
   }
 
   @Test
-  void whereNothingIsNotedThereIsNothingToDo() {
+  void doesNothingIfRegistryIsEmpty() {
     assertThat(clean()).isEqualTo(new Typed(0, "nothing to clean up\n", ""));
     assertThat(clean("--dry-run")).isEqualTo(new Typed(0, "nothing to clean up\n", ""));
   }
 
   @Test
-  void whatAKilledRunLeftIsRemovedAndALivingOneIsNot() throws IOException {
+  void removesLeftoversOfKilledRunsOnly() throws IOException {
     Process killed = startRun();
     Process living = startRun();
     try {
@@ -75,7 +75,7 @@ final class CleanCommandTest {
     }
   }
 
-  /// Returns when its nodes, and whoever guards them, have ended as well.
+  /// Kills the run, and waits for its nodes and their watchdogs to exit.
   private static void kill(Process run) {
     List<ProcessHandle> nodes = run.descendants().toList();
     run.destroyForcibly().onExit().join();
@@ -84,7 +84,7 @@ final class CleanCommandTest {
 
   @Test
   @Tag("full")
-  void allEndsALivingRunBeforeAnythingOfItIsRemoved() throws IOException {
+  void allStopsLiveRunBeforeRemovingItsResources() throws IOException {
     Process cleaning = CleanedRun.start(folder);
     try {
       List<String> said = cleaning.inputReader().lines().toList();
@@ -100,10 +100,10 @@ final class CleanCommandTest {
     }
   }
 
-  /// Deleting a file on a disk that stands still would take for ever.
+  /// Deleting a file on a stalled disk would block forever.
   @Test
   @Tag("full")
-  void aKilledRunIsPrunedWithItsDisks() throws IOException {
+  void prunesKilledRunWithItsDisks() throws IOException {
     Path run = Files.createDirectories(folder.resolve("runs/killed"));
     Files.writeString(run.resolve("experiment.json"), "{}");
     Process killed = AbandonedRun.start(run.resolve("nodes"), folder.resolve("registry"), "disks");
@@ -117,7 +117,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void containersTakeAnEngine() {
+  void cleaningContainersRequiresEngine() {
     Typed typed = Typed.in(folder, "clean", "--deploy", "containers", "--dry-run");
 
     try {
@@ -129,7 +129,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void withoutAnEngineContainersArePassedOver() {
+  void skipsContainersWithoutEngine() {
     Typed typed = Typed.in(folder, "clean", "--registry", "registry", "--dry-run");
 
     assertThat(typed.exitCode()).isZero();
@@ -147,7 +147,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void proxiesOfKilledRunsAreLookedForWhereThatIsWanted() throws IOException {
+  void cleansProxiesOfKilledRunsOnRequest() throws IOException {
     String url;
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
@@ -169,7 +169,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void aRegistryThatIsAFileIsWrongUsage() throws IOException {
+  void rejectsFileAsRegistry() throws IOException {
     Files.createFile(folder.resolve("registry"));
 
     Typed typed = clean();
@@ -179,7 +179,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void whatIsRemovedIsToldEvenIfSomethingStays() throws IOException {
+  void reportsRemovedResourcesDespiteFailure() throws IOException {
     kill(startRun());
     // No network has such an id, so it can't be removed.
     Path good = notes().getFirst();
@@ -199,7 +199,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void anUnknownDeploymentIsWrongUsage() {
+  void unknownDeploymentIsUsageError() {
     assertThat(Typed.in(folder, "clean", "--deploy", "clouds").exitCode()).isEqualTo(64);
   }
 }

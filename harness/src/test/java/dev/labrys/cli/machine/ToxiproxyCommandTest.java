@@ -27,7 +27,7 @@ final class ToxiproxyCommandTest {
   private static final long TIMEOUT_SECONDS = 60;
 
   @Test
-  void itTellsWhereItListensAndEndsWhenItsUserHasEnough() throws Exception {
+  void printsAddressAndStopsOnInterrupt() throws Exception {
     Lines out = new Lines();
     Terminal terminal = Typed.terminal(HERE, "", out, new ByteArrayOutputStream());
     CompletableFuture<Integer> exitCode =
@@ -49,7 +49,7 @@ final class ToxiproxyCommandTest {
   }
 
   @Test
-  void aPortThatIsTakenIsToldInOneLine() throws IOException {
+  void reportsPortInUseOnOneLine() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
 
@@ -65,7 +65,7 @@ final class ToxiproxyCommandTest {
   }
 
   @Test
-  void aHostThatIsNoneIsToldInOneLine() {
+  void reportsInvalidHostOnOneLine() {
     Typed typed = Typed.in(HERE, "toxiproxy", "--host", "no.such.host.invalid");
 
     assertThat(typed.exitCode()).isEqualTo(69);
@@ -73,12 +73,12 @@ final class ToxiproxyCommandTest {
   }
 
   @Test
-  void aPortThatIsNoneIsWrongUsage() {
+  void invalidPortIsUsageError() {
     assertThat(Typed.in(HERE, "toxiproxy", "--port", "65536").exitCode()).isEqualTo(64);
     assertThat(Typed.in(HERE, "toxiproxy", "--port", "x").exitCode()).isEqualTo(64);
   }
 
-  /// What is printed, of which the first line can be waited for.
+  /// Captures output, and allows waiting for its first line.
   private static final class Lines extends ByteArrayOutputStream {
     private final CountDownLatch hasLine = new CountDownLatch(1);
 

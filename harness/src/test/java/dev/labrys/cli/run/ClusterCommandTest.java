@@ -29,7 +29,7 @@ final class ClusterCommandTest {
     "labrys-raft, labrys-rafd, unknown system 'labrys-rafd'",
     "local, nearby, nearby"
   })
-  void aBadFileIsAUsageError(String right, String wrong, String message) throws IOException {
+  void invalidFileIsUsageError(String right, String wrong, String message) throws IOException {
     Files.writeString(folder.resolve("bad.yaml"), FILE.replace(right, wrong));
 
     Typed checked = Typed.in(folder, "cluster", "check", "bad.yaml");

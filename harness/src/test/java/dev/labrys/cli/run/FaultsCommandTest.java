@@ -20,7 +20,7 @@ final class FaultsCommandTest {
   private static final Path HERE = Path.of("");
 
   @Test
-  void everyFaultIsListedByTheNameThatFaultsTakes() {
+  void listsEveryFaultByOptionName() {
     Typed typed = Typed.in(HERE, "faults", "--deploy", "processes");
 
     assertThat(typed.exitCode()).isZero();
@@ -34,9 +34,9 @@ final class FaultsCommandTest {
     assertThat(typed.out()).doesNotContain("clock-jump      yes");
   }
 
-  /// A fault that takes root or a package is possible, or else the reason is a sentence.
+  /// A fault that needs root or a package is either available, or listed with the reason.
   @Test
-  void whatDependsOnTheMachineComesWithAReason() {
+  void explainsMachineDependentFaults() {
     Optional<String> reason =
         MachineConditions.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
 
@@ -50,7 +50,7 @@ final class FaultsCommandTest {
   }
 
   @Test
-  void aSimulationHasNoPacketsOrWallClocks() {
+  void simulationHasNoPacketOrWallClockFaults() {
     Typed typed = Typed.in(HERE, "faults", "--deploy", "simulation");
 
     assertThat(typed.exitCode()).isZero();
@@ -60,7 +60,7 @@ final class FaultsCommandTest {
   }
 
   @Test
-  void withoutAnEngineThereIsAReason() {
+  void explainsMissingEngine() {
     Typed typed = Typed.in(HERE, "faults", "--deploy", "containers");
 
     try {
@@ -74,7 +74,7 @@ final class FaultsCommandTest {
 
   @Test
   @Tag("full")
-  void aFaultThatASystemRefusesIsNotListedAsPossibleForIt() {
+  void doesNotListFaultThatSystemRejects() {
     Typed listed = Typed.in(HERE, "faults", "--system", "etcd", "--deploy", "processes");
 
     assertThat(listed.exitCode()).as(listed.err()).isZero();
@@ -83,7 +83,7 @@ final class FaultsCommandTest {
   }
 
   @Test
-  void anUnknownSystemIsAUsageError() {
+  void unknownSystemIsUsageError() {
     Typed typed = Typed.in(HERE, "faults", "--system", "etdc");
 
     assertThat(typed.exitCode()).isEqualTo(64);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `labrys run` and what can be done with what it keeps, on simulated clusters.
+/// Tests `labrys run`, and the commands for stored runs, on simulated clusters.
 @Timeout(300)
 final class RunCommandTest {
   @TempDir private Path folder;
@@ -49,7 +49,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aGoodRaftIsValid() throws IOException {
+  void correctRaftIsValid() throws IOException {
     Typed typed = run();
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
@@ -65,7 +65,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aRaftThatReadsStaleValuesIsInvalid() {
+  void staleReadsAreInvalid() {
     Typed typed = run("--set", "reads=local", "--fail-fast");
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
@@ -73,14 +73,14 @@ final class RunCommandTest {
   }
 
   @Test
-  void quietMeansSilent() {
+  void quietPrintsNothing() {
     Typed typed = run("--quiet");
 
     assertThat(typed).isEqualTo(new Typed(0, "", ""));
   }
 
   @Test
-  void whatWasDoneCanBeDoneAgain() throws IOException {
+  void replaysStoredRun() throws IOException {
     run();
     String first = kept().getFileName().toString();
 
@@ -97,7 +97,7 @@ final class RunCommandTest {
         .contains("labrys replay " + kept().toAbsolutePath() + " --exact-faults");
   }
 
-  /// Which faults began when.
+  /// Returns the faults with their start times.
   private static List<String> hits(Path run) throws IOException {
     return new RunFolder(run)
         .injectedFaults().entries().stream()
@@ -106,7 +106,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aRunIsJudgedListedAndPruned() throws IOException {
+  void checksListsAndPrunesRun() throws IOException {
     run();
     String name = kept().getFileName().toString();
 
@@ -132,7 +132,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void ofAFolderOfRunsEachRunIsJudged() throws IOException {
+  void checksEveryRunInFolder() throws IOException {
     run("-q");
     run("-q", "--set", "reads=local");
 
@@ -146,7 +146,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aCheckOfARunTakesNoLongerThanItMay() throws IOException {
+  void checkRespectsTimeLimit() throws IOException {
     run("-q");
 
     Typed typed = Typed.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1ms");
@@ -156,7 +156,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aRunThatIsGoingOnIsNeitherJudgedNorRemoved() throws IOException {
+  void neitherChecksNorPrunesActiveRun() throws IOException {
     run("-q");
     Process maker = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
     try {
@@ -179,7 +179,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aClusterWithoutAMinorityIsRemarkedOn() {
+  void warnsAboutClusterThatToleratesNoFailure() {
     Typed typed = run("--nodes", "2", "--faults", "none", "--time", "2s");
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
@@ -214,7 +214,7 @@ final class RunCommandTest {
           --schedule missing.txt     | no such file
           --replay-faults missing    | missing is not a run folder
           """)
-  void whatMakesNoSenseIsRefusedInALine(String option, String message) {
+  void rejectsInvalidOptionsOnOneLine(String option, String message) {
     String[] words = ("run " + option).split(" ", -1);
 
     Typed typed = Typed.in(folder, words);
@@ -225,7 +225,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aScheduleThatCannotBeReadIsRefused() throws IOException {
+  void rejectsUnreadableSchedule() throws IOException {
     Files.writeString(
         folder.resolve("bad.txt"), "1s..2s kill:target=one\n3s..2s kill:target=one\n");
 
@@ -236,7 +236,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aScheduleThatDoesNotFitIsRefused() throws IOException {
+  void rejectsScheduleThatDoesNotFitRun() throws IOException {
     Files.writeString(
         folder.resolve("late.txt"), "1s..2s kill:target=one\n15s..16s kill:target=n1\n");
     Files.writeString(folder.resolve("nobody.txt"), "1s..2s kill:target=n9\n");
@@ -251,7 +251,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aPlanThatTakesTooLongIsNoPass() throws IOException {
+  void unfinishedPlanDoesNotPass() throws IOException {
     Files.writeString(
         folder.resolve("plan.yaml"),
         """
@@ -270,7 +270,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void whatCannotBeDoneHereIsRefusedOrLeftOut() {
+  void rejectsOrSkipsUnsupportedFaults() {
     Typed refused = run("--faults", "lose-packets");
     assertThat(refused.exitCode()).isEqualTo(69);
     assertThat(refused.err()).contains("lose-packets", "--faults auto");
@@ -280,9 +280,9 @@ final class RunCommandTest {
     assertThat(leftOut.err()).contains("labrys: left out: lose-packets").doesNotContain("bug");
   }
 
-  /// Packets that are dropped one way only stop TCP both ways, wherever that is.
+  /// Dropping packets in one direction stalls TCP in both, on any deployment.
   @Test
-  void whatCannotBeDoneHereIsRefusedBeforeAnythingStarts() {
+  void rejectsUnsupportedFaultsBeforeStarting() {
     Typed refused =
         Typed.in(folder, "run", "--links", "kernel", "--faults", "isolate:direction=inbound");
 
@@ -294,7 +294,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void theListNamesWorkloadsAndFaults() {
+  void listsWorkloadsAndFaults() {
     Typed typed = Typed.in(folder, "run", "--list");
 
     assertThat(typed.exitCode()).isZero();
@@ -302,7 +302,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void theDoctorLooksAtEverything() {
+  void doctorRunsAllChecks() {
     Typed typed = Typed.in(folder, "doctor");
 
     assertThat(typed.exitCode()).isZero();
@@ -331,7 +331,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void theListShowsTheSettingsOfOurRaft() {
+  void listsSettingsOfLabrysRaft() {
     assertThat(Typed.in(folder, "run", "--list").out()).contains("election-min=400ms");
   }
 

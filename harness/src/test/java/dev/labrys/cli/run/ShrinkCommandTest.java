@@ -44,7 +44,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
-  void aViolationBeforeTheFirstFaultOfACommentedPlanNeedsNoFault() throws IOException {
+  void shrinksCommentedPlanToNoFaultsIfViolationPrecedesThem() throws IOException {
     RunFolder failed =
         fail(
             "simulation",
@@ -76,7 +76,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
-  void theLimitOfAHuntCutsOffRealRunsAndDoesNotCountThem() {
+  void huntTimeLimitAbortsRealRunsWithoutCountingThem() {
     long start = System.nanoTime();
 
     Typed hunt = labrys("hunt --deploy processes --nodes 1 --parallel 1 --seed 1 --for 2s");

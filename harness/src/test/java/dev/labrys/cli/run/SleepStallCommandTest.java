@@ -107,12 +107,12 @@ final class SleepStallCommandTest {
     assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("interrupted\n");
   }
 
-  /// The nodes that run here.
+  /// Returns the node processes of this test.
   private List<ProcessHandle> nodes() {
     return ProcessHandle.current().descendants().filter(this::isOurs).toList();
   }
 
-  /// By its command line, of which the JDK knows only the first page, and a class path is long.
+  /// Matches by command line. The JDK only reads its first page, which a class path can exceed.
   private boolean isOurs(ProcessHandle process) {
     Path whole = Path.of("/proc", Long.toString(process.pid()), "cmdline");
     try {
@@ -138,7 +138,7 @@ final class SleepStallCommandTest {
         "repro sleep-stall --system a            | unknown system 'a'",
         "doctor --stalls 721h                    | --stalls must be at most 720h",
       })
-  void whatDoesNotFitIsRefused(String line, String message) {
+  void rejectsIncompatibleOptions(String line, String message) {
     Typed typed = Typed.in(folder, line.split(" ", -1));
 
     assertThat(typed.exitCode()).isEqualTo(ExitCode.USAGE.code());
@@ -147,7 +147,7 @@ final class SleepStallCommandTest {
   }
 
   @Test
-  void whoHasEnoughGetsWhatWasMeasured() throws Exception {
+  void printsMeasurementsOnInterrupt() throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     Terminal terminal = Typed.terminal(folder, "", out, new ByteArrayOutputStream());
     FutureTask<Integer> measuring =
@@ -164,7 +164,7 @@ final class SleepStallCommandTest {
   }
 
   @Test
-  void oneHasToSayWhichBug() {
+  void requiresBugName() {
     Typed typed = Typed.in(folder, "repro");
 
     assertThat(typed.exitCode()).isEqualTo(ExitCode.USAGE.code());

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A suite as its users meet it, in simulation.
+/// Tests the suite commands end to end, in simulation.
 final class SuiteCommandTest {
   private static final String SUITE =
       """
@@ -44,7 +44,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void aViolationIsToldUntilItIsAccepted() throws IOException {
+  void reportsViolationUntilAccepted() throws IOException {
     Files.writeString(folder.resolve("nightly.yaml"), SUITE);
 
     Typed first = labrys("suite", "run", "nightly.yaml");
@@ -81,7 +81,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void partsAreJoined() throws IOException {
+  void mergesShards() throws IOException {
     Files.writeString(folder.resolve("nightly.yaml"), SUITE.replace("canaries: no\n", ""));
     labrys("suite", "run", "nightly.yaml", "--shard", "1/2", "--out", "one");
     labrys("suite", "run", "nightly.yaml", "--shard", "2/2", "--out", "two");
@@ -118,7 +118,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void keptRunsTakeNoMoreSpaceThanAllowed() throws IOException {
+  void limitsDiskUsageOfKeptRuns() throws IOException {
     Files.writeString(
         folder.resolve("nightly.yaml"), SUITE.replace("time: 5s", "time: 1s\ndisk: 0B"));
 
@@ -129,7 +129,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void aFirstSuiteIsWritten() throws IOException {
+  void createsStarterSuite() throws IOException {
     Typed written = labrys("suite", "init", "mine.yaml");
 
     assertThat(written.exitCode()).as(written.err()).isZero();

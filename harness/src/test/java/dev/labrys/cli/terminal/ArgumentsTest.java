@@ -12,13 +12,13 @@ import picocli.CommandLine.TypeConversionException;
 final class ArgumentsTest {
   @ParameterizedTest
   @CsvSource({"500ms,500", "30s,30000", "2m,120000", "1.5s,1500", "1h30m,5400000", "1m1ms,60001"})
-  void durationsAreReadAsPeopleWriteThem(String text, long millis) {
+  void parsesHumanReadableDurations(String text, long millis) {
     assertThat(new DurationArgument().convert(text)).isEqualTo(Duration.ofMillis(millis));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "30", "s", "30x", "1 s", "1s!", "1s2"})
-  void whatIsNoDurationIsRefusedWithAnExample(String text) {
+  void rejectsInvalidDurationWithExample(String text) {
     assertThatThrownBy(() -> new DurationArgument().convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessageContaining("\"" + text + "\"")
@@ -27,7 +27,7 @@ final class ArgumentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0s", "-1s"})
-  void noTimeAtAllIsRefused(String text) {
+  void rejectsZeroDuration(String text) {
     assertThatThrownBy(() -> new DurationArgument().convert(text))
         .hasMessageContaining("a positive duration");
   }
@@ -40,13 +40,13 @@ final class ArgumentsTest {
     "64kb,65536",
     "1T,1099511627776"
   })
-  void sizesAreReadAsPeopleWriteThem(String text, long bytes) {
+  void parsesHumanReadableSizes(String text, long bytes) {
     assertThat(new SizeArgument().convert(text)).isEqualTo(bytes);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "512", "M", "-1G", "1 G", "1X", "99999999999G"})
-  void whatIsNoSizeIsRefusedWithAnExample(String text) {
+  void rejectsInvalidSizeWithExample(String text) {
     assertThatThrownBy(() -> new SizeArgument().convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessageContaining("'" + text + "'")

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `labrys clean --all` while a run is alive, where no other run is seen: it would end that too.
+/// Runs `labrys clean --all` during a run, isolated from other runs, which it would also stop.
 public final class CleanedRun {
 
   private CleanedRun() {}
 
-  /// A folder for all of it.
+  /// Takes the working folder as its argument.
   public static void main(String... arguments) throws IOException {
     Path folder = Path.of(arguments[0]);
     Process living = AbandonedRun.start(folder.resolve("run"), folder.resolve("registry"), "disks");
@@ -28,7 +28,7 @@ public final class CleanedRun {
     }
   }
 
-  /// Starts it, for root in a space of process numbers of its own.
+  /// Starts the program; as root, in a separate PID namespace.
   public static Process start(Path folder) throws IOException {
     List<String> alone =
         List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "--");

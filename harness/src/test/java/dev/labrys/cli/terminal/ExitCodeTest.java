@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class ExitCodeTest {
   @Test
-  void codesAreThoseOfTheManual() {
+  void codesMatchManual() {
     assertThat(ExitCode.byCode())
         .extracting(ExitCode::code)
         .containsExactly(0, 1, 2, 3, 4, 64, 69, 70);

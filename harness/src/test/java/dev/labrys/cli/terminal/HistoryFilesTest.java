@@ -15,7 +15,7 @@ final class HistoryFilesTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void aFolderStandsForAllHistoriesBelowIt() throws IOException {
+  void expandsFolderRecursively() throws IOException {
     touch("runs/b/2.edn.gz", "runs/b/1.jsonl", "runs/a.log", "runs/c.TXT", "runs/README.md");
     touch("runs/.hidden.edn");
 
@@ -28,7 +28,7 @@ final class HistoryFilesTest {
   }
 
   @Test
-  void filesAreTakenWhateverTheirNames() throws IOException {
+  void acceptsExplicitFilesWithAnyName() throws IOException {
     touch("strange.name");
 
     assertThat(files("strange.name", "missing", "-").names())
@@ -37,7 +37,7 @@ final class HistoryFilesTest {
   }
 
   @Test
-  void aFolderWithoutHistoriesIsAMistake() throws IOException {
+  void rejectsFolderWithoutHistories() throws IOException {
     Files.createDirectory(directory.resolve("empty"));
 
     assertThatThrownBy(() -> files("empty"))

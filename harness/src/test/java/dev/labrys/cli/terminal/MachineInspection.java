@@ -17,7 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds what runs have left on this machine, without the help of `labrys clean`.
+/// Finds the leftovers of runs on this machine, independently of `labrys clean`.
 final class MachineInspection {
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
   private static final int DEVICE = 2;
@@ -25,14 +25,14 @@ final class MachineInspection {
   private static final Path NAMESPACES = Path.of("/run/netns");
   private static final Pattern MARK = Pattern.compile("[0-9a-f]{16}_[0-9]+_[0-9a-f]{16}_[0-9]+");
 
-  /// Guards of nodes end by themselves.
+  /// The time that node watchdogs get to exit by themselves.
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final Path machine;
   private final Set<String> before;
   private final Set<String> links = new LinkedHashSet<>();
 
-  /// @param machine the file system that runs are on
+  /// @param machine the file system that holds the runs
   MachineInspection(Path machine) throws IOException {
     this.machine = machine;
     this.before = Set.copyOf(mountsAndProcesses());
@@ -51,12 +51,12 @@ final class MachineInspection {
     return found;
   }
 
-  /// Takes down which networks there are, as links tell nothing of who made them.
+  /// Records the current networks, since links do not identify their creator.
   void lookAtNetworks() throws IOException {
     names(NAMESPACES).forEach(name -> links.add(name.replaceFirst("labrys-(\\w+).*", "lab$1")));
   }
 
-  /// @throws IOException if there is anything but files
+  /// @throws IOException if anything other than files is left
   void requireNone() throws IOException {
     Await.retry(
         TIMEOUT,
@@ -92,7 +92,7 @@ final class MachineInspection {
     }
   }
 
-  /// Returns the marks of runs in a text that are of this space of process numbers.
+  /// Returns the run tags in a text that belong to this PID namespace.
   private static List<String> marked(String text) {
     return MARK.matcher(text)
         .results()
@@ -102,9 +102,9 @@ final class MachineInspection {
         .toList();
   }
 
-  /// Caches of classes stay, and what no run may touch.
+  /// Class caches and the canary files may remain.
   ///
-  /// @throws IOException if there are files of runs
+  /// @throws IOException if files of runs are left
   void requireNoFiles() throws IOException {
     for (String folder : List.of("runs", "tmp", "state/labrys/nodes")) {
       if (!names(machine.resolve(folder)).isEmpty()) {

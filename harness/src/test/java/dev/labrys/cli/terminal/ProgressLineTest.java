@@ -13,7 +13,7 @@ final class ProgressLineTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  void aWatchedTerminalShowsHowFarItIs() {
+  void showsProgressOnInteractiveTerminal() {
     ProgressLine progress = new ProgressLine(terminal(Set.of(Terminal.Feature.PROGRESS)), 4);
 
     progress.show(1, "run.jsonl");
@@ -23,7 +23,7 @@ final class ProgressLineTest {
   }
 
   @Test
-  void theLineIsGoneBeforeOtherOutput() {
+  void clearsLineBeforeOtherOutput() {
     ProgressLine progress = new ProgressLine(terminal(Set.of(Terminal.Feature.PROGRESS)), 4);
 
     progress.show(1, "run.jsonl");
@@ -34,7 +34,7 @@ final class ProgressLineTest {
   }
 
   @Test
-  void namesCannotActAndAreCut() {
+  void escapesAndTruncatesNames() {
     ProgressLine progress = new ProgressLine(terminal(Set.of(Terminal.Feature.PROGRESS)), 1);
 
     progress.show(0, "\u001b[2J" + "long/".repeat(20) + "name.edn");
@@ -43,7 +43,7 @@ final class ProgressLineTest {
   }
 
   @Test
-  void nothingIsDrawnWhereNobodyWatches() {
+  void drawsNothingIfNotInteractive() {
     new ProgressLine(terminal(Set.of()), 4).show(1, "run.jsonl");
 
     assertThat(err.size()).isZero();

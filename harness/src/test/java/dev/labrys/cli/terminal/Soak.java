@@ -20,12 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Short runs, one after the other, each with a fault. Every other one is killed at a random
+/// Performs short runs in sequence, each with one fault, and kills every other one at a random
 /// moment.
 ///
-/// They are on a file system of their own, which stands for the machine's: it also has files that
-/// no run may touch. After each run it is unmounted, which takes that nobody uses it, checked, and
-/// mounted again.
+/// The runs use a separate file system that stands in for the host's, and contains canary files
+/// that no run may touch. After each run, it is unmounted (which fails if it is still in use),
+/// checked, and remounted.
 public final class Soak {
   private static final long BYTES = 8L << 30;
   private static final String REGISTRY = "state/labrys/nodes";
@@ -35,7 +35,7 @@ public final class Soak {
   /// The exit code of a process that was sent SIGKILL.
   private static final int KILLED = 137;
 
-  /// After these, a node has forgotten what it promised, which no Raft can bear.
+  /// The faults that lose durable state, which Raft does not tolerate.
   private static final Set<FaultKind> FORGETTING =
       EnumSet.of(FaultKind.WIPE, FaultKind.ROLL_BACK, FaultKind.DAMAGE);
 
@@ -52,11 +52,11 @@ public final class Soak {
     this.log = folder.resolve("log");
   }
 
-  /// A folder for all of it, and a fault for each run.
+  /// Takes the working folder, and one fault per run, as arguments.
   public static void main(String... arguments) throws IOException {
     Soak soak = new Soak(Path.of(arguments[0]));
     soak.make();
-    // `labrys clean` runs in this JVM, and looks there for what runs leave.
+    // `labrys clean` runs in this JVM, and searches this directory for leftovers.
     System.setProperty("java.io.tmpdir", soak.machine.resolve("tmp").toString());
     UntouchedFiles untouched = UntouchedFiles.create(soak.machine.resolve("untouched"), soak.seed);
     for (int number = 1; number < arguments.length; number++) {
@@ -76,7 +76,7 @@ public final class Soak {
     ExternalCommand.run(List.of("mkfs.ext4", "-q", "-F", image.toString()), "");
     mount();
     Files.createDirectory(machine.resolve("tmp"));
-    // Where `ip` keeps the names of network namespaces, those of others are not to be seen.
+    // Hide the network namespaces of other processes from `ip`.
     Path names = Files.createDirectories(Path.of("/run/netns"));
     ExternalCommand.run(List.of("mount", "-t", "tmpfs", "tmpfs", names.toString()), "");
   }
@@ -130,7 +130,7 @@ public final class Soak {
     };
   }
 
-  /// Returns what has no usual value.
+  /// Returns the options of a fault that have no default.
   private static String option(FaultKind kind) {
     return switch (kind) {
       case CUT -> ",links=n1<>n2";
@@ -181,7 +181,7 @@ public final class Soak {
     }
   }
 
-  /// Makes a run, and kills it after so long.
+  /// Starts a run, and kills it after `millis`.
   private int run(int millis, String... arguments) throws IOException {
     List<String> command = AbandonedRun.java(Labrys.class, arguments);
     command.add(1, "-Djava.io.tmpdir=" + machine.resolve("tmp"));

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Set;
 
-/// A labrys command as somebody typed it, and what came of it.
+/// The result of a labrys command.
 ///
-/// @param exitCode what the shell sees
+/// @param exitCode the exit code
 /// @param out standard output
 /// @param err standard error
 public record Typed(int exitCode, String out, String err) {
@@ -21,8 +21,8 @@ public record Typed(int exitCode, String out, String err) {
     return withInput(directory, "", arguments);
   }
 
-  /// Runs `labrys arguments...` in `directory`, and again if it says that this machine was too
-  /// busy, as it asks for.
+  /// Runs `labrys arguments...` in `directory`, and retries if it reports that the machine was
+  /// overloaded.
   public static Typed onAFreeMachine(Path directory, String... arguments) {
     Typed typed = in(directory, arguments);
     for (int left = MAX_REPETITIONS; left > 0 && typed.err().contains("too busy"); left--) {
@@ -40,7 +40,7 @@ public record Typed(int exitCode, String out, String err) {
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  /// A terminal that nobody watches.
+  /// Returns a non-interactive terminal.
   public static Terminal terminal(
       Path directory, String input, ByteArrayOutputStream out, ByteArrayOutputStream err) {
     return new Terminal(streams(input, out, err), Set.of(), directory);

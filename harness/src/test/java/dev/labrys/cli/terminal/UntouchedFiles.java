@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// Files that nobody may touch.
+/// Canary files that no run may modify.
 ///
-/// @param digest of their names and bytes
+/// @param digest the hash of their names and contents
 record UntouchedFiles(Path folder, String digest) {
   private static final int FILES = 32;
   private static final int BYTES = 1 << 18;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/// A server of whose effects some are left out or changed.
+/// A replica whose effects are filtered or modified.
 record EditedReplica(
     Replica inner, ServerId id, BiFunction<ServerId, Effect, Optional<Effect>> edit)
     implements Replica {

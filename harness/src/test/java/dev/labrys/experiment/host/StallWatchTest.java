@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What is made of late sleeps.
+/// Tests how late wakeups are summarized.
 @Timeout(600)
 final class StallWatchTest {
   private static final long MILLI = 1_000_000;
@@ -28,7 +28,7 @@ final class StallWatchTest {
   }
 
   @Test
-  void quantilesAreThoseOfTheBuckets() {
+  void derivesQuantilesFromBuckets() {
     DelayHistogram.Counter counter = new DelayHistogram.Counter();
     for (int i = 0; i < 99; i++) {
       counter.add(100);
@@ -44,7 +44,7 @@ final class StallWatchTest {
   }
 
   @Test
-  void aStallMakesTheHostDishonest() {
+  void reportsStallAboveThreshold() {
     HostReport report = report(new HostStall(5_000 * MILLI, 1_400 * MILLI, StallCause.STOLEN));
 
     assertThat(report.verdict(2_000 * MILLI)).startsWith("the host did not stall significantly");
@@ -64,7 +64,7 @@ final class StallWatchTest {
   }
 
   @Test
-  void theCauseIsWhatTookHalfOfIt() {
+  void attributesStallToCauseOfHalfItsDuration() {
     Counters before = new Counters(0, 0, 0, 0);
 
     assertThat(new Counters(60, 0, 0, 60).explain(before, 100))

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class AtomicFileTest {
   @TempDir private Path folder;
 
-  /// As by several checks of one run.
+  /// Several checks of one run may write the same file.
   @Test
-  void isWrittenByManyAtTheSameTime() throws Exception {
+  void supportsConcurrentWriters() throws Exception {
     Path file = folder.resolve("report.html");
 
     AtomicFile.write(

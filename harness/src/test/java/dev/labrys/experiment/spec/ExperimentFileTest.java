@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// An experiment is the same after it was kept in a file.
+/// Tests that an experiment survives a round trip through its file.
 final class ExperimentFileTest {
   private static final Experiment EXPERIMENT =
       new Experiment(
@@ -57,7 +57,7 @@ final class ExperimentFileTest {
   }
 
   @Test
-  void whatIsReadIsWhatWasWritten() throws IOException {
+  void roundTripsExperiment() throws IOException {
     Path file = folder.resolve("experiment.json");
     ExperimentFile.of(EXPERIMENT, false).write(file);
 
@@ -79,7 +79,7 @@ final class ExperimentFileTest {
             + "{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":"
             + "{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":{\"a\":1"
       })
-  void whatIsNoExperimentIsRefused(String text) throws IOException {
+  void rejectsMalformedExperiment(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("experiment.json"), text);
 
     assertThatThrownBy(() -> ExperimentFile.read(file).experiment(file))
@@ -87,7 +87,7 @@ final class ExperimentFileTest {
   }
 
   @Test
-  void numbersThatNobodyCanMeanAreRefused() throws IOException {
+  void rejectsOutOfRangeNumbers() throws IOException {
     Path file = folder.resolve("experiment.json");
     ExperimentFile.of(EXPERIMENT, false).write(file);
     Files.writeString(
@@ -118,8 +118,7 @@ final class ExperimentFileTest {
           "mixed"        | NaN    | experiment.json:17:
           "rate" : 0.5   | "rate" : -1.0 | the rate must be between 0 and 1000000, not -1.0
           """)
-  void whatIsWrongIsNamedWithItsPlace(String text, String other, String complaint)
-      throws IOException {
+  void reportsLocationOfError(String text, String other, String complaint) throws IOException {
     Path file = folder.resolve("experiment.json");
     ExperimentFile.of(EXPERIMENT, false).write(file);
     Files.writeString(file, Files.readString(file).replace(text, other));
@@ -131,7 +130,7 @@ final class ExperimentFileTest {
   }
 
   @Test
-  void nothingIsWrittenThroughALink() throws IOException {
+  void doesNotWriteThroughSymbolicLink() throws IOException {
     Path file = folder.resolve("experiment.json");
     Path others = Files.writeString(folder.resolve("others"), "theirs");
     Files.createSymbolicLink(folder.resolve("experiment.json.half"), others);
@@ -145,7 +144,7 @@ final class ExperimentFileTest {
   }
 
   @Test
-  void calmFallsIntoTheTimeOfTheLoad() {
+  void quietPeriodIsPartOfLoad() {
     Experiment half = Samples.simulated("mixed", "kill", 1);
 
     assertThat(half.quietNanos()).isEqualTo(14_000_000_000L);

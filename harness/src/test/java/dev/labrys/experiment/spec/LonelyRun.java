@@ -5,13 +5,13 @@ import dev.labrys.experiment.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A runner in a JVM of its own, to be killed.
+/// A runner in a separate JVM, for tests that kill it.
 final class LonelyRun {
   private LonelyRun() {}
 
-  /// Performs the run whose experiment is in its folder already.
+  /// Performs the experiment in a run folder.
   ///
-  /// @param arguments the folder of the run, whose experiment is there, and the registry
+  /// @param arguments the run folder, which must contain the experiment, and the registry
   public static void main(String... arguments) throws IOException {
     RunFolder folder = new RunFolder(Path.of(arguments[0]));
     Experiment experiment = folder.readExperiment();

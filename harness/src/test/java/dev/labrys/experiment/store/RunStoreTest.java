@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which verdict is shown of a run whose files may have changed since it was judged.
+/// Tests which verdict is shown for a run whose files may have changed since it was checked.
 @Timeout(120)
 final class RunStoreTest {
   @TempDir private Path folder;
@@ -35,21 +35,21 @@ final class RunStoreTest {
     return new RunStore(folder.resolve("runs")).list().getFirst().verdict();
   }
 
-  /// From here on only the stamp speaks for the verdict.
+  /// Afterwards, only the stamp can validate the verdict.
   private void forgeFingerprint() throws IOException {
     String results = Files.readString(run.results());
     Files.writeString(run.results(), results.replace(Fingerprint.of(run), "of something else"));
   }
 
   @Test
-  void whatNobodyHasTouchedIsNotReadAgain() throws IOException {
+  void doesNotRereadUnchangedRun() throws IOException {
     forgeFingerprint();
 
     assertThat(verdict()).isEqualTo("valid");
   }
 
   @Test
-  void whatWasTouchedIsRead() throws IOException {
+  void rereadsModifiedRun() throws IOException {
     FileTime changed = Files.getLastModifiedTime(run.history());
     Files.setLastModifiedTime(run.history(), changed);
     assertThat(verdict()).isEqualTo("valid");
@@ -60,7 +60,7 @@ final class RunStoreTest {
   }
 
   @Test
-  void anotherHistoryOfTheSameSizeAndTimeIsNoticed() throws IOException {
+  void detectsReplacedHistoryWithSameSizeAndTime() throws IOException {
     FileTime changed = Files.getLastModifiedTime(run.history());
     String history = Files.readString(run.history());
     Files.writeString(run.history(), history.replace("\"read\"", "\"raed\""));
@@ -70,7 +70,7 @@ final class RunStoreTest {
   }
 
   @Test
-  void aRunnerKilledAtOnceLeavesARunThatCanBeRemoved() throws IOException {
+  void canRemoveRunOfRunnerKilledAtStart() throws IOException {
     Files.delete(run.experiment());
     Files.writeString(run.mark(), "{}");
 
@@ -78,7 +78,7 @@ final class RunStoreTest {
   }
 
   @Test
-  void aRunOfAnotherMachineGoesOnWhileItsHistoryGrows() throws IOException {
+  void remoteRunIsActiveWhileItsHistoryGrows() throws IOException {
     Files.writeString(run.mark(), "{\"place\":\"elsewhere\",\"pid\":1,\"started\":\"1\"}");
     assertThat(verdict()).isEqualTo("running");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The libraries run where their users are: on Java 21.
+/// Checks that the libraries run on Java 21.
 final class BytecodeTest {
   private static final int JAVA_21 = 65;
 
@@ -28,7 +28,7 @@ final class BytecodeTest {
   }
 
   @Test
-  void aNewerClassIsNoticed(@TempDir Path folder) throws IOException {
+  void rejectsNewerClassVersion(@TempDir Path folder) throws IOException {
     Sample.compile("class Bad {}", folder, "--release", "25");
 
     assertThat(otherThanJava21(folder)).containsExactly("Bad.class has major version 69");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The files of this checkout that people wrote: not what a build, a run or an editor left behind.
+/// The source files of this checkout, without the output of builds, runs and editors.
 final class Checkout {
   static final Path ROOT = Path.of(System.getProperty("tidy.root"));
   private static final Set<String> LEFT_BEHIND =
@@ -24,7 +24,7 @@ final class Checkout {
 
   private Checkout() {}
 
-  /// All of them, sorted.
+  /// Returns all files, sorted.
   static List<Path> files() {
     List<Path> files = new ArrayList<>();
     try {

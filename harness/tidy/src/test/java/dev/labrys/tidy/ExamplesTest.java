@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Java that a document shows is part of a test, word for word: every ` ```java ` block stands, as
-/// a whole, in some file of a folder `example` among the tests. Bug reports are exempt: they show
-/// programs for a fixed version of another library, which changes here cannot break.
+/// Checks that every ` ```java ` block in the documentation appears verbatim in a test in an
+/// `example` folder. Bug reports are exempt: their programs target a fixed version of another
+/// library, which changes here cannot break.
 final class ExamplesTest {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
 
@@ -32,7 +32,7 @@ final class ExamplesTest {
   }
 
   @Test
-  void anExampleThatNobodyRunsIsNoticed() {
+  void rejectsUntestedExample() {
     String document = "```java\na();\nb();\n```\ntext\n```java\na();\nc();\n```\n";
 
     assertThat(untested(document, List.of("  {\n    a();\n    b();\n  }\n")))
@@ -48,7 +48,7 @@ final class ExamplesTest {
         .toList();
   }
 
-  /// Whether `example` stands in `source`, perhaps further to the right.
+  /// Returns whether `source` contains `example`, at any indentation.
   private static boolean holds(String source, String example) {
     return Stream.of(0, 2, 4, 6, 8)
         .map(columns -> example.replaceAll("(?m)^(?=.)", " ".repeat(columns)))

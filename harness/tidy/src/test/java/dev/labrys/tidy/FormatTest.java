@@ -52,7 +52,7 @@ final class FormatTest {
   }
 
   @Test
-  void aMisformattedFileIsNoticed() throws FormatterException {
+  void rejectsMisformattedFile() throws FormatterException {
     String misformatted = "package p;\n\nimport java.util.List;\n\nclass A { int  a ; }\n";
 
     assertThat(formatted(misformatted)).isEqualTo("package p;\n\nclass A {\n  int a;\n}\n");

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The launcher, on a machine made of folders: its JDKs and its Maven are scripts that say who they
-/// are and what they were given.
+/// Tests the launcher in a fake environment, whose JDKs and Maven are scripts that print their
+/// names and arguments.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(60)
 final class LauncherTest {
@@ -62,7 +62,7 @@ final class LauncherTest {
           "sleep",
           "tail");
 
-  /// Root may write where permissions forbid it, unless that is taken from it.
+  /// Root bypasses file permissions, unless it drops that capability.
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
   @TempDir private Path machine;
@@ -99,7 +99,7 @@ final class LauncherTest {
   }
 
   @Test
-  void prefersWhatItIsTold() throws Exception {
+  void prefersConfiguredJdk() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
     Path onPath = jdk("tools/jdk", "26-ea");
     Path home = jdk("java home", "25.0.2");
@@ -118,7 +118,7 @@ final class LauncherTest {
   }
 
   @Test
-  void passesOverWhatIsTooOldOrNoJdk() throws Exception {
+  void skipsOldJdksAndJres() throws Exception {
     Path old = jdk("old", "24.0.2");
     Path eight = jdk("usr/lib/jvm/eight", "1.8.0_402");
     Path runtimeOnly = jdk("usr/lib/jvm/jre", "25");
@@ -136,7 +136,7 @@ final class LauncherTest {
   }
 
   @Test
-  void refusesAnExplicitJdkThatDoesNotFit() throws Exception {
+  void rejectsUnsuitableExplicitJdk() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
 
     Ending ending = run(Map.of("LABRYS_JAVA_HOME", "/nowhere"), "--version");
@@ -161,7 +161,7 @@ final class LauncherTest {
   }
 
   @Test
-  void noticesADeletedSource() throws Exception {
+  void rebuildsAfterSourceIsDeleted() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
     run(Map.of(), "--version");
 
@@ -172,7 +172,7 @@ final class LauncherTest {
   }
 
   @Test
-  void aBuildThatWasKilledHoldsNobodyUp() throws Exception {
+  void killedBuildDoesNotBlockOthers() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
     write(checkout.resolve(".labrys/build.lock/pid"), ProcessHandle.current().pid() + "\n");
 
@@ -200,7 +200,7 @@ final class LauncherTest {
   }
 
   @Test
-  void saysWhatItBuildsAlsoOffATerminal() throws Exception {
+  void announcesBuildWithoutTerminal() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
     String untilSaid = "until grep -q 'building checker' '%s'; do sleep 0.1; done";
 
@@ -212,7 +212,7 @@ final class LauncherTest {
 
   /// As after `sudo ./labrys`.
   @Test
-  void saysWhatToDoWhereItCanNotWrite() throws Exception {
+  void suggestsFixIfFolderIsNotWritable() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
     Path state = Files.createDirectory(checkout.resolve(".labrys"));
     Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("r-xr-xr-x"));
@@ -225,7 +225,7 @@ final class LauncherTest {
   }
 
   @Test
-  void showsWhatWentWrongInAFailedBuild() throws Exception {
+  void showsErrorsOfFailedBuild() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
 
     Ending ending = run(Map.of("BREAK", "yes"), "--version");
@@ -237,7 +237,7 @@ final class LauncherTest {
   }
 
   @Test
-  void saysThatItNeedsMaven() throws Exception {
+  void reportsMissingMaven() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
     Files.delete(machine.resolve("tools/mvn"));
 
@@ -273,7 +273,7 @@ final class LauncherTest {
   }
 
   @Test
-  void startsWithoutACacheThatCanNotBeMade() throws Exception {
+  void startsIfCacheCannotBeCreated() throws Exception {
     Path jdk = jdk("usr/lib/jvm/jdk", "25");
     script(
         jdk.resolve("bin/java"), JAVA.replace("echo cache >\"${argument#*=}\"; exit 0", "exit 1"));

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Links between documents, to headings in them, and to pictures lead somewhere.
+/// Checks that links to documents, headings and images resolve.
 final class LinksTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK =
@@ -23,12 +23,12 @@ final class LinksTest {
   private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
 
   @Test
-  void everyLinkLeadsSomewhere() {
+  void everyLinkResolves() {
     assertThat(Checkout.violations(Checkout.files(".md"), LinksTest::broken)).isEmpty();
   }
 
   @Test
-  void aBrokenLinkIsNoticed(@TempDir Path folder) throws IOException {
+  void rejectsBrokenLink(@TempDir Path folder) throws IOException {
     Files.writeString(folder.resolve("there.md"), "# The `one` Heading, twice\n");
     Path file =
         Files.writeString(
@@ -67,7 +67,8 @@ final class LinksTest {
         || anchors(Files.readString(target)).contains(link.substring(hash + 1));
   }
 
-  /// As GitHub makes them: lower case, no punctuation, hyphens for spaces.
+  /// Returns anchors as GitHub generates them: lower case, without punctuation, with hyphens for
+  /// spaces.
   private static List<String> anchors(String markdown) {
     return HEADING
         .matcher(FENCED.matcher(markdown).replaceAll(""))

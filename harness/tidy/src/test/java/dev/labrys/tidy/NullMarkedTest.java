@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Every package says that nothing in it is null unless it says so.
+/// Checks that every package is `@NullMarked`.
 final class NullMarkedTest {
   @Test
   void everyPackageIsNullMarked() {
@@ -20,7 +20,7 @@ final class NullMarkedTest {
   }
 
   @Test
-  void aPackageThatIsNotMarkedIsNoticed(@TempDir Path folder) throws IOException {
+  void rejectsUnmarkedPackage(@TempDir Path folder) throws IOException {
     JavaClasses wrong = Sample.compile("package dev.labrys.unmarked; class Bad {}", folder);
 
     assertThat(unmarked(wrong)).containsExactly("dev.labrys.unmarked");

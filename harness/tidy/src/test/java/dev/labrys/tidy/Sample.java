@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/// Code that breaks a rule on purpose, to show that the rule bites.
+/// Compiles code that deliberately violates a rule, to show that the rule is enforced.
 final class Sample {
   private Sample() {}
 

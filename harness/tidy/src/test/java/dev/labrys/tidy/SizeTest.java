@@ -18,7 +18,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
-/// Nothing grows so long that it can't be held in the head.
+/// Limits the length of files and methods.
 final class SizeTest {
   private static final int METHOD = 60;
   private static final int MAIN_FILE = 600;
@@ -35,7 +35,7 @@ final class SizeTest {
   }
 
   @Test
-  void aLongMethodIsNoticed() throws IOException {
+  void rejectsLongMethods() throws IOException {
     String sixty = "class A {\n  void a() {\n" + "    a();\n".repeat(58) + "  }\n}\n";
     String more = "class A {\n  void a() {\n" + "    a();\n".repeat(59) + "  }\n}\n";
 
@@ -44,7 +44,7 @@ final class SizeTest {
   }
 
   @Test
-  void aLongFileIsNoticed() throws IOException {
+  void rejectsLongFiles() throws IOException {
     String max = "class A {\n" + "  int a;\n".repeat(598) + "}\n";
     String more = "class A {\n" + "  int a;\n".repeat(599) + "}\n";
 

@@ -78,7 +78,7 @@ final class WordsTest {
   }
 
   @Test
-  void ordinaryWordsPass() {
+  void acceptsOrdinaryText() {
     String text =
         """
         xmlns="http://maven.apache.org/POM/4.0.0" /usr/lib/jvm ${folder}/tmp/x target/tmp/a

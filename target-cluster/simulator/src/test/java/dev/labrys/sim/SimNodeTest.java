@@ -92,7 +92,7 @@ final class SimNodeTest {
 
   /// Whether a timer fires depends on whether the heartbeat that cancels it is handled first.
   @Test
-  void afterAPauseExpiredTimersRaceWithMessages() {
+  void expiredTimersRaceWithMessagesAfterPause() {
     Set<Integer> expiries = new HashSet<>();
     for (int seed = 0; seed < 20; seed++) {
       ScriptedSystem run = new ScriptedSystem(seed);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One cluster for all tests, of which each has a node of its own to be rough with.
+/// All tests share one cluster, and each injects faults into a different node.
 @Tag("full")
 @Timeout(120)
 final class ContainerClusterTest {
@@ -67,7 +67,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void addressesAreDifferent() {
+  void assignsDistinctAddresses() {
     assertThat(
             cluster.nodes().stream()
                 .flatMap(node ->
@@ -79,7 +79,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void aKilledNodeKeepsItsDataAndItsAddresses() throws IOException {
+  void killedNodeKeepsDataAndAddresses() throws IOException {
     Address client = cluster.address(KILLED, CLIENT);
     Address peer = cluster.address(KILLED, new Party.Member(ASKED_TO_STOP));
     assertThat(Http.get(client, "/starts")).isEqualTo("1");
@@ -104,14 +104,14 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void theProcessesOfANodeAreFoundOnThisMachine() throws IOException {
+  void findsHostProcessesOfNode() throws IOException {
     cluster.capabilities().unsupportedReason(Capability.WIPE_FILES).ifPresent(Assumptions::abort);
 
     assertThat(cluster.node(KILLED).processes()).isNotEmpty().allMatch(ProcessHandle::isAlive);
   }
 
   @Test
-  void aPausedNodeDoesNothing() throws IOException {
+  void pausedNodeDoesNotRespond() throws IOException {
     HttpProbe probe = new HttpProbe(Duration.ofSeconds(1));
     Address address = cluster.address(PAUSED, CLIENT);
 
@@ -132,7 +132,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void aNodeThatIsAskedToStopEndsByItself() throws IOException {
+  void stopsNodeGracefully() throws IOException {
     cluster.act(NodeAction.PAUSE, ASKED_TO_STOP);
     cluster.act(NodeAction.STOP, ASKED_TO_STOP);
 
@@ -144,7 +144,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void aSpareIsStartedWhenItIsWanted() throws IOException {
+  void startsSpareOnDemand() throws IOException {
     assertThat(cluster.nodes()).hasSize(5);
     assertThat(cluster.state(SPARE)).isEqualTo(NodeState.STOPPED);
     cluster.act(NodeAction.KILL, SPARE);
@@ -155,7 +155,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void aNodeThatEndsByItselfIsToldFromThoseThatWereEnded() throws IOException {
+  void distinguishesExitFromKill() throws IOException {
     cluster.act(NodeAction.START, FAILING);
     cluster.act(NodeAction.KILL, FAILING);
     cluster.act(NodeAction.START, FAILING);
@@ -176,7 +176,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void whatIsMissingIsRefusedWithTheReason() {
+  void rejectsMissingCapabilityWithReason() {
     assertThat(cluster.capabilities().has(Capability.PAUSE)).isTrue();
     assertThat(cluster.capabilities().unsupportedReason(Capability.SHIFT_CLOCK)).isPresent();
     assertThatThrownBy(() -> cluster.state(NodeId.numbered(9)))

@@ -64,7 +64,7 @@ final class NodeArchiveTest {
   }
 
   @Test
-  void whatALinkOfANodeLeadsToIsNotDamaged() throws IOException {
+  void doesNotDamageTargetOfSymbolicLink() throws IOException {
     Path stranger = Files.writeString(folder.resolve("stranger"), "sound");
     Path data = Files.createDirectory(folder.resolve("n1"));
     Files.createSymbolicLink(data.resolve("log"), stranger);

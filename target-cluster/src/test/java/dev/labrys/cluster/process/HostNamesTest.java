@@ -45,7 +45,7 @@ final class HostNamesTest {
   @TempDir private Path folder;
 
   @Test
-  void allKnowANodeByOneNameAndReachItOverTheirOwnLinks() throws IOException {
+  void nodesShareHostNamesButUseSeparateLinks() throws IOException {
     RecordingLinks links = new RecordingLinks();
     ProcessOptions options =
         ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry")).withLinks(links);
@@ -63,7 +63,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void aNodeLosesPowerThoughOthersHaveSeenItsDisk() throws IOException {
+  void powerLossWorksAfterOtherNodesSeeTheDisk() throws IOException {
     ProcessOptions options =
         ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
             .withLinks(new RecordingLinks())

@@ -19,13 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Any program on a disk of its own. Skipped, saying why, where there can be none.
+/// Tests power loss with an arbitrary program on a loop device. Skipped where those are
+/// unavailable.
 @Tag("full")
 @Timeout(120)
 final class PowerLossTest {
   private static final NodeId N1 = NodeId.numbered(1);
 
-  /// One that syncs some of what it writes.
+  /// A program that syncs only some of its writes.
   private static final Sleeper WRITER =
       new Sleeper(
           """
@@ -53,7 +54,7 @@ final class PowerLossTest {
   }
 
   @Test
-  void aLossOfPowerLosesExactlyWhatWasNotSynced() throws IOException {
+  void powerLossDiscardsExactlyUnsyncedData() throws IOException {
     try (ProcessCluster cluster = start()) {
       Path data = cluster.data(N1).orElseThrow();
 
@@ -80,7 +81,7 @@ final class PowerLossTest {
   }
 
   @Test
-  void aDiskStaysFullThroughALossOfPower() throws IOException {
+  void diskStaysFullAcrossPowerLoss() throws IOException {
     try (ProcessCluster cluster = start()) {
       Path data = cluster.data(N1).orElseThrow();
       cluster.setConditions(N1, NodeConditions.DEFAULT.with(NodeConditions.Disk.FULL));

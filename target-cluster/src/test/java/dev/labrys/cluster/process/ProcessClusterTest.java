@@ -55,7 +55,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void leversMoveNodes() throws IOException {
+  void actionsChangeNodeState() throws IOException {
     try (ProcessCluster cluster = ProcessCluster.start(options(2), Sleeper.GOOD)) {
       assertThat(cluster.state(N1)).isEqualTo(NodeState.RUNNING);
 
@@ -100,7 +100,7 @@ final class ProcessClusterTest {
     }
   }
 
-  /// The letters by which the kernel tells what the nodes do.
+  /// Returns the kernel's state codes for the node processes.
   private String stateOfProcess() throws IOException {
     StringBuilder states = new StringBuilder();
     for (Path note : registered()) {
@@ -135,7 +135,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void aNodeThatIsStoppedMaySayGoodbye() throws IOException {
+  void stoppedNodeShutsDownGracefully() throws IOException {
     Sleeper polite =
         new Sleeper("trap 'kill $!; echo goodbye; exit' TERM; sleep 1000 & echo READY; wait");
     try (ProcessCluster cluster = ProcessCluster.start(options(1), polite)) {
@@ -146,7 +146,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void aNodeThatEndsByItselfIsToldFromThoseThatWereEnded() throws IOException {
+  void distinguishesExitFromKill() throws IOException {
     Sleeper brief =
         new Sleeper("[ -p gate ] || mkfifo gate; echo READY; read word <gate; echo $word; exit 2");
     try (ProcessCluster cluster = ProcessCluster.start(options(1), brief)) {
@@ -160,7 +160,7 @@ final class ProcessClusterTest {
       while (cluster.state(N1) != NodeState.STOPPED) {
         Thread.onSpinWait();
       }
-      // It is told of even if nobody asks before it runs again.
+      // The exit is reported even if nobody queries it before the restart.
       cluster.act(NodeAction.START, N1);
 
       assertThat(cluster.takeUnexpectedExits(N1))
@@ -186,7 +186,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void whoDoesNotServeIsNamedWithItsLastWords() throws IOException {
+  void reportsFailedNodeWithLastOutput() throws IOException {
     Sleeper broken = new Sleeper("echo no disk space; exit 3");
 
     assertThatThrownBy(() -> ProcessCluster.start(options(2), broken))
@@ -208,7 +208,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void muchMayBeSaidBeforeANodeServes() throws IOException {
+  void toleratesLongOutputBeforeReadiness() throws IOException {
     Sleeper chatty =
         new Sleeper("head -c 3000000 /dev/zero | tr '\\0' x; echo READY; exec sleep 1000");
     try (ProcessCluster cluster = ProcessCluster.start(options(1), chatty)) {
@@ -217,7 +217,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void whoWaitsForANodeCanBeInterrupted() throws IOException {
+  void waitForReadinessIsInterruptible() throws IOException {
     Thread.currentThread().interrupt();
     try {
       assertThatThrownBy(() -> ProcessCluster.start(options(2), new NeverServing()))
@@ -229,7 +229,7 @@ final class ProcessClusterTest {
     assertThat(registered()).isEmpty();
   }
 
-  /// Is asked by HTTP whether it serves, and never answers.
+  /// A program that never answers its HTTP readiness check.
   private record NeverServing() implements Program {
     @Override
     public String name() {
@@ -249,7 +249,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void closingGoesOnAfterAFailure() throws IOException {
+  void closeContinuesAfterFailure() throws IOException {
     ProcessCluster cluster = ProcessCluster.start(options(2), Sleeper.GOOD);
     List<ProcessIdentity> nodes = registered().stream().map(ProcessClusterTest::node).toList();
     for (Path note : registered()) {
@@ -264,7 +264,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void addressesAreDifferentAndStay() throws IOException {
+  void addressesAreDistinctAndStable() throws IOException {
     try (ProcessCluster cluster =
         ProcessCluster.start(with(options(2).cluster().withSpares(1)), Sleeper.GOOD)) {
       Address before = cluster.address(N1, new Party.Clients());
@@ -285,7 +285,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void whatIsMissingIsRefusedWithTheReason() throws IOException {
+  void rejectsMissingCapabilityWithReason() throws IOException {
     try (ProcessCluster cluster = ProcessCluster.start(options(1), Sleeper.GOOD)) {
       assertThat(cluster.capabilities().has(Capability.PAUSE)).isTrue();
       assertThat(cluster.capabilities().unsupportedReason(Capability.SHIFT_CLOCK)).isPresent();

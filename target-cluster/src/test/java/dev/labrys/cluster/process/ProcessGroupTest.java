@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What happens to a node happens to all that it started.
+/// Tests that actions on a node apply to all of its descendants.
 @Timeout(60)
 final class ProcessGroupTest {
   private static final NodeId N1 = NodeId.numbered(1);
 
-  /// A launcher script that does not become its program.
+  /// A launcher script that does not `exec` its program.
   private static final Sleeper LAUNCHER =
       new Sleeper("sleep 1000 & echo $! >program; echo READY; wait; echo over");
 
@@ -48,7 +48,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void aKilledNodeTakesItsProgramAlong() throws IOException {
+  void killingNodeKillsChildren() throws IOException {
     try (ProcessCluster cluster = start(LAUNCHER)) {
       ProcessHandle program = program();
 
@@ -61,7 +61,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void aClosedClusterLeavesNoProgram() throws IOException {
+  void closingClusterKillsChildren() throws IOException {
     ProcessHandle program;
     try (ProcessCluster _ = start(LAUNCHER)) {
       program = program();
@@ -71,7 +71,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void theProgramOfAStoppedLauncherMaySayGoodbye() throws IOException {
+  void stoppingLauncherStopsChildGracefully() throws IOException {
     Sleeper polite =
         new Sleeper(
             "sh -c 'trap \"echo goodbye; exit\" TERM; echo READY;"
@@ -84,7 +84,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void aLauncherThatEndsTakesItsProgramAlong() throws IOException {
+  void launcherExitKillsChild() throws IOException {
     Sleeper brief =
         new Sleeper("sleep 1000 & echo $! >program; mkfifo gate; echo READY; read word <gate");
     try (ProcessCluster cluster = start(brief)) {
@@ -98,7 +98,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void theProgramIsPausedToo() throws IOException {
+  void pausingNodePausesChildren() throws IOException {
     try (ProcessCluster cluster = start(LAUNCHER)) {
       cluster.act(NodeAction.PAUSE, N1);
       assertThat(statesOfAll()).hasSize(2).allMatch(state -> state.startsWith("T"));
@@ -109,7 +109,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void whoHardlyGetsAProcessorStandsStillOncePaused() throws IOException {
+  void starvedProcessIsStoppedOncePaused() throws IOException {
     Sleeper patient =
         new Sleeper(
             """
@@ -137,7 +137,7 @@ final class ProcessGroupTest {
     }
   }
 
-  /// The letters by which the kernel tells what the node does, and what it started.
+  /// Returns the kernel's state codes for the node and its descendants.
   private List<String> statesOfAll() throws IOException {
     return ExternalCommand.run(List.of("ps", "-o", "stat=", "-s", "" + node().pid()), "")
         .lines()
@@ -145,7 +145,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void aKilledRunnerTakesAllAlong() throws IOException {
+  void killingRunnerKillsAllDescendants() throws IOException {
     Process runner =
         LonelyRunner.start(
             folder.resolve("run"),
@@ -160,7 +160,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  void whoeverHasTheNumberOfAnEndedNodeIsSentNothing() throws IOException {
+  void doesNotSignalReusedPid() throws IOException {
     Process stranger = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
     try {
       ProcessGroup group = new ProcessGroup(new FormerProcess(stranger.pid()));
@@ -173,14 +173,14 @@ final class ProcessGroupTest {
     }
   }
 
-  /// The system takes minus one for them.
+  /// `kill` interprets -1 as all processes.
   @Test
-  void allProcessesOfTheMachineAreNoGroup() {
+  void neverSignalsAllProcesses() {
     assertThatIllegalArgumentException().isThrownBy(() -> new ProcessGroup(new FormerProcess(1)));
   }
 
   @Test
-  void leftoversAreEndedWithTheirPrograms() throws IOException {
+  void cleanupKillsLeftoversAndTheirChildren() throws IOException {
     try (ProcessCluster cluster = start(LAUNCHER)) {
       ProcessHandle program = program();
       ProcessIdentity node = node();

@@ -48,7 +48,7 @@ final class RunningNodeTest {
     try (ServerSocket free = new ServerSocket(0, 1, loopback)) {
       port = free.getLocalPort();
     }
-    // 'true' takes the place of sudo, so that no rule of this machine changes.
+    // 'true' replaces sudo, so that this machine's rules are not changed.
     ClusterFile file =
         ClusterFile.parse(
             Path.of("/etc/hosts.yaml"),
@@ -80,7 +80,7 @@ final class RunningNodeTest {
   }
 
   @Test
-  void anOpenPortThatAnswersNothingIsNoNode() throws IOException {
+  void openButSilentPortIsNotReady() throws IOException {
     try (ServerSocket proxy = new ServerSocket(0, 100, InetAddress.getLoopbackAddress())) {
       ClusterFile file =
           ClusterFile.parse(

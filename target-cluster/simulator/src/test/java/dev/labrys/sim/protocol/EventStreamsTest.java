@@ -74,7 +74,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aReceiptFollowsItsSend() throws IOException {
+  void ordersReceiptAfterSend() throws IOException {
     write(1, "receive 2 - vote-request 1 0 0 0\ndone\n");
     write(2, "state 1 2 candidate 0\nsend 1 - vote-request 1 0 0 0\ndone\n");
 
@@ -116,7 +116,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aStepThatACrashCutShortIsDiscarded() throws IOException {
+  void discardsStepInterruptedByCrash() throws IOException {
     write(1, "state 1 2 follower 0\nsend 2 - vote-response 1 0 0 1\nsta");
     poll();
     write(1, START);
@@ -126,7 +126,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aLineMayArriveInPieces() throws IOException {
+  void assemblesPartialLines() throws IOException {
     write(1, "send 2 - prevote-req");
     poll();
     write(1, "uest 1 0 0 0\ndone\n");
@@ -143,7 +143,7 @@ final class EventStreamsTest {
         "send 9 - vote-request 1 0 0 0 | unknown node",
         "delete log | not an event"
       })
-  void aMalformedStepIsTheAdaptersFault(String line, String message) throws IOException {
+  void malformedStepIsAdapterError(String line, String message) throws IOException {
     write(2, line + "\ndone\n");
 
     assertThatThrownBy(this::poll)
@@ -152,7 +152,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aSymbolicLinkIsNotFollowed() throws IOException {
+  void doesNotFollowSymbolicLink() throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "password\ndone\n");
     Files.createSymbolicLink(file(3), secret);
 

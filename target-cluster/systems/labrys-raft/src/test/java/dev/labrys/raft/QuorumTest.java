@@ -19,10 +19,10 @@ final class QuorumTest {
   void recognizesEveryMajorityOfEveryConfiguration() {
     for (int voters = 1; voters < 1 << 4; voters++) {
       for (int outgoing = 0; outgoing < 1 << 4; outgoing++) {
-        for (int inFavour = 0; inFavour < 1 << 4; inFavour++) {
+        for (int granted = 0; granted < 1 << 4; granted++) {
           Configuration configuration =
               new Configuration(servers(voters), servers(outgoing), List.of());
-          List<ServerId> agreeing = servers(inFavour);
+          List<ServerId> agreeing = servers(granted);
 
           assertThat(Quorum.isReached(configuration, agreeing::contains))
               .as("%s with %s", configuration, agreeing)
@@ -124,9 +124,9 @@ final class QuorumTest {
   }
 
   private static boolean isMajority(List<ServerId> voters, Set<ServerId> agreeing) {
-    long inFavour = voters.stream().filter(agreeing::contains).count();
-    long against = voters.size() - inFavour;
-    return inFavour > against;
+    long granted = voters.stream().filter(agreeing::contains).count();
+    long against = voters.size() - granted;
+    return granted > against;
   }
 
   /// Returns the servers in a bit set, with n1 as the lowest bit.

@@ -56,16 +56,16 @@ final class RandomInterleavingsTest {
   @TestFactory
   Stream<DynamicTest> detectsFaultyRules() {
     Map<String, Rules> wrong = new TreeMap<>();
-    wrong.put("votes for anybody who asks", votesRepeatedly());
-    wrong.put("votes for worse logs", votesForOutdatedLogs());
-    wrong.put("needs no majority to lead", electsWithoutMajority());
-    wrong.put("appends after anything", skipsConsistencyCheck());
-    wrong.put("counts copies of earlier terms", commitsOldTerms());
+    wrong.put("votes more than once per term", votesRepeatedly());
+    wrong.put("votes for outdated logs", votesForOutdatedLogs());
+    wrong.put("is elected without a majority", electsWithoutMajority());
+    wrong.put("skips the consistency check", skipsConsistencyCheck());
+    wrong.put("commits earlier terms by counting replicas", commitsOldTerms());
     wrong.put("counts half as a majority", commitsWithHalf());
-    wrong.put("commits whatever the leader has", adoptsLeaderCommitUnchecked());
-    wrong.put("keeps what follows another entry", keepsAnySuffix());
-    wrong.put("reads before it knows what is committed", readsTooEarly());
-    wrong.put("deletes what a late message does not have", alwaysTruncates());
+    wrong.put("adopts the leader's commit index unchecked", adoptsLeaderCommitUnchecked());
+    wrong.put("keeps entries that conflict with a snapshot", keepsAnySuffix());
+    wrong.put("reads before committing in its term", readsTooEarly());
+    wrong.put("truncates without a conflict", alwaysTruncates());
     return wrong.entrySet().stream()
         .map(each -> DynamicTest.dynamicTest(each.getKey(), () -> assertDetected(each.getValue())));
   }

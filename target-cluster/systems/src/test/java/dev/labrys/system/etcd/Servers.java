@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// Servers of etcd that run, as a test asks them.
+/// A test client for running etcd servers.
 record Servers(Etcd etcd, Cluster cluster) {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(120);
@@ -45,7 +45,7 @@ record Servers(Etcd etcd, Cluster cluster) {
     }
   }
 
-  /// The answer as soon as there is one.
+  /// Retries an action until it succeeds, and returns its result.
   Value answer(NodeId node, Action action) {
     return found(() ->
         ask(node, action).outcome() instanceof Outcome.Ok(Value value)

@@ -28,7 +28,7 @@ final class RaftInContainersTest {
   @TempDir private Path folder;
 
   @Test
-  void aClusterSurvivesTheDeathOfItsLeader() throws IOException {
+  void survivesLeaderCrash() throws IOException {
     try (ContainerCluster cluster = RaftContainers.start(Engine.find(), folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
       List<NodeId> members = without(cluster.nodes(), SPARE);
@@ -63,7 +63,7 @@ final class RaftInContainersTest {
 
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
-  void whoWasAwayForLongComesBackByASnapshot() throws IOException {
+  void laggingNodeCatchesUpFromSnapshot() throws IOException {
     try (ContainerCluster cluster = RaftContainers.start(Engine.find(), folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
       List<NodeId> members = without(cluster.nodes(), SPARE);
@@ -89,7 +89,7 @@ final class RaftInContainersTest {
 
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
-  void oneServerTakesThePlaceOfAnotherAndNothingIsLeftBehind() throws IOException {
+  void replacesServerAndLeavesNothingBehind() throws IOException {
     Engine engine = Engine.find();
     String run;
     try (ContainerCluster cluster = RaftContainers.start(engine, folder)) {
@@ -140,7 +140,7 @@ final class RaftInContainersTest {
     }
   }
 
-  /// All that the engine has of a run.
+  /// Returns all resources of a run on the engine.
   private static List<String> of(String run, Engine engine) throws IOException {
     return new ContainerLeftovers(engine)
         .find(CleanupScope.ALL).stream().filter(name -> name.contains(run)).toList();

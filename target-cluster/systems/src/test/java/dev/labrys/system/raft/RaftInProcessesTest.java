@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Our own server as real processes on the loopback interface, killed and started again.
+/// Tests killing and restarting labrys-raft processes on the loopback interface.
 @Timeout(600)
 final class RaftInProcessesTest {
   private static final NodeId N1 = NodeId.numbered(1);
@@ -64,7 +64,7 @@ final class RaftInProcessesTest {
   }
 
   @Test
-  void nodesEndWithARunnerThatIsKilledAndForgetNothing() throws IOException {
+  void nodesExitWithKilledRunnerAndKeepTheirData() throws IOException {
     Process runner =
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),
@@ -112,7 +112,7 @@ final class RaftInProcessesTest {
     return Files.readString(cluster.log(node).orElseThrow(), StandardCharsets.UTF_8).strip();
   }
 
-  /// The processes of `nodes`, and the guards that end them with their runner.
+  /// Returns the processes of `nodes`, and the watchdogs that end them with their runner.
   private List<ProcessHandle> processes(List<NodeId> nodes) throws IOException {
     List<ProcessHandle> processes = new ArrayList<>();
     for (NodeId node : nodes) {

@@ -34,7 +34,7 @@ final class InvariantsTest {
   private static final String REPLACED =
       APPENDED + "2: follower 2 3 0; grant 3 2\n3: leader 2 3 0; entry 1 2 8\n";
 
-  /// n1, whose vote can't be observed, votes for n3 after it has requested votes itself.
+  /// n1, whose vote is not observable, votes for n3 after it has requested votes itself.
   private static final String GAVE_UP = "1: candidate 1 -1 0; request-vote 2 1; grant 3 1\n";
 
   /// A script whose last line violates an invariant.
@@ -209,7 +209,7 @@ final class InvariantsTest {
 
   @ParameterizedTest
   @MethodSource({"clusterViolations", "nodeAndClientViolations"})
-  void aViolationIsDetectedInTheStepThatCausesIt(Violation violation) {
+  void detectsViolationInStepThatCausesIt(Violation violation) {
     int lastLine = violation.script().lastIndexOf('\n') + 1;
     EventScript events = new EventScript();
     events.play(violation.script().substring(0, lastLine));
