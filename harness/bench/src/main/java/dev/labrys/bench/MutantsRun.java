@@ -48,9 +48,7 @@ final class MutantsRun implements Callable<Integer> {
       names = "--system",
       paramLabel = "NAME",
       defaultValue = SystemUnderTest.DEFAULT,
-      description =
-          "System with the setting 'mutant': labrys-raft, or labrys-raft-child or"
-              + " labrys-raft-server, which use only the public protocols. Default: labrys-raft.")
+      description = "System with the setting 'mutant'. Default: labrys-raft.")
   private String system = SystemUnderTest.DEFAULT;
 
   @Option(

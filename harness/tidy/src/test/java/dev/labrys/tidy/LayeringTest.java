@@ -49,7 +49,6 @@ final class LayeringTest {
               may("sim.protocol", "record", "cluster", "sim", "sim.api"),
               may(
                   "raft.sim",
-                  "sim.protocol",
                   "history",
                   "cluster",
                   "sim",

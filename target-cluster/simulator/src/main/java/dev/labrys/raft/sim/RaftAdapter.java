@@ -6,20 +6,17 @@ import dev.labrys.raft.wire.WireFormatException;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Node;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [Replica] as a simulated node.
-public final class RaftAdapter implements Node {
-  private final Function<Map<String, String>, RaftSetup> setups;
+final class RaftAdapter implements Node {
+  private final RaftSetup setup;
   private @Nullable Shell shell;
 
-  /// Creates a node that derives its options and variant from the settings of its start.
-  public RaftAdapter(Function<Map<String, String>, RaftSetup> setups) {
-    this.setups = setups;
+  RaftAdapter(RaftSetup setup) {
+    this.setup = setup;
   }
 
   @Override
@@ -29,7 +26,7 @@ public final class RaftAdapter implements Node {
     }
     try {
       if (input instanceof Input.Start start) {
-        shell = new Shell(start, setups.apply(start.settings()), outputs);
+        shell = new Shell(start, setup, outputs);
       }
       Objects.requireNonNull(shell).handle(nowNanos, input, outputs);
     } catch (WireFormatException e) {

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /// labrys-raft in the simulator's own process.
 public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
-  static final Set<Feature> FEATURES =
+  private static final Set<Feature> FEATURES =
       Collections.unmodifiableSet(
           EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED, Feature.INEXACT)));
 
@@ -29,7 +29,7 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
 
   @Override
   public Nodes open() {
-    return Nodes.of(() -> new RaftAdapter(_ -> setup));
+    return Nodes.of(() -> new RaftAdapter(setup));
   }
 
   @Override
