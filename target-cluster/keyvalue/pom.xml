@@ -19,10 +19,6 @@
       <artifactId>labrys-cluster</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.labrys</groupId>
-      <artifactId>labrys-raft</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -24,10 +24,6 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.labrys</groupId>
       <artifactId>labrys-keyvalue</artifactId>
     </dependency>
     <dependency>

@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-systems</artifactId>
-  <description>Systems under test: our own Raft, etcd, and those that a YAML file describes.</description>
+  <description>Systems under test: etcd, and those that a YAML file describes.</description>
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
@@ -25,6 +25,7 @@
     <dependency>
       <groupId>dev.labrys</groupId>
       <artifactId>labrys-raft</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>

@@ -1,3 +1,7 @@
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.StepResult;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Input;
 import dev.labrys.raft.LogPosition;
@@ -12,10 +16,6 @@ import dev.labrys.raft.node.NodeControl;
 import dev.labrys.raft.node.NodeMain;
 import dev.labrys.raft.node.NodeObserver;
 import dev.labrys.raft.sim.EventReporter;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Datum;
-import dev.labrys.raft.store.Query;
-import dev.labrys.raft.store.StepResult;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.Summary;

@@ -11,13 +11,28 @@
   <description>labrys-raft, a test subject: the algorithm, its state machine, its server and its planted bugs.</description>
   <dependencies>
     <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-histories</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-histories</artifactId>
-      <scope>test</scope>
+      <artifactId>labrys-record</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-keyvalue</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -55,15 +55,25 @@ final class LayeringTest {
                   "sim.api",
                   "record",
                   "keyvalue",
+                  "keyvalue.store",
+                  "keyvalue.wire",
                   "raft",
                   "raft.store",
                   "raft.mutant"),
               may("sim", "record", "history", "cluster", "keyvalue", "sim.api"),
-              may("raft"),
-              may("raft.store", "raft"),
-              may("raft.mutant", "raft", "raft.store"),
-              may("keyvalue", "history", "cluster", "raft", "raft.store"),
-              may("raft.node", "raft", "raft.store", "raft.mutant"),
+              may("raft", "keyvalue.wire"),
+              may("raft.store", "raft", "keyvalue.store", "keyvalue.wire"),
+              may("raft.mutant", "raft", "raft.store", "keyvalue.store", "keyvalue.wire"),
+              may("keyvalue.wire"),
+              may("keyvalue.store", "keyvalue.wire"),
+              may("keyvalue", "history", "cluster", "keyvalue.store", "keyvalue.wire"),
+              may(
+                  "raft.node",
+                  "raft",
+                  "raft.store",
+                  "raft.mutant",
+                  "keyvalue.store",
+                  "keyvalue.wire"),
               may(
                   "nemesis.links",
                   "cluster",
@@ -100,6 +110,7 @@ final class LayeringTest {
                   "raft.store",
                   "raft.mutant",
                   "keyvalue",
+                  "keyvalue.store",
                   "raft.node"),
               may("workload", "history", "cluster"),
               may("nemesis", "record", "history", "cluster", "com.fasterxml.jackson.core.."),
@@ -288,6 +299,7 @@ final class LayeringTest {
     onlyComputes("raft").check(CLASSES);
     onlyComputes("raft.store").check(CLASSES);
     onlyComputes("keyvalue").check(CLASSES);
+    onlyComputes("keyvalue.store").check(CLASSES);
     onlyComputes("sim").check(CLASSES);
     onlyComputes("raft.sim").check(CLASSES);
   }

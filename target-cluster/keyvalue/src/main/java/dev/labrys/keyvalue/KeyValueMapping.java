@@ -2,12 +2,12 @@ package dev.labrys.keyvalue;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Datum;
-import dev.labrys.raft.store.Query;
-import dev.labrys.raft.store.StepResult;
-import dev.labrys.raft.store.Store;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.StepResult;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.keyvalue.wire.Bytes;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;

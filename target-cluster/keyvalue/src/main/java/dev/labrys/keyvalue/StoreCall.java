@@ -4,10 +4,10 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Query;
-import dev.labrys.raft.store.Step;
-import dev.labrys.raft.store.StepResult;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.Step;
+import dev.labrys.keyvalue.store.StepResult;
 import java.util.Optional;
 import java.util.function.Function;
 

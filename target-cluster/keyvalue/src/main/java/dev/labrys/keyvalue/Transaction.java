@@ -2,10 +2,10 @@ package dev.labrys.keyvalue;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Value;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Query;
-import dev.labrys.raft.store.Step;
-import dev.labrys.raft.store.StepResult;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.Step;
+import dev.labrys.keyvalue.store.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.labrys.keyvalue;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Value;
-import dev.labrys.raft.store.Datum;
-import dev.labrys.raft.store.StepResult;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.StepResult;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,7 @@
 package dev.labrys.raft;
 
+import dev.labrys.keyvalue.wire.Bytes;
+
 /// The content of a log entry.
 public sealed interface Content {
 

@@ -1,5 +1,7 @@
 package dev.labrys.raft;
 
+import dev.labrys.keyvalue.wire.Bytes;
+
 /// The state that results from applying the log up to `last` (§7).
 ///
 /// @param last the last entry included in the snapshot

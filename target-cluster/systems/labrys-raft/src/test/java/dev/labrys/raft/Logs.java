@@ -1,5 +1,6 @@
 package dev.labrys.raft;
 
+import dev.labrys.keyvalue.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 

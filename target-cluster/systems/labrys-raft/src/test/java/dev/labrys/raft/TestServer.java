@@ -1,6 +1,7 @@
 package dev.labrys.raft;
 
 import dev.labrys.history.Seed;
+import dev.labrys.keyvalue.wire.Bytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package dev.labrys.raft.mutant;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.StateMachine;
+import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
-import dev.labrys.raft.wire.WireFormatException;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,8 +1,8 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 import java.io.IOException;
 
 /// A client's connection to one node, which carries one request at a time.

@@ -1,6 +1,6 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.store.StepResult;
+import dev.labrys.keyvalue.store.StepResult;
 
 /// The outcome of a request, as observed by a [NodeClient].
 public sealed interface ClientOutcome {

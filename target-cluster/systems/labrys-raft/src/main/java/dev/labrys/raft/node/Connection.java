@@ -1,7 +1,7 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.wire.WireReader;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireReader;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,13 +1,13 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.RequestId;
 import dev.labrys.raft.Response;
 import dev.labrys.raft.Snapshot;
-import dev.labrys.raft.StateMachine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Message;
 import dev.labrys.raft.RequestId;

@@ -1,6 +1,6 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

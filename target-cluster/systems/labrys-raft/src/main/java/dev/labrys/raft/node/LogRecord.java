@@ -1,12 +1,12 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.wire.Wire;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
 
 /// A record of the [LogFile].
 sealed interface LogRecord {

@@ -1,10 +1,10 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.node.RecordReader.ReadResult;
-import dev.labrys.raft.wire.WireFormatException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,10 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Input;
 import dev.labrys.raft.Message;
@@ -9,10 +13,6 @@ import dev.labrys.raft.RequestId;
 import dev.labrys.raft.Response;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.store.RaftVariant;
-import dev.labrys.raft.store.Store;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Query;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.StepResult;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.Session;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
-import dev.labrys.raft.store.StepResult;
-import dev.labrys.raft.wire.WireFormatException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
 import dev.labrys.raft.ServerId;
-import dev.labrys.raft.store.Command;
 import dev.labrys.raft.store.SessionCommand;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 
 /// The reply to a [NodeRequest].
 sealed interface NodeReply {

@@ -1,10 +1,10 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 import dev.labrys.raft.ServerId;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
 import java.util.List;
 
 /// A request to a node from a client or the test harness.

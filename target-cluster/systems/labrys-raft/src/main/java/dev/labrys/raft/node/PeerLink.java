@@ -1,6 +1,6 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.Message;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.wire.Wire;

@@ -1,7 +1,7 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.wire.WireWriter;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -1,8 +1,8 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.RaftOptions.Fsync;
-import dev.labrys.raft.wire.WireFormatException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,9 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.HardState;
 import dev.labrys.raft.LogPosition;
@@ -8,9 +11,6 @@ import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.Snapshot;
 import dev.labrys.raft.wire.Wire;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.labrys.raft.store;
 
+import dev.labrys.keyvalue.store.StateMachine;
 import dev.labrys.raft.ReplicaFactory;
-import dev.labrys.raft.StateMachine;
 import java.util.function.UnaryOperator;
 
 /// The Raft implementation that a cluster runs: the correct one, or one with a planted bug.

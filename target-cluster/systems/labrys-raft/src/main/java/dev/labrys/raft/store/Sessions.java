@@ -1,10 +1,10 @@
 package dev.labrys.raft.store;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.StateMachine;
-import dev.labrys.raft.wire.WireFormatException;
-import dev.labrys.raft.wire.WireReader;
-import dev.labrys.raft.wire.WireWriter;
+import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.keyvalue.wire.WireReader;
+import dev.labrys.keyvalue.wire.WireWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

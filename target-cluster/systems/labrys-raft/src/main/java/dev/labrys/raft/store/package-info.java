@@ -1,19 +1,5 @@
-/// The replicated store, and sessions that execute each command once.
-///
-/// [Store][dev.labrys.raft.store.Store] has objects for the models of all workloads:
-///
-/// | model | steps |
-/// |---|---|
-/// | `register`, `cas-register`, `kv` | `Put`, `Append`, `Delete`, `CompareAndSet`; `Get` |
-/// | `append`, `kv-append`, `log` | `AppendItem`; `ReadList`, `ItemAt` |
-/// | `counter` | `Add`; `ReadCounter` |
-/// | `set` | `Insert`; `Elements` |
-/// | `queue` | `Enqueue`, `Dequeue` |
-/// | `fenced-mutex` | `Acquire`, `Release` |
-/// | `list-append` | `All` of several steps |
-///
-/// [Sessions][dev.labrys.raft.store.Sessions], wrapped around this or any other state machine,
-/// ensures that a retried command is executed once.
+/// Client sessions, which ensure that a retried command is executed once. See
+/// [Sessions][dev.labrys.raft.store.Sessions].
 @NullMarked
 package dev.labrys.raft.store;
 

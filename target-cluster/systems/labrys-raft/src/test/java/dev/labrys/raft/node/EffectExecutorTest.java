@@ -3,7 +3,8 @@ package dev.labrys.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
@@ -13,7 +14,6 @@ import dev.labrys.raft.Message;
 import dev.labrys.raft.RaftOptions.Fsync;
 import dev.labrys.raft.RequestId;
 import dev.labrys.raft.ServerId;
-import dev.labrys.raft.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 

@@ -2,12 +2,12 @@ package dev.labrys.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Datum;
-import dev.labrys.raft.store.Query;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.StepResult;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
-import dev.labrys.raft.store.StepResult;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;

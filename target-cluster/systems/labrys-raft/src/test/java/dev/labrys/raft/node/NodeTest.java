@@ -3,12 +3,12 @@ package dev.labrys.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.StepResult;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.ServerId;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Datum;
-import dev.labrys.raft.store.Query;
-import dev.labrys.raft.store.StepResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.labrys.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.StepResult;
 import dev.labrys.raft.ServerId;
-import dev.labrys.raft.store.Command;
-import dev.labrys.raft.store.Datum;
-import dev.labrys.raft.store.StepResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

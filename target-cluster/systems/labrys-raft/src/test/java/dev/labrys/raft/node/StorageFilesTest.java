@@ -11,7 +11,7 @@ import static dev.labrys.raft.node.SampleFolder.without;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.raft.Bytes;
+import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Effect.Persist;
 import dev.labrys.raft.Effect.SaveSnapshot;

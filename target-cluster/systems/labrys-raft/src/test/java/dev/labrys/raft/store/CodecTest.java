@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.history.Seed;
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.Step;
+import dev.labrys.keyvalue.store.StepResult;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;

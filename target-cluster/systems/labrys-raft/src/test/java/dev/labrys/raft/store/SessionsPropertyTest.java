@@ -6,9 +6,9 @@ import static dev.labrys.raft.store.SessionResponse.Reason.TOO_MANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.StateMachine;
-import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,9 +2,14 @@ package dev.labrys.raft.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.StateMachine;
-import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.keyvalue.store.StepResult;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import org.junit.jupiter.api.Test;
 
 final class SessionsTest {

@@ -1,5 +1,10 @@
 package dev.labrys.raft.store;
 
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Datum;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.Step;
+import dev.labrys.keyvalue.store.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -3,8 +3,13 @@ package dev.labrys.raft.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
-import dev.labrys.raft.Bytes;
-import dev.labrys.raft.wire.WireFormatException;
+import dev.labrys.keyvalue.store.Command;
+import dev.labrys.keyvalue.store.Query;
+import dev.labrys.keyvalue.store.Step;
+import dev.labrys.keyvalue.store.StepResult;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
