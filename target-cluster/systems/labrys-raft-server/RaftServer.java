@@ -15,7 +15,7 @@ import dev.labrys.raft.node.NodeClient;
 import dev.labrys.raft.node.NodeControl;
 import dev.labrys.raft.node.NodeMain;
 import dev.labrys.raft.node.NodeObserver;
-import dev.labrys.raft.sim.EventReporter;
+import dev.labrys.raft.protocol.EventReporter;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.Summary;

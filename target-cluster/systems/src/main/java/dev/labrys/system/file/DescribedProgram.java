@@ -13,6 +13,9 @@ import dev.labrys.cluster.SystemSettings;
 import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.keyvalue.MalformedReplyException;
 import dev.labrys.keyvalue.NotDoneException;
+import dev.labrys.keyvalue.line.LineConnection;
+import dev.labrys.keyvalue.line.LineStatus;
+import dev.labrys.keyvalue.line.LineStore;
 import dev.labrys.record.NodeStatus;
 import java.io.Closeable;
 import java.io.File;
@@ -31,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -43,26 +45,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The program of a system defined in a YAML file.
 final class DescribedProgram implements Program, Closeable {
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
-  private static final Pattern STATUS =
-      Pattern.compile(
-          "(leader|follower) (\\d{1,18})(?: (\\d{1,18}))?((?: [a-z-]+=\\S{1,128}){0,16})");
-
-  private static final String STATUS_SYNTAX =
-      "ok leader|follower TERM [COMMITTED] [applied=N [hash=WORD]] [last=N] [last-term=N]"
-          + " [snapshot=N]";
-  private static final Pattern FIELD = Pattern.compile("([a-z-]+)=(\\S+)");
-  private static final List<String> INDEX_FIELDS =
-      List.of("last", "snapshot", "applied", "last-term");
-
   private final SystemFile file;
   private final Map<String, List<String>> settings;
   private final boolean hasImage;
@@ -240,11 +228,11 @@ final class DescribedProgram implements Program, Closeable {
   public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
     try {
       String reply = send(node, ports, "status", STATUS_TIMEOUT);
-      Optional<NodeStatus> status = status(reply);
+      Optional<NodeStatus> status = LineStatus.parse(reply);
       if (status.isEmpty()) {
         throw new MalformedReplyException(
             "%s answered 'ok %s' to 'status', which does not match '%s'"
-                .formatted(node, LineConnection.truncate(reply), STATUS_SYNTAX));
+                .formatted(node, LineConnection.truncate(reply), LineStatus.SYNTAX));
       }
       return status;
     } catch (MalformedReplyException e) {
@@ -289,46 +277,6 @@ final class DescribedProgram implements Program, Closeable {
         connection.close();
       }
     }
-  }
-
-  /// Parses the reply to `status`; empty if it is malformed. Unknown fields are ignored.
-  static Optional<NodeStatus> status(String reply) {
-    Matcher matcher = STATUS.matcher(reply);
-    if (!matcher.matches()) {
-      return Optional.empty();
-    }
-    Map<String, String> fields = new HashMap<>();
-    FIELD
-        .matcher(matcher.group(4))
-        .results()
-        .forEach(each -> fields.put(each.group(1), each.group(2)));
-    if (INDEX_FIELDS.stream()
-            .map(fields::get)
-            .anyMatch(text -> text != null && !text.equals("-1") && index(text) < 0)
-        || (fields.containsKey("hash") && !fields.containsKey("applied"))) {
-      return Optional.empty();
-    }
-    NodeStatus.Log log =
-        new NodeStatus.Log(
-            index(matcher.group(3)),
-            index(fields.get("last")),
-            index(fields.get("snapshot")),
-            index(fields.get("applied")),
-            index(fields.get("last-term")));
-    String hash = fields.get("hash");
-    return Optional.of(
-        new NodeStatus(
-            matcher.group(1).equals("leader"),
-            Long.parseLong(matcher.group(2)),
-            log,
-            hash == null || log.applied() < 0
-                ? OptionalLong.empty()
-                : OptionalLong.of(hash.hashCode())));
-  }
-
-  /// Parses an index; -1 if it is absent or malformed.
-  private static long index(@Nullable String text) {
-    return text != null && text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.credentials.Tls;
+import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.record.NodeStatus;
 import java.io.Closeable;
 import java.io.IOException;

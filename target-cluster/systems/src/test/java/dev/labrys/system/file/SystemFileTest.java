@@ -15,6 +15,7 @@ import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.keyvalue.line.LineStatus;
 import dev.labrys.record.NodeStatus;
 import java.io.Closeable;
 import java.io.IOException;
@@ -103,15 +104,12 @@ final class SystemFileTest {
   @Test
   void aStatusMayHaveFieldsInAnyOrder() {
     NodeStatus status =
-        DescribedProgram.status("follower 3 17 last=18 hash=9f applied=16 x=y last-term=2")
-            .orElseThrow();
+        LineStatus.parse("follower 3 17 last=18 hash=9f applied=16 x=y last-term=2").orElseThrow();
 
     assertThat(status.log()).isEqualTo(new NodeStatus.Log(17, 18, -1, 16, 2));
     assertThat(status.hash()).isPresent();
-    assertThat(DescribedProgram.status("leader 3 hash=9f"))
-        .as("a hash without its index")
-        .isEmpty();
-    assertThat(DescribedProgram.status("leader 3 applied=abc")).isEmpty();
+    assertThat(LineStatus.parse("leader 3 hash=9f")).as("a hash without its index").isEmpty();
+    assertThat(LineStatus.parse("leader 3 applied=abc")).isEmpty();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.labrys.raft.sim;
+package dev.labrys.raft.protocol;
 
 import dev.labrys.keyvalue.store.Command;
 import dev.labrys.keyvalue.store.Datum;
@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 ///
 /// @param bytes the command or query for the state machine
 /// @param isText whether the client expects the reply format of `get`, `put` and `cas`
-record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
+public record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
   private static final byte WRITE = 0;
   private static final byte READ = 1;
   private static final String ABSENT = "-";
@@ -25,7 +25,7 @@ record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
     return Bytes.copyOf(new byte[] {isRead ? READ : WRITE}).and(command.toBytes()).toArray();
   }
 
-  static ClientRequest decode(byte[] data) {
+  public static ClientRequest decode(byte[] data) {
     if (data[0] == READ || data[0] == WRITE) {
       return new ClientRequest(data[0] == READ, Bytes.wrap(data, 1, data.length), false);
     }
@@ -45,7 +45,7 @@ record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
   }
 
   /// Returns the reply for an output of the state machine.
-  Output.Reply reply(long id, Bytes output) {
+  public Output.Reply reply(long id, Bytes output) {
     if (!isText) {
       return new Output.Reply(id, Output.Result.OK, 0, output.toArray());
     }

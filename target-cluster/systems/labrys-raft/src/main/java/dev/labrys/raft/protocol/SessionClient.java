@@ -1,4 +1,4 @@
-package dev.labrys.raft.sim;
+package dev.labrys.raft.protocol;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
@@ -19,11 +19,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A client with a session, so that it can retry commands safely.
-final class SessionClient implements AsyncClient {
+public final class SessionClient implements AsyncClient {
   private final Transport transport;
   private @Nullable Session session;
 
-  SessionClient(Transport transport) {
+  public SessionClient(Transport transport) {
     this.transport = transport;
   }
 

@@ -1,4 +1,4 @@
-package dev.labrys.system.file;
+package dev.labrys.keyvalue.line;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.keyvalue.MalformedReplyException;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A line protocol connection, with one outstanding request at a time. A reply is `ok ...`, `fail
 /// REASON` if the request definitely had no effect, or `unknown REASON`.
-record LineConnection(String server, Socket socket) implements Closeable {
+public record LineConnection(String server, Socket socket) implements Closeable {
   private static final int MAX_BYTES = 16 << 20;
   private static final int MAX_QUOTED_LENGTH = 100;
   private static final String NOT_LEADER = "not-leader";
@@ -24,7 +24,8 @@ record LineConnection(String server, Socket socket) implements Closeable {
   ///
   /// @param server the name of the server in error messages
   /// @throws NotDoneException if the connection fails
-  static LineConnection open(String server, Address address, long deadline) throws IOException {
+  public static LineConnection open(String server, Address address, long deadline)
+      throws IOException {
     // A channel's socket is interruptible on platform threads, unlike a plain socket.
     Socket socket = SocketChannel.open().socket();
     try {
@@ -50,7 +51,7 @@ record LineConnection(String server, Socket socket) implements Closeable {
   ///
   /// @throws NotDoneException if the reply is `fail`
   /// @throws IOException if the outcome is unknown, after which the connection must not be reused
-  String send(String request, long deadline) throws IOException {
+  public String send(String request, long deadline) throws IOException {
     if (socket.getInputStream().available() > 0) {
       throw malformed("sent a line without a request");
     }
@@ -81,7 +82,7 @@ record LineConnection(String server, Socket socket) implements Closeable {
     return new MalformedReplyException(server + " " + violation);
   }
 
-  static String truncate(String text) {
+  public static String truncate(String text) {
     String line = text.replace('\n', ' ');
     return line.length() > MAX_QUOTED_LENGTH ? line.substring(0, MAX_QUOTED_LENGTH) + "..." : line;
   }
@@ -124,7 +125,7 @@ record LineConnection(String server, Socket socket) implements Closeable {
   }
 
   /// Thrown for the reply `fail not-leader`: the request can be sent to another node.
-  static final class NotLeaderException extends NotDoneException {
+  public static final class NotLeaderException extends NotDoneException {
     private static final long serialVersionUID = 1L;
 
     NotLeaderException(String message) {

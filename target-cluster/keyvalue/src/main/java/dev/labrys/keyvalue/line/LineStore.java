@@ -1,4 +1,4 @@
-package dev.labrys.system.file;
+package dev.labrys.keyvalue.line;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// With own-node routing, each request goes to the client's own node, and moves to the next only
 /// after `fail not-leader`. With leader routing, the client stays with the last node that served
 /// it, and also moves on after any other failure or an unknown outcome.
-final class LineStore implements KeyValueStore {
+public final class LineStore implements KeyValueStore {
   private static final String NO_VALUE = "-";
 
   private static final Duration RETRY_BACKOFF = Duration.ofMillis(50);
@@ -32,7 +32,7 @@ final class LineStore implements KeyValueStore {
 
   /// @param nodes the names and addresses of the nodes or their adapters, starting with the
   ///   client's own
-  LineStore(SequencedMap<String, Address> nodes, Client.Routing routing) {
+  public LineStore(SequencedMap<String, Address> nodes, Client.Routing routing) {
     this.nodes = List.copyOf(nodes.entrySet());
     this.routing = routing;
   }
@@ -67,7 +67,8 @@ final class LineStore implements KeyValueStore {
     return nodes.get(node).getKey();
   }
 
-  private String send(String request, Duration timeout) throws IOException {
+  /// Sends any request, routed like the others, and returns the text after `ok` in the reply.
+  public String send(String request, Duration timeout) throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     if (routing == Client.Routing.OWN_NODE) {
       switchTo(0);

@@ -1,4 +1,4 @@
-package dev.labrys.raft.sim;
+package dev.labrys.raft.protocol;
 
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Effect;
