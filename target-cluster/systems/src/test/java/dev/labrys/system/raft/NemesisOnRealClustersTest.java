@@ -10,7 +10,6 @@ import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.TimeRange;
-import dev.labrys.raft.node.ServerStatus;
 import dev.labrys.toxiproxy.Toxiproxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -187,9 +186,9 @@ final class NemesisOnRealClustersTest {
           "the status of " + node,
           () -> {
             long before = System.nanoTime();
-            Optional<ServerStatus> status = raft.status(node);
+            Optional<String> status = raft.statusField(node, "timer");
             long after = System.nanoTime();
-            return status.map(shown -> new ClockLook(before, shown.timerNanos(), after));
+            return status.map(shown -> new ClockLook(before, Long.parseLong(shown), after));
           });
     }
 

@@ -3,14 +3,8 @@ package dev.labrys.system.raft;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.StepResult;
-import dev.labrys.raft.node.ClientOutcome;
-import dev.labrys.raft.node.NodeClient;
-import dev.labrys.raft.node.NodeControl;
-import dev.labrys.raft.node.ServerStatus;
+import dev.labrys.keyvalue.line.LineStatus;
+import dev.labrys.record.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Our own servers as tests ask them: one node, and no other, whoever leads.
 ///
@@ -32,7 +27,7 @@ record RaftNodes(Function<NodeId, Address> ports) {
   private static final Duration BRIEF_TIMEOUT = Duration.ofMillis(100);
 
   /// The answer of [#read] if nothing was written.
-  static final StepResult NOTHING = new StepResult.Found(Datum.nothing());
+  static final String NOTHING = "-";
 
   /// The server of this build.
   static RaftProgram program(String... settings) {
@@ -49,16 +44,16 @@ record RaftNodes(Function<NodeId, Address> ports) {
         "one of %s leads".formatted(nodes),
         () ->
             nodes.stream()
-                .filter(node -> status(node).filter(ServerStatus::isLeader).isPresent())
+                .filter(node -> status(node).filter(NodeStatus::isLeader).isPresent())
                 .findFirst());
   }
 
   /// Writes `value` to the register x, through whichever of `nodes` does it.
   void write(List<NodeId> nodes, int value) {
-    write(nodes, "x", Datum.of(value));
+    write(nodes, "x", Integer.toString(value));
   }
 
-  void write(List<NodeId> nodes, String key, Datum value) {
+  void write(List<NodeId> nodes, String key, String value) {
     until(
         "%s is written by one of %s".formatted(key, nodes),
         () -> nodes.stream().anyMatch(node -> isWritten(node, key, value, REQUEST_TIMEOUT)));
@@ -68,86 +63,74 @@ record RaftNodes(Function<NodeId, Address> ports) {
   ///
   /// @return whether it was done
   boolean isWritten(NodeId node, String value) {
-    return isWritten(node, "x", Datum.of(value), REQUEST_TIMEOUT);
+    return isWritten(node, "x", value, REQUEST_TIMEOUT);
   }
 
   /// Asks `node` for a write that it may be unable to do, and does not wait for long.
   void writeBriefly(NodeId node, String value) {
-    isWritten(node, "x", Datum.of(value), BRIEF_TIMEOUT);
+    isWritten(node, "x", value, BRIEF_TIMEOUT);
   }
 
-  private boolean isWritten(NodeId node, String key, Datum value, Duration timeout) {
-    try {
-      new NodeControl("test", timeout).execute(address(node), new Command.Put(key, value));
-      return true;
-    } catch (IOException notDone) {
-      return false;
-    }
+  private boolean isWritten(NodeId node, String key, String value, Duration timeout) {
+    return send(node, "put " + key + " " + value, timeout).isPresent();
   }
 
   /// Reads the register x from `node`.
-  StepResult read(NodeId node) {
-    return found(
-        node + " answers",
-        () -> {
-          try (NodeClient client =
-              new NodeClient(List.of(address(node)), "test", NodeClient.Redirects.REFUSE)) {
-            return client.query(new Query.Get("x"), REQUEST_TIMEOUT)
-                    instanceof ClientOutcome.Answered(StepResult answer)
-                ? Optional.of(answer)
-                : Optional.empty();
-          }
-        });
+  String read(NodeId node) {
+    return found(node + " answers", () -> send(node, "get x", REQUEST_TIMEOUT));
   }
 
   /// Returns the answer of [#read] after a [#write] of `value`.
-  static StepResult found(int value) {
-    return new StepResult.Found(Datum.of(value));
+  static String found(int value) {
+    return Integer.toString(value);
   }
 
   /// Lets the cluster be these nodes.
   void change(List<NodeId> from, List<NodeId> voters) {
-    List<Integer> numbers =
-        voters.stream().map(node -> Integer.parseInt(node.name().substring(1))).toList();
-    NodeControl control = new NodeControl("test", Duration.ofSeconds(10));
+    String request = "members " + String.join(",", voters.stream().map(NodeId::name).toList());
     until(
         "the cluster is " + voters,
         () ->
             from.stream()
-                .anyMatch(node -> {
-                  try {
-                    control.members(address(node), numbers);
-                    return true;
-                  } catch (IOException refused) {
-                    return false;
-                  }
-                }));
+                .anyMatch(node -> send(node, request, Duration.ofSeconds(10)).isPresent()));
   }
 
   /// Returns the commit index of `node`; -1 if it does not answer.
   long committed(NodeId node) {
-    return status(node).map(ServerStatus::committed).orElse(-1L);
+    return status(node).map(status -> status.log().committed()).orElse(-1L);
   }
 
   /// The last entry that a snapshot has replaced at `node`; -1 if it does not answer.
   long snapshot(NodeId node) {
-    return status(node).map(ServerStatus::snapshot).orElse(-1L);
+    return status(node).map(status -> status.log().snapshot()).orElse(-1L);
   }
 
   /// Returns the voters known to `node`; empty if they are about to change, or it does not answer.
   List<NodeId> voters(NodeId node) {
-    return status(node).stream()
-        .flatMap(status -> status.voters().stream().map(NodeId::numbered))
+    return statusField(node, "voters").filter(list -> !list.equals("-")).stream()
+        .flatMap(list -> Stream.of(list.split(",", -1)))
+        .map(NodeId::new)
         .toList();
   }
 
   /// Returns the status of `node`.
-  Optional<ServerStatus> status(NodeId node) {
-    return new NodeControl("test", REQUEST_TIMEOUT).status(address(node));
+  Optional<NodeStatus> status(NodeId node) {
+    return send(node, "status", REQUEST_TIMEOUT).flatMap(LineStatus::parse);
   }
 
-  private String address(NodeId node) {
-    return ports.apply(node).toString();
+  /// Returns a field of the status of `node`.
+  Optional<String> statusField(NodeId node, String name) {
+    return send(node, "status", REQUEST_TIMEOUT).map(reply -> LineStatus.fields(reply).get(name));
+  }
+
+  /// Sends a request to `node`, and returns the text after `ok`; empty for any other outcome.
+  private Optional<String> send(NodeId node, String request, Duration timeout) {
+    try {
+      return Optional.of(
+          RaftProgram.running("test", "").send(_ -> ports.apply(node), request, timeout));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   static void until(String what, BooleanSupplier condition) {

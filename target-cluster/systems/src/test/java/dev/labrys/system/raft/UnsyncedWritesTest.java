@@ -10,7 +10,6 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.store.StepResult;
 import dev.labrys.nemesis.Incident;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ final class UnsyncedWritesTest {
     }
   }
 
-  private void assertThatAllHave(StepResult answer) {
+  private void assertThatAllHave(String answer) {
     for (NodeId each : nodes) {
       assertThat(three.raft().read(each)).isEqualTo(answer);
     }

@@ -14,8 +14,10 @@ import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/// A connection that carries frames. One thread may read while another writes.
+/// A connection that carries frames between peers, or the lines of a client. One thread may read
+/// while another writes.
 ///
 /// A frame consists of the length of its payload and the payload's CRC-32C, four bytes each in
 /// big-endian order, and the payload: kind and body. Proxies parse this format, and may drop,
@@ -31,7 +33,7 @@ final class Connection implements AutoCloseable {
   /// The sender is closing the connection; the body is the reason.
   static final int REFUSED = 3;
 
-  /// Carries a Raft message, a request, or a reply.
+  /// Carries a Raft message.
   static final int MESSAGE = 4;
 
   /// Checks whether the other side still responds.
@@ -83,7 +85,7 @@ final class Connection implements AutoCloseable {
   /// Returns the remaining time in milliseconds.
   ///
   /// @throws SocketTimeoutException if the deadline has passed
-  static int millisUntil(long deadlineNanos) throws SocketTimeoutException {
+  private static int millisUntil(long deadlineNanos) throws SocketTimeoutException {
     long nanos = deadlineNanos - System.nanoTime();
     if (nanos <= 0) {
       throw new SocketTimeoutException("the deadline has passed");
@@ -121,6 +123,23 @@ final class Connection implements AutoCloseable {
       throw new IOException("expected a frame of kind %d, got %d".formatted(kind, frame.kind()));
     }
     return frame.body();
+  }
+
+  /// Waits for the next line, and returns null if the stream ends first or the line is too long.
+  @Nullable String readLine() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0 || line.length() == MAX_BYTES) {
+        return null;
+      }
+      line.append((char) next);
+    }
+    return line.toString().strip();
+  }
+
+  void sendLine(String line) throws IOException {
+    out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+    flush();
   }
 
   /// Writes a frame, which is sent with the next [#flush].

@@ -24,7 +24,7 @@ final class EffectExecutor implements AutoCloseable {
   private final StateMachine machine;
   private final Consumer<List<EffectResult>> onResults;
   private final Consumer<Throwable> onFailure;
-  private final NodeObserver observer;
+  private final EventLog events;
   private final Thread thread;
   private final BlockingQueue<List<Effect>> queue = new LinkedBlockingQueue<>();
   private volatile boolean isClosing;
@@ -42,8 +42,8 @@ final class EffectExecutor implements AutoCloseable {
       StateMachine machine,
       Consumer<List<EffectResult>> onResults,
       Consumer<Throwable> onFailure,
-      NodeObserver observer) {
-    this.observer = observer;
+      EventLog events) {
+    this.events = events;
     this.disk = disk;
     this.machine = machine;
     this.onResults = onResults;
@@ -86,7 +86,7 @@ final class EffectExecutor implements AutoCloseable {
         write(effect);
       }
       disk.sync();
-      observer.synced(disk.last());
+      events.synced(disk.last());
       rest.forEach(this::perform);
       report();
     }
@@ -112,7 +112,7 @@ final class EffectExecutor implements AutoCloseable {
   }
 
   private void perform(Effect effect) {
-    observer.performing(effect);
+    events.performing(effect);
     switch (effect) {
       case Effect.Persist write -> results.add(new EffectResult.Written(write));
       case Effect.SaveSnapshot _ -> {}

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 ///
 /// They are parsed by hand, because loading a command-line library would double a node's startup
 /// time.
-record NodeArguments(NodeOptions options, RaftSetup setup) {
+record NodeArguments(NodeOptions options, RaftSetup setup, Optional<Path> events) {
   private static final List<String> NAMES =
       List.of(
           "--cluster",
@@ -26,7 +26,7 @@ record NodeArguments(NodeOptions options, RaftSetup setup) {
           "--peers",
           "--listen-peer",
           "--listen-client",
-          "--advertise-client",
+          "--events",
           "--set");
 
   /// Parses arguments.
@@ -64,9 +64,8 @@ record NodeArguments(NodeOptions options, RaftSetup setup) {
             peers,
             address(values, "--listen-peer"),
             address(values, "--listen-client"),
-            optional(values, "--advertise-client").orElse(""),
             setup.options());
-    return new NodeArguments(options, setup);
+    return new NodeArguments(options, setup, optional(values, "--events").map(Path::of));
   }
 
   private static Optional<String> optional(Map<String, List<String>> values, String name) {
@@ -86,7 +85,7 @@ record NodeArguments(NodeOptions options, RaftSetup setup) {
     return optional(values, name).map(HostPort::parse).orElse(HostPort.LOOPBACK);
   }
 
-  private static ServerId server(String text) {
+  static ServerId server(String text) {
     if (!text.matches("n[1-9][0-9]{0,8}")) {
       throw new IllegalArgumentException(
           "invalid node name '%s': expected n1, n2, ...".formatted(text));

@@ -3,8 +3,11 @@ package dev.labrys.raft.node;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /// The entry point of a node process. It runs a node until the process is terminated.
 ///
@@ -19,19 +22,10 @@ public final class NodeMain {
   private final PrintStream out = stream(FileDescriptor.out);
   private final PrintStream err = stream(FileDescriptor.err);
 
-  private final NodeObserver observer;
-
-  private NodeMain(NodeObserver observer) {
-    this.observer = observer;
-  }
+  private NodeMain() {}
 
   public static void main(String... arguments) {
-    main(NodeObserver.NONE, arguments);
-  }
-
-  /// Runs a node that `observer` follows.
-  public static void main(NodeObserver observer, String... arguments) {
-    NodeMain main = new NodeMain(observer);
+    NodeMain main = new NodeMain();
     Thread.setDefaultUncaughtExceptionHandler(
         (_, error) -> Runtime.getRuntime().halt(main.reportInternalError(error)));
     System.exit(main.run(arguments));
@@ -48,14 +42,21 @@ public final class NodeMain {
       return serve(parsed);
     } catch (UnavailableException e) {
       return reportError(UNAVAILABLE, String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      return reportError(UNAVAILABLE, "cannot write the events: " + e.getMessage());
     }
   }
 
-  private int serve(NodeArguments arguments) throws UnavailableException {
+  private int serve(NodeArguments arguments) throws UnavailableException, IOException {
     NodeOptions options = arguments.options();
-    try (NodeLog log = new NodeLog(err, options.node().toString());
+    Optional<Path> file = arguments.events();
+    try (OutputStream events =
+            file.isPresent()
+                ? new FileOutputStream(file.get().toFile(), true)
+                : OutputStream.nullOutputStream();
+        NodeLog log = new NodeLog(err, options.node().toString());
         Node node =
-            Node.open(options, arguments.setup().variant(), new DiskFileLayer(), log, observer)) {
+            Node.open(options, arguments.setup().variant(), new DiskFileLayer(), log, events)) {
       stopOnSignal(node, log);
       node.start();
       out.println(ready(node));

@@ -11,8 +11,6 @@ import java.util.Map;
 /// @param initial the initial configuration, or [Configuration#NONE] for a node that joins an
 ///   existing cluster
 /// @param peers the addresses of the other nodes
-/// @param advertisedClient the client address to which other nodes redirect clients; empty for the
-///   address on which this node listens
 record NodeOptions(
     Identity identity,
     Path data,
@@ -20,7 +18,6 @@ record NodeOptions(
     Map<ServerId, HostPort> peers,
     HostPort listenPeer,
     HostPort listenClient,
-    String advertisedClient,
     RaftOptions raft) {
   NodeOptions {
     peers = Map.copyOf(peers);

@@ -14,26 +14,18 @@ import java.util.function.BiConsumer;
 
 /// The connections to and from the other servers of the cluster.
 final class Peers implements AutoCloseable {
-  private static final String PROTOCOL = "labrys-peer 3";
+  private static final String PROTOCOL = "labrys-peer 4";
 
   private final NodeOptions options;
-  private final String clientAddress;
   private final BiConsumer<ServerId, Message> onMessage;
   private final NodeLog log;
   private final Map<ServerId, PeerLink> links = new ConcurrentHashMap<>();
-  private final Map<ServerId, String> clientAddresses = new ConcurrentHashMap<>();
 
   /// Creates the links of a server.
   ///
-  /// @param clientAddress the client address of this server
   /// @param onMessage receives incoming messages, on the thread of each connection
-  Peers(
-      NodeOptions options,
-      String clientAddress,
-      BiConsumer<ServerId, Message> onMessage,
-      NodeLog log) {
+  Peers(NodeOptions options, BiConsumer<ServerId, Message> onMessage, NodeLog log) {
     this.options = options;
-    this.clientAddress = clientAddress;
     this.onMessage = onMessage;
     this.log = log;
   }
@@ -46,7 +38,6 @@ final class Peers implements AutoCloseable {
             .text(options.cluster())
             .number(options.node().number())
             .number(peer.number())
-            .text(clientAddress)
             .toBytes();
     PeerLink old = links.put(peer, new PeerLink(peer, address, hello, log));
     if (old != null) {
@@ -60,12 +51,6 @@ final class Peers implements AutoCloseable {
     if (link != null) {
       link.send(message);
     }
-  }
-
-  /// Returns the client address that `server` advertised when it last connected, or an empty
-  /// string.
-  String clientAddress(ServerId server) {
-    return server.equals(options.node()) ? clientAddress : clientAddresses.getOrDefault(server, "");
   }
 
   /// Receives messages from a server that has connected.
@@ -96,7 +81,6 @@ final class Peers implements AutoCloseable {
           "the peer expected %s of cluster %s, but this is %s"
               .formatted(to, cluster, options.identity()));
     }
-    clientAddresses.put(from, hello.text());
     return from;
   }
 

@@ -1,5 +1,6 @@
 package dev.labrys.raft.node;
 
+import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Input;
 import dev.labrys.raft.Message;
@@ -25,7 +26,7 @@ final class Shell {
   private final EffectExecutor executor;
   private final BiConsumer<ServerId, Message> network;
   private final NodeLog log;
-  private final NodeObserver observer;
+  private final EventLog events;
   private final TimerClock clock = new TimerClock(System.nanoTime());
 
   /// The deadline of the timer, on the timer clock.
@@ -42,8 +43,8 @@ final class Shell {
       EffectExecutor executor,
       BiConsumer<ServerId, Message> network,
       NodeLog log,
-      NodeObserver observer) {
-    this.observer = observer;
+      EventLog events) {
+    this.events = events;
     this.replica = replica;
     this.executor = executor;
     this.network = network;
@@ -71,7 +72,7 @@ final class Shell {
     }
     Input input = inputs.size() == 1 ? inputs.getFirst() : new Input.Batch(inputs);
     List<Effect> effects = replica.step(clock.at(System.nanoTime()), input);
-    observer.stepped(inputs, effects, replica.status());
+    events.stepped(inputs, effects, replica.status());
     inputs.clear();
     List<Effect> deferred = new ArrayList<>();
     for (Effect effect : effects) {
@@ -97,8 +98,15 @@ final class Shell {
     clock.drift(System.nanoTime(), millionths);
   }
 
-  ServerStatus status() {
-    return ServerStatus.of(status, replica.log().snapshot(), clock.at(System.nanoTime()));
+  /// Returns the reply to the request `status`, without `ok`.
+  String status() {
+    Configuration members = status.configuration();
+    return (status.role() == Status.RoleName.LEADER ? "leader " : "follower ")
+        + (status.term() + " " + status.commitIndex() + " applied=" + status.lastApplied())
+        + (" last=" + status.last().index() + " last-term=" + status.last().term())
+        + (" snapshot=" + replica.log().snapshot().index())
+        + (" clock=" + System.currentTimeMillis() + " timer=" + clock.at(System.nanoTime()))
+        + (" voters=" + EventLog.list(members.isJoint() ? List.of() : members.voters()));
   }
 
   /// Returns the deadline of the timer, in terms of [System#nanoTime].
@@ -121,8 +129,8 @@ final class Shell {
     Status previous = status;
     status = replica.status();
     if (previous.term() != status.term() || previous.role() != status.role()) {
-      log.setRole(status.term(), roleName(status.role()));
-      log.event("role", "was", roleName(previous.role()), "was-term", previous.term());
+      log.setRole(status.term(), keyword(status.role()));
+      log.event("role", "was", keyword(previous.role()), "was-term", previous.term());
     }
     if (!previous.leader().equals(status.leader()) && !status.leader().equals(ServerId.NONE)) {
       log.event("leader", "leader", status.leader());
@@ -132,7 +140,8 @@ final class Shell {
     }
   }
 
-  private static String roleName(Status.RoleName role) {
-    return role.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  /// Returns the name of a constant in lowercase, with hyphens.
+  static String keyword(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

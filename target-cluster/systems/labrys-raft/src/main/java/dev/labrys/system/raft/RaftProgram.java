@@ -12,15 +12,21 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
 import dev.labrys.keyvalue.KeyValueClient;
-import dev.labrys.raft.node.NodeControl;
-import dev.labrys.raft.node.ServerStatus;
+import dev.labrys.keyvalue.line.LineConnection;
+import dev.labrys.keyvalue.line.LineStatus;
+import dev.labrys.keyvalue.line.LineStore;
+import dev.labrys.keyvalue.store.Store;
+import dev.labrys.raft.node.NodeMain;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.node.Output;
+import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,6 +37,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Runs the built-in Raft server, `raft-node`, as a cluster node.
 ///
@@ -38,7 +45,8 @@ import java.util.stream.Collectors;
 /// @param cluster the cluster name, which nodes verify on every connection
 /// @param options additional command-line options
 /// @param keyPrefix the prefix of all client keys; empty if clients may use any key
-public record RaftProgram(List<String> java, String cluster, List<String> options, String keyPrefix)
+public record RaftProgram(
+    List<String> java, String cluster, List<String> options, String keyPrefix, boolean writesEvents)
     implements Program {
 
   /// The name of the framing that proxies use for peer messages.
@@ -46,26 +54,20 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
 
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final String MAIN = "dev.labrys.raft.node.NodeMain";
 
   public RaftProgram {
     java = List.copyOf(java);
     options = List.copyOf(options);
   }
 
-  /// Creates a program whose clients may use all keys.
-  public RaftProgram(List<String> java, String cluster, List<String> options) {
-    this(java, cluster, options, "");
-  }
-
   /// Returns the program for a cluster that is already running.
   static RaftProgram running(String cluster, String keyPrefix) {
-    return new RaftProgram(List.of(), cluster, List.of(), keyPrefix);
+    return new RaftProgram(List.of(), cluster, List.of(), keyPrefix, false);
   }
 
   /// Returns the image built on `base`, or on a base that needs no download if `base` is empty.
   static ImageRecipe image(String base) {
-    return new ImageRecipe.Classes("localhost/labrys-node", base, List.of(classPath()));
+    return new ImageRecipe.Classes("localhost/labrys-node", base, classPath());
   }
 
   /// Returns the program for the container image.
@@ -73,13 +75,22 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
     return new RaftProgram(
         List.of("java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MaxRAMPercentage=50"),
         cluster,
-        options);
+        options,
+        "",
+        false);
   }
 
-  /// Returns the jar or directory that contains the server, which has no dependencies.
-  private static Path classPath() {
+  /// Returns the jars or directories that contain the classes of the server.
+  private static List<Path> classPath() {
+    return Stream.of(NodeMain.class, Store.class, Output.class)
+        .map(RaftProgram::location)
+        .distinct()
+        .toList();
+  }
+
+  private static Path location(Class<?> type) {
     try {
-      return Path.of(NodeControl.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
     }
@@ -98,8 +109,12 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
             "-Xmx256m",
             "-XX:-UsePerfData",
             "-cp",
-            classPath().toString());
-    return new RaftProgram(java, cluster, options);
+            String.join(File.pathSeparator, classPath().stream().map(Path::toString).toList()));
+    return new RaftProgram(java, cluster, options, "", true);
+  }
+
+  RaftProgram withoutEvents() {
+    return new RaftProgram(java, cluster, options, keyPrefix, false);
   }
 
   @Override
@@ -115,7 +130,7 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
   @Override
   public Launch launch(NodeSetup setup) {
     List<String> command = new ArrayList<>(java);
-    command.add(MAIN);
+    command.add(NodeMain.class.getName());
     add(command, "cluster", cluster);
     add(command, "node", setup.node().name());
     add(command, "data", setup.data().resolve("data").toString());
@@ -133,7 +148,9 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
     for (String port : ports()) {
       add(command, "listen-" + port, setup.listen(port).toString());
     }
-    add(command, "advertise-client", setup.advertised(setup.node(), CLIENT_PORT).toString());
+    if (writesEvents) {
+      add(command, "events", setup.events().toString());
+    }
     command.addAll(options);
     return new Launch(command, new TreeMap<>(), new Readiness.Line("\"event\":\"READY\""));
   }
@@ -145,27 +162,29 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
 
   @Override
   public void stallTimers(Function<String, Address> ports, Duration length) throws IOException {
-    control(TIMEOUT).stallTimers(client(ports), length);
+    send(ports, "stall-timers " + length.toNanos(), TIMEOUT);
   }
 
   @Override
   public void driftTimers(Function<String, Address> ports, long millionths) throws IOException {
-    control(TIMEOUT).driftTimers(client(ports), millionths);
+    send(ports, "drift-timers " + millionths, TIMEOUT);
   }
 
   @Override
   public void setDiskFault(
       Function<String, Address> ports, NodeConditions.Disk disk, Duration syncDelay)
       throws IOException {
-    control(TIMEOUT).setDiskFault(client(ports), disk.name(), syncDelay);
+    send(ports, "disk " + disk.name() + " " + syncDelay.toNanos(), TIMEOUT);
   }
 
-  private NodeControl control(Duration timeout) {
-    return new NodeControl(cluster, timeout);
-  }
-
-  private static String client(Function<String, Address> ports) {
-    return ports.apply(CLIENT_PORT).toString();
+  /// Sends one request to a node, and returns the text after `ok` in the reply.
+  String send(Function<String, Address> ports, String request, Duration timeout)
+      throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Address address = ports.apply(CLIENT_PORT);
+    try (LineConnection connection = LineConnection.open(address.toString(), address, deadline)) {
+      return connection.send("@" + cluster + " " + request, deadline);
+    }
   }
 
   @Override
@@ -183,7 +202,7 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
   @Override
   public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
       throws IOException {
-    control(TIMEOUT).transfer(leader(nodes, ports), number(target));
+    send(leader(nodes, ports), "transfer " + target, TIMEOUT);
   }
 
   @Override
@@ -193,72 +212,60 @@ public record RaftProgram(List<String> java, String cluster, List<String> option
 
   @Override
   public OptionalLong clockMillis(Function<String, Address> ports) {
-    return serverStatus(ports).stream().mapToLong(ServerStatus::clockMillis).findFirst();
+    return status(ports).map(reply -> LineStatus.fields(reply).get("clock")).stream()
+        .mapToLong(Long::parseLong)
+        .findFirst();
   }
 
   @Override
   public boolean members(
       List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
       throws IOException {
-    String leader = leader(nodes, ports);
+    Function<String, Address> leader = leader(nodes, ports);
     try {
-      control(TIMEOUT).members(leader, members.stream().map(RaftProgram::number).toList());
+      send(leader, "members " + names(List.copyOf(members)), TIMEOUT);
       return true;
     } catch (IOException _) {
       return false;
     }
   }
 
-  private static int number(NodeId node) {
-    return Integer.parseInt(node.name().substring(1));
-  }
-
-  /// Returns the client address of the leader with the highest term.
-  private String leader(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports)
-      throws IOException {
-    String leader = "";
-    long term = -1;
+  /// Returns the ports of the leader with the highest term.
+  private Function<String, Address> leader(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports) throws IOException {
+    TreeMap<Long, NodeId> leaders = new TreeMap<>();
     for (NodeId node : nodes) {
-      Optional<ServerStatus> status = serverStatus(port -> ports.apply(node, port));
-      if (status.isPresent() && status.get().isLeader() && status.get().term() > term) {
-        term = status.get().term();
-        leader = client(port -> ports.apply(node, port));
-      }
+      status(node, port -> ports.apply(node, port))
+          .filter(NodeStatus::isLeader)
+          .ifPresent(status -> leaders.put(status.term(), node));
     }
-    if (leader.isEmpty()) {
+    if (leaders.isEmpty()) {
       throw new IOException("no leader among %s".formatted(nodes));
     }
-    return leader;
-  }
-
-  /// Returns the status of a node, or empty if it does not respond promptly.
-  public Optional<ServerStatus> serverStatus(Function<String, Address> ports) {
-    return control(STATUS_TIMEOUT).status(client(ports));
+    return port -> ports.apply(leaders.lastEntry().getValue(), port);
   }
 
   @Override
   public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
-    return serverStatus(ports).map(RaftProgram::nodeStatus);
+    return status(ports).flatMap(LineStatus::parse);
   }
 
-  private static NodeStatus nodeStatus(ServerStatus status) {
-    return new NodeStatus(
-        status.isLeader(),
-        status.term(),
-        new NodeStatus.Log(
-            status.committed(),
-            status.last(),
-            status.snapshot(),
-            status.applied(),
-            status.lastTerm()));
+  /// Returns the reply to `status`, or empty if the node does not respond promptly.
+  private Optional<String> status(Function<String, Address> ports) {
+    try {
+      return Optional.of(send(ports, "status", STATUS_TIMEOUT));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   @Override
   public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing) {
-    List<Address> all = List.copyOf(nodes.values());
+    SequencedMap<String, Address> named = new LinkedHashMap<>();
+    nodes.forEach((node, address) -> named.put(node.name(), address));
     return keyPrefix.isEmpty()
-        ? new RaftClient(all, cluster, routing)
-        : new KeyValueClient(new RaftStore(all, cluster), keyPrefix);
+        ? new RaftClient(named, cluster, routing)
+        : new KeyValueClient(new LineStore(named, Client.Routing.LEADER), keyPrefix);
   }
 
   private static void add(List<String> command, String option, String value) {

@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 
 /// The built-in Raft implementation.
 public final class RaftSystem implements SystemUnderTest {
+  /// Turns off the events of real nodes, to measure which bugs are found without them.
+  private static final String NO_EVENTS = "report-events=false";
+
   /// All safe settings except the timeouts. [RaftOptions] rejects the combinations that conflict.
   private static final List<VariedSetting> VARIED =
       List.of(
@@ -61,12 +64,15 @@ public final class RaftSystem implements SystemUnderTest {
   public Program program(SystemSettings settings) {
     setup(settings);
     List<String> options =
-        settings.options().stream().flatMap(option -> Stream.of("--set", option)).toList();
+        raftOptions(settings).stream().flatMap(option -> Stream.of("--set", option)).toList();
     // Concurrent runs may reuse each other's ports, so each cluster gets a unique name.
     String unique = name() + "-" + RunTag.next().text();
     return switch (settings.deployment()) {
       case CONTAINERS -> RaftProgram.inImage(unique, options);
-      case PROCESSES, SIMULATION -> RaftProgram.ofThisJvm(unique, options);
+      case PROCESSES, SIMULATION -> {
+        RaftProgram program = RaftProgram.ofThisJvm(unique, options);
+        yield settings.options().contains(NO_EVENTS) ? program.withoutEvents() : program;
+      }
       case RUNNING -> RaftProgram.running(name(), settings.keyPrefix());
     };
   }
@@ -160,12 +166,19 @@ public final class RaftSystem implements SystemUnderTest {
     if (claimed.hasNoop()) {
       tolerances.add(Tolerance.IDLE_PERIODS);
     }
+    if (settings.deployment() != Deployment.SIMULATION) {
+      tolerances.add(Tolerance.DAMAGED_FILES);
+    }
     return tolerances;
+  }
+
+  private static List<String> raftOptions(SystemSettings settings) {
+    return settings.options().stream().filter(option -> !option.equals(NO_EVENTS)).toList();
   }
 
   private static RaftSetup setup(SystemSettings settings) {
     try {
-      return RaftSetup.parse(settings.options());
+      return RaftSetup.parse(raftOptions(settings));
     } catch (IllegalArgumentException e) {
       throw new InvalidInputException(e);
     }

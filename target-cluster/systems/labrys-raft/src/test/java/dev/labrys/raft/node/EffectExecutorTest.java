@@ -15,6 +15,7 @@ import dev.labrys.raft.RaftOptions.Fsync;
 import dev.labrys.raft.RequestId;
 import dev.labrys.raft.ServerId;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +151,12 @@ final class EffectExecutorTest {
 
   private EffectExecutor executor(Storage storage) {
     return new EffectExecutor(
-        "test-disk", storage, new Store(), done::addAll, broken::add, NodeObserver.NONE);
+        "test-disk",
+        storage,
+        new Store(),
+        done::addAll,
+        broken::add,
+        new EventLog(OutputStream.nullOutputStream(), storage.stored()));
   }
 
   private static Effect.Persist append(long index) {

@@ -3,15 +3,12 @@ package dev.labrys.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.StepResult;
+import dev.labrys.keyvalue.NotDoneException;
+import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.ServerId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -19,34 +16,49 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes in one process, over real sockets and files.
 final class NodeTest {
-  private static final Duration BUDGET = Duration.ofNanos(Await.TIMEOUT);
   private static final ServerId FOURTH = new ServerId(4);
-  private static final Command PUT = new Command.Put("x", Datum.of(1));
-  private static final NodeControl CONTROL = new NodeControl("test", BUDGET);
 
   @TempDir private Path folder;
 
   @Test
   void acknowledgedWritesAreVisibleEverywhereAndSurviveRestarts() {
     try (TestNodes nodes = TestNodes.started(folder, 3)) {
-      put(List.of(nodes.follower()), "x", 5);
+      nodes.put("x", 5);
       for (Node each : nodes.all()) {
-        assertThat(read(each, "x")).isEqualTo(found(5));
+        assertThat(TestNodes.read(each, "x")).isEqualTo("5");
       }
 
       Configuration three = Configuration.ofVoters(3);
       three.voters().forEach(nodes::end);
       three.voters().forEach(id -> nodes.start(id, three));
 
-      assertThat(read(nodes.follower(), "x")).isEqualTo(found(5));
+      assertThat(TestNodes.read(nodes.follower(), "x")).isEqualTo("5");
     }
   }
 
   @Test
   void aClientThatWantsNoRedirectIsRefused() {
-    try (TestNodes nodes = TestNodes.started(folder, 3);
-        NodeClient client = client(List.of(nodes.follower()), NodeClient.Redirects.REFUSE)) {
-      assertThat(client.command(PUT, BUDGET)).isEqualTo(new ClientOutcome.Refused("no-session"));
+    try (TestNodes nodes = TestNodes.started(folder, 3)) {
+      assertThatThrownBy(() -> TestNodes.send(nodes.follower(), "put x 1"))
+          .isInstanceOf(LineConnection.NotLeaderException.class);
+    }
+  }
+
+  @Test
+  void rejectsMalformedRequestsAndThoseForAnotherCluster() throws IOException {
+    try (TestNodes nodes = TestNodes.started(folder, 1)) {
+      Node node = nodes.leader();
+      nodes.put("x", 1);
+      for (String request :
+          List.of(
+              "", "put x", "session", "session ?", "transfer 0", "disk wet 0", "@tes put x 2")) {
+        assertThatThrownBy(() -> TestNodes.send(node, request))
+            .as(request)
+            .isInstanceOf(NotDoneException.class);
+      }
+
+      assertThat(TestNodes.send(node, "@test cas x 2 3")).isEqualTo("false");
+      assertThat(TestNodes.send(node, "@test cas x 1 3")).isEqualTo("true");
     }
   }
 
@@ -56,15 +68,15 @@ final class NodeTest {
       ServerId away = nodes.follower().options().node();
       nodes.end(away);
       for (int i = 0; i < 60; i++) {
-        put(nodes.all(), "k" + i, i);
+        nodes.put("k" + i, i);
       }
       Node leader = nodes.leader();
-      Await.until("the log was replaced", () -> TestNodes.status(leader).snapshot() > 20);
+      Await.until("the log was replaced", () -> TestNodes.status(leader).log().snapshot() > 20);
 
       Node back = nodes.start(away, Configuration.ofVoters(3));
 
-      assertThat(read(back, "k59")).isEqualTo(found(59));
-      assertThat(TestNodes.status(back).snapshot()).isGreaterThan(20);
+      assertThat(TestNodes.read(back, "k59")).isEqualTo("59");
+      assertThat(TestNodes.status(back).log().snapshot()).isGreaterThan(20);
       assertThat(nodes.logged()).contains("snapshot-taken", "snapshot-installed");
     }
   }
@@ -72,13 +84,14 @@ final class NodeTest {
   @Test
   void aNodeJoinsAndAnotherLeavesAndLeadershipIsHandedOver() throws IOException {
     try (TestNodes nodes = TestNodes.started(folder, 3)) {
-      put(nodes.all(), "x", 7);
+      nodes.put("x", 7);
       Node old = nodes.leader();
       nodes.start(FOURTH, Configuration.NONE);
       TreeSet<Integer> others = new TreeSet<>(List.of(1, 2, 3, 4));
       others.remove(old.options().node().number());
 
-      CONTROL.members(address(old), others);
+      String voters = EventLog.list(others.stream().map(ServerId::new).toList());
+      TestNodes.send(old, "members " + voters);
       nodes.end(old.options().node());
       Node next = nodes.leader();
       int target =
@@ -86,11 +99,11 @@ final class NodeTest {
               .filter(id -> id != next.options().node().number())
               .findFirst()
               .orElseThrow();
-      CONTROL.transfer(address(next), target);
+      TestNodes.send(next, "transfer n" + target);
 
       assertThat(nodes.leader().options().node().number()).isEqualTo(target);
-      assertThat(read(nodes.node(FOURTH), "x")).isEqualTo(found(7));
-      assertThat(TestNodes.status(nodes.leader()).voters()).containsExactlyElementsOf(others);
+      assertThat(TestNodes.read(nodes.node(FOURTH), "x")).isEqualTo("7");
+      assertThat(TestNodes.send(nodes.leader(), "status")).endsWith(" voters=" + voters);
     }
   }
 
@@ -100,10 +113,10 @@ final class NodeTest {
       Node old = nodes.leader();
       long term = TestNodes.status(old).term();
 
-      CONTROL.stallTimers(address(old), BUDGET);
+      TestNodes.send(old, "stall-timers " + Await.TIMEOUT);
       Await.until("another term", () -> TestNodes.status(nodes.leader()).term() > term);
 
-      CONTROL.stallTimers(address(nodes.leader()), Duration.ofMillis(200));
+      TestNodes.send(nodes.leader(), "stall-timers 200000000");
       Await.until("it says so", () -> nodes.logged().contains("late-timer"));
     }
   }
@@ -113,42 +126,16 @@ final class NodeTest {
     try (TestNodes nodes = new TestNodes(folder)) {
       ServerId id = new ServerId(1);
       Node node = nodes.start(id, Configuration.ofVoters(1));
-      put(nodes.all(), "x", 5);
+      nodes.put("x", 5);
 
-      CONTROL.setDiskFault(address(node), "full", Duration.ZERO);
-      NodeControl impatient = new NodeControl("test", Duration.ofMillis(100));
-      assertThatThrownBy(() -> impatient.execute(address(node), PUT))
+      TestNodes.send(node, "disk full 0");
+      assertThatThrownBy(() -> TestNodes.send(node, "put x 1", 100_000_000))
           .isInstanceOf(IOException.class);
 
       assertThat(Await.done(node.failure())).hasMessageContaining("No space left");
       nodes.end(id);
       assertThat(nodes.logged()).contains("storage-failed").contains("No space left");
-      assertThat(read(nodes.start(id, Configuration.ofVoters(1)), "x")).isEqualTo(found(5));
+      assertThat(TestNodes.read(nodes.start(id, Configuration.ofVoters(1)), "x")).isEqualTo("5");
     }
-  }
-
-  private static void put(List<Node> nodes, String key, long value) {
-    try (NodeClient client = client(nodes, NodeClient.Redirects.FOLLOW)) {
-      assertThat(client.command(new Command.Put(key, Datum.of(value)), BUDGET))
-          .isEqualTo(new ClientOutcome.Answered(new StepResult.Done()));
-    }
-  }
-
-  private static ClientOutcome read(Node node, String key) {
-    try (NodeClient client = client(List.of(node), NodeClient.Redirects.FOLLOW)) {
-      return client.query(new Query.Get(key), BUDGET);
-    }
-  }
-
-  private static ClientOutcome found(long value) {
-    return new ClientOutcome.Answered(new StepResult.Found(Datum.of(value)));
-  }
-
-  private static NodeClient client(List<Node> nodes, NodeClient.Redirects redirects) {
-    return new NodeClient(nodes.stream().map(NodeTest::address).toList(), "test", redirects);
-  }
-
-  private static String address(Node node) {
-    return node.clientAddress().toString();
   }
 }

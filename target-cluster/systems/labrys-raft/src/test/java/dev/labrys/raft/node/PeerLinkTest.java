@@ -1,14 +1,8 @@
 package dev.labrys.raft.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.StepResult;
 import dev.labrys.raft.ServerId;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,26 +21,15 @@ final class PeerLinkTest {
     try (TestNodes nodes = TestNodes.started(folder, 2);
         Relay relay = new Relay(nodes.node(N2).peerAddress())) {
       nodes.node(N1).connect(N2, relay.address());
-      commitSomething(nodes);
+      nodes.put("x", 1);
 
       relay.hold(Relay.Direction.BACK);
       int before = relay.connections();
       Await.until("n1 is in doubt", () -> relay.connections() > before);
-      commitSomething(nodes);
+      nodes.put("x", 1);
 
       relay.swallow();
-      commitSomething(nodes);
-    }
-  }
-
-  private static void commitSomething(TestNodes nodes) {
-    try (NodeClient client =
-        new NodeClient(
-            nodes.all().stream().map(node -> node.clientAddress().toString()).toList(),
-            "test",
-            NodeClient.Redirects.FOLLOW)) {
-      assertThat(client.command(new Command.Put("x", Datum.of(1)), Duration.ofNanos(Await.TIMEOUT)))
-          .isEqualTo(new ClientOutcome.Answered(new StepResult.Done()));
+      nodes.put("x", 1);
     }
   }
 }

@@ -1,14 +1,19 @@
 package dev.labrys.raft.node;
 
+import dev.labrys.cluster.Address;
+import dev.labrys.keyvalue.line.LineConnection;
+import dev.labrys.keyvalue.line.LineStatus;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.RaftOptions;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.store.RaftVariant;
+import dev.labrys.record.NodeStatus;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +21,6 @@ import java.util.TreeMap;
 
 /// Nodes of one cluster in this process, on ports of their own choice.
 final class TestNodes implements AutoCloseable {
-  private static final NodeControl CONTROL = new NodeControl("test", Duration.ofSeconds(10));
 
   private final Map<ServerId, Node> running = new TreeMap<>();
   private final Map<ServerId, NodeLog> logs = new TreeMap<>();
@@ -52,13 +56,17 @@ final class TestNodes implements AutoCloseable {
             Map.of(),
             HostPort.LOOPBACK,
             HostPort.LOOPBACK,
-            "",
             raft);
     try {
       NodeLog log = new NodeLog(target, id.toString());
       logs.put(id, log);
       Node node =
-          Node.open(options, RaftVariant.CORRECT, new DiskFileLayer(), log, NodeObserver.NONE)
+          Node.open(
+                  options,
+                  RaftVariant.CORRECT,
+                  new DiskFileLayer(),
+                  log,
+                  OutputStream.nullOutputStream())
               .start();
       running.forEach((other, its) -> {
         its.connect(id, node.peerAddress());
@@ -84,8 +92,44 @@ final class TestNodes implements AutoCloseable {
     Optional.ofNullable(running.remove(id)).orElseThrow().close();
   }
 
-  static ServerStatus status(Node node) {
-    return CONTROL.status(node.clientAddress().toString()).orElseThrow();
+  /// Sends a request to a node, and returns the text after `ok` in the reply.
+  static String send(Node node, String request) throws IOException {
+    return send(node, request, Await.TIMEOUT);
+  }
+
+  static String send(Node node, String request, long timeoutNanos) throws IOException {
+    long deadline = System.nanoTime() + timeoutNanos;
+    try (LineConnection connection = LineConnection.open("node", address(node), deadline)) {
+      return connection.send(request, deadline);
+    }
+  }
+
+  /// Writes through whichever node accepts it, retrying until one does.
+  void put(String key, long value) {
+    Await.until(
+        "a write",
+        () ->
+            all().stream().anyMatch(node -> attempt(node, "put " + key + " " + value).isPresent()));
+  }
+
+  static String read(Node node, String key) {
+    return Await.found("a read", () -> attempt(node, "get " + key));
+  }
+
+  private static Optional<String> attempt(Node node, String request) {
+    try {
+      return Optional.of(TestNodes.send(node, request));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Address address(Node node) {
+    return new Address(node.clientAddress().host(), node.clientAddress().port());
+  }
+
+  static NodeStatus status(Node node) {
+    return Await.found("a status", () -> LineStatus.parse(send(node, "status")));
   }
 
   /// The node that leads in the latest term.
