@@ -22,9 +22,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,10 @@ public final class EventStreams implements Closeable {
 
   private final List<Source> sources;
   private final ObserverFactory factory;
-  private final Deque<Envelope> inFlight = new ArrayDeque<>();
+
+  /// The number of the latest message with each description, the oldest first.
+  private final SequencedMap<Sent, Long> inFlight = new LinkedHashMap<>();
+
   private List<Observer> observers = List.of();
   private long sends;
 
@@ -55,6 +60,8 @@ public final class EventStreams implements Closeable {
 
   /// One line of a step: an output, or else a message that was received from `output.to()`.
   private record Line(Output output, boolean isReceipt) {}
+
+  private record Sent(int from, int to, Summary summary) {}
 
   private record Step(boolean isStart, List<Line> lines, long readNanos) {}
 
@@ -179,15 +186,11 @@ public final class EventStreams implements Closeable {
     };
   }
 
-  /// Returns the latest reported message that a receipt can refer to.
-  private Optional<Envelope> sent(Source receiver, Line receipt) {
-    return inFlight.stream()
-        .filter(envelope ->
-            envelope.message().to() == receiver.node
-                && receipt.output() instanceof Output.Send(int from, _, Summary summary)
-                && envelope.from() == from
-                && envelope.message().summary().equals(summary))
-        .findFirst();
+  /// Returns the number of the latest reported message that a receipt can refer to.
+  private Optional<Long> sent(Source receiver, Line receipt) {
+    return receipt.output() instanceof Output.Send(int from, _, Summary summary)
+        ? Optional.ofNullable(inFlight.get(new Sent(from, receiver.node, summary)))
+        : Optional.empty();
   }
 
   private void pass(Source source, Step step, long nanos) {
@@ -207,7 +210,7 @@ public final class EventStreams implements Closeable {
     }
     for (Line line : step.lines()) {
       if (line.isReceipt() && line.output() instanceof Output.Send(int from, _, Summary summary)) {
-        long number = sent(source, line).map(Envelope::number).orElse(0L);
+        long number = sent(source, line).orElse(0L);
         observers.forEach(observer ->
             observer.received(
                 nanos, new Envelope(number, from, new Output.Send(node, NO_DATA, summary))));
@@ -217,13 +220,13 @@ public final class EventStreams implements Closeable {
       }
       observers.forEach(observer -> observer.output(nanos, node, line.output()));
       if (line.output() instanceof Output.Send send) {
-        inFlight.addFirst(new Envelope(++sends, node, send));
+        inFlight.putLast(new Sent(node, send.to(), send.summary()), ++sends);
       } else if (line.output() instanceof Event.Violation(String property, String evidence)) {
         throw new ViolationException(property, List.of(node), evidence);
       }
     }
     while (inFlight.size() > MAX_IN_FLIGHT) {
-      inFlight.removeLast();
+      inFlight.pollFirstEntry();
     }
     observers.forEach(observer -> observer.stepped(nanos, node));
   }
