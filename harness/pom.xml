@@ -44,10 +44,6 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.labrys</groupId>
       <artifactId>labrys-simulator</artifactId>
     </dependency>
     <dependency>
@@ -81,6 +77,11 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-raft</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>

@@ -65,7 +65,7 @@ final class LayeringTest {
               may("raft.store", "raft", "keyvalue.store", "keyvalue.wire"),
               may("raft.mutant", "raft", "raft.store", "keyvalue.store", "keyvalue.wire"),
               may("keyvalue.wire"),
-              may("keyvalue.line", "cluster", "keyvalue"),
+              may("keyvalue.line", "record", "cluster", "keyvalue"),
               may(
                   "raft.protocol",
                   "history",
@@ -282,6 +282,19 @@ final class LayeringTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("dev.labrys.system..")
+        .check(CLASSES);
+  }
+
+  /// The benchmark of planted bugs is the only exception.
+  @Test
+  void nothingDependsOnLabrysRaft() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "dev.labrys.raft..", "dev.labrys.system.raft..", "dev.labrys.bench..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.labrys.raft..")
         .check(CLASSES);
   }
 
