@@ -60,7 +60,7 @@ final class DocumentationTest {
       }
       String output = shell.run(shown.command(), hunts);
 
-      assertThat(shown.promises(output))
+      assertThat(shown.matches(output))
           .withFailMessage(() -> "%s%nprints:%n%s".formatted(shown, output))
           .isTrue();
       boolean showsItsExitCode =

@@ -63,7 +63,7 @@ record DocumentedCommand(Path document, int line, String command, List<String> e
   }
 
   /// Returns whether `output` matches the documented output.
-  boolean promises(String output) {
+  boolean matches(String output) {
     return expected.isEmpty() || pattern().matcher(output.stripTrailing()).matches();
   }
 

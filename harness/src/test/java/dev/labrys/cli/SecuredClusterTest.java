@@ -81,7 +81,7 @@ final class SecuredClusterTest {
   private Typed on(String file, String command) {
     Stream<String> words =
         Stream.concat(Stream.of(command.split(" ")), Stream.of("--cluster", file));
-    return Typed.onAFreeMachine(folder, words.toArray(String[]::new));
+    return Typed.retryingIfOverloaded(folder, words.toArray(String[]::new));
   }
 
   private Typed check(String fields, Object client) throws IOException {

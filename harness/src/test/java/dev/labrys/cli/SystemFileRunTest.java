@@ -187,7 +187,7 @@ final class SystemFileRunTest {
                 threading.Event().wait()
         """);
 
-    Typed typed = Typed.onAFreeMachine(folder, "repro", "sleep-stall", "--system", FILE);
+    Typed typed = Typed.retryingIfOverloaded(folder, "repro", "sleep-stall", "--system", FILE);
 
     assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
     assertThat(typed.out()).contains("A node stalls for ", "\nINVALID  no recovery");

@@ -48,7 +48,7 @@ final class ContainerRunTest {
         .ensure(
             base,
             ImageBuild.LOCAL_BASE,
-            Stream.of(LonelyToxiproxy.class, ToxiproxyServer.class, JsonFactory.class)
+            Stream.of(ToxiproxyMain.class, ToxiproxyServer.class, JsonFactory.class)
                 .map(ContainerRunTest::place)
                 .toList());
     String image =
@@ -56,7 +56,7 @@ final class ContainerRunTest {
             .withFileFromString(
                 "Dockerfile",
                 "FROM %s%nENTRYPOINT [\"java\", \"%s\"]%n"
-                    .formatted(base, LonelyToxiproxy.class.getName()))
+                    .formatted(base, ToxiproxyMain.class.getName()))
             .get();
     LinkPlan links = LinkPlan.parse("container:" + image);
     Experiment experiment =

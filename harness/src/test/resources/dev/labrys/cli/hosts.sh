@@ -1,9 +1,9 @@
 #!/bin/sh
-# Hosts of a test: network namespaces with an SSH server and a service each, on a bridge that is in a
-# namespace of its own, as a firewall of this machine might filter it.
+# Test hosts: network namespaces with an SSH server and a service each. Their bridge is in a separate
+# namespace, because this machine's firewall might filter it.
 #
 #   hosts.sh up ID FOLDER NETWORK COUNT   starts them at the addresses NETWORK.11, NETWORK.12, ...
-#   hosts.sh down ID FOLDER COUNT         ends them and all they run
+#   hosts.sh down ID FOLDER COUNT         stops them and their processes
 #   hosts.sh start|kill|pause|resume FOLDER NODE   for the service of a node: the command in NODE.service
 set -e
 case $1 in
@@ -45,7 +45,7 @@ down)
   ip link del "$2" 2>/dev/null || true
   ;;
 start)
-  # A process that was killed stays as a zombie until its parent has noticed.
+  # A process that was killed remains a zombie until its parent reaps it.
   if [ -f "$2/$3.pid" ] && grep -qs '^State:.*[RSDT] ' "/proc/$(cat "$2/$3.pid")/status"; then exit; fi
   setsid sh -c 'echo $$ >"$1/$2.pid"; exec $(cat "$1/$2.service")' start "$2" "$3" \
     </dev/null >>"$2/$3.log" 2>&1 &

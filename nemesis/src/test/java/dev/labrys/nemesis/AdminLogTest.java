@@ -17,7 +17,7 @@ final class AdminLogTest {
   private static final long SECOND = 1_000_000_000L;
 
   private final Simulation simulation = Simulations.start(3, new Seed(11));
-  private final StubbornCluster cluster = new StubbornCluster(new SimCluster(simulation));
+  private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
   private final Recorder recorder = Recorder.inMemory(simulation::nowNanos);
 
   private List<AdminAttempt> attemptsOf(String schedule) {

@@ -59,7 +59,7 @@ final class FaultTest {
           "add:target=n6+n7");
 
   @Test
-  void everyFaultIsReadAsItIsWritten() {
+  void roundTripsEveryFault() {
     assertThat(TEXTS).allSatisfy(text -> assertThat(Fault.parse(text)).hasToString(text));
     assertThat(TEXTS).extracting(text -> Fault.parse(text).kind()).contains(FaultKind.values());
   }
@@ -96,7 +96,7 @@ final class FaultTest {
   }
 
   @Test
-  void optionsComeInAnyOrderAndNodesAreSorted() {
+  void acceptsAnyOptionOrderAndSortsNodes() {
     assertThat(Fault.parse("isolate:direction=both,target=n10+n2+n2"))
         .hasToString("isolate:target=n2+n10,direction=both");
   }
@@ -109,21 +109,21 @@ final class FaultTest {
         "drop=1%,duplicate=0%,reorder=0%,delay=2s..1s",
         "drop=1%,duplicate=0%,reorder=0%,delay=-1s..1s"
       })
-  void chancesAreFromNoneToAll(String options) {
+  void requiresProbabilitiesInRange(String options) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Fault.parse("unreliable:target=all," + options));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"etcd1", "etcd-0+etcd-2", "db"})
-  void nodesOfARunningClusterHaveNamesOfTheirOwn(String nodes) {
+  void acceptsCustomNodeNames(String nodes) {
     Fault fault = Fault.parse("kill:target=" + nodes);
 
     assertThat(fault.nodes()).extracting(NodeId::name).containsExactly(nodes.split("\\+"));
   }
 
   @Test
-  void namesWhatItNeedsOfADeployment() {
+  void declaresRequiredCapabilities() {
     assertThat(Fault.parse("kill:target=one").needs()).containsExactly(Capability.KILL);
     assertThat(Fault.parse("pause:target=one").needs()).containsExactly(Capability.PAUSE);
     assertThat(TEXTS)
@@ -165,7 +165,7 @@ final class FaultTest {
         "cut:links=n1>n1                      | n1 has no link to itself",
         "clock-jump:target=one,offset=9999999999999999999ns | is longer than 292 years"
       })
-  void saysWhatIsWrong(String text, String message) {
+  void explainsInvalidFaults(String text, String message) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Fault.parse(text))
         .withMessageContaining(message);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Checks that everything that the guide of faults shows can be read.
+/// Checks that every example in the fault guide parses.
 final class FaultsGuideTest {
   private static final Path GUIDE = Path.of("..", "docs", "guide", "faults.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\n(.*?)^```$");
@@ -32,7 +32,7 @@ final class FaultsGuideTest {
   }
 
   @Test
-  void everyFaultOfTheTableIsOne() {
+  void parsesEveryFaultInTable() {
     List<String> faults =
         found(FAULT).stream()
             .map(fault ->
@@ -56,17 +56,17 @@ final class FaultsGuideTest {
   }
 
   @Test
-  void theExampleOfAScheduleIsOne() {
+  void parsesScheduleExample() {
     assertThat(Schedule.parse(found(BLOCK).get(1)).entries()).hasSize(23);
   }
 
   @Test
-  void theExampleOfRandomFaultsIsRead() {
+  void parsesRandomFaultsExample() {
     assertThat(RandomFaults.parse(found(BLOCK).getFirst().strip())).hasSize(3);
   }
 
   @Test
-  void theExamplesOfPlansAreRead() throws IOException {
+  void parsesPlanExamples() throws IOException {
     PlanSchema schema = PlanSchema.read();
 
     assertThat(found(PLAN))
@@ -78,7 +78,7 @@ final class FaultsGuideTest {
   }
 
   @Test
-  void theFieldsOfStepsAndTheConditionsAreAllThere() {
+  void documentsAllStepFieldsAndConditions() {
     for (String task : PlanReader.TASKS) {
       assertThat(PlanReader.known(task)).allMatch(field -> guide.contains("`" + field + "`"));
     }
@@ -88,7 +88,7 @@ final class FaultsGuideTest {
   }
 
   @Test
-  void everyGroupIsInTheTable() {
+  void documentsEveryGroup() {
     RandomFaults.groups()
         .forEach((name, kinds) ->
             assertThat(guide)

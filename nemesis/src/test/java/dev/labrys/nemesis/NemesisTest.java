@@ -72,7 +72,7 @@ final class NemesisTest {
           "disk-full:target=followers");
 
   private final Simulation simulation = Simulations.start(5, new Seed(3));
-  private final StubbornCluster cluster = new StubbornCluster(new SimCluster(simulation));
+  private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
   private final List<Incident> incidents = new ArrayList<>();
   private final Recorder recorder = Recorder.inMemory(simulation::nowNanos);
   private final Nemesis nemesis = nemesis(cluster);
@@ -224,7 +224,7 @@ final class NemesisTest {
 
   @Test
   void aRandomNodeStandsInIfNoStatusIsReported() {
-    StubbornCluster silent = new StubbornCluster(cluster);
+    UnreliableCluster silent = new UnreliableCluster(cluster);
     silent.silence();
     nemesis(silent).play(Schedule.parse("1s..2s kill:target=leader\n4s..5s pause:target=leader"));
 
@@ -295,18 +295,18 @@ final class NemesisTest {
 
   @Test
   void failedUpdatesAreRetried() {
-    StubbornCluster stubborn = new StubbornCluster(cluster);
-    Nemesis persistent = nemesis(stubborn);
+    UnreliableCluster unreliable = new UnreliableCluster(cluster);
+    Nemesis persistent = nemesis(unreliable);
     persistent.play(Schedule.parse("1s..2s kill:target=n2\n1s..2s cut:links=n2>n1"));
     List<String> failures = new ArrayList<>();
 
     simulation.run(SECOND);
-    stubborn.refuse(2);
+    unreliable.refuse(2);
     simulation.run(SECOND);
     assertThat(phases()).filteredOn(Phase.FAILED::equals).hasSize(2);
     assertThat(incidents.getLast().detail()).contains("refused");
     assertThat(recorder.history().annotations()).noneMatch(Event.FaultHealed.class::isInstance);
-    stubborn.refuse(4);
+    unreliable.refuse(4);
     persistent.healAll(failures::addAll);
 
     assertThat(failures).isEmpty();
@@ -319,13 +319,13 @@ final class NemesisTest {
 
   @Test
   void healAllCoversAHealingThatFailsConcurrently() {
-    StubbornCluster stubborn = new StubbornCluster(cluster);
-    Nemesis persistent = nemesis(stubborn);
+    UnreliableCluster unreliable = new UnreliableCluster(cluster);
+    Nemesis persistent = nemesis(unreliable);
     persistent.play(Schedule.parse("1s..10s remove:target=n2"));
     List<String> failures = new ArrayList<>();
 
     simulation.run(9 * SECOND);
-    stubborn.refuse(1_000);
+    unreliable.refuse(1_000);
     simulation.run(2 * SECOND);
     assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.HEALING);
     persistent.healAll(failures::addAll);
@@ -338,13 +338,13 @@ final class NemesisTest {
 
   @Test
   void theCallbackWaitsForPendingHealing() {
-    StubbornCluster stubborn = new StubbornCluster(cluster);
-    Nemesis patient = nemesis(stubborn);
+    UnreliableCluster unreliable = new UnreliableCluster(cluster);
+    Nemesis patient = nemesis(unreliable);
     List<Phase> seen = new ArrayList<>();
     patient.play(Schedule.parse("1s..10s remove:target=n2"));
 
     simulation.run(9 * SECOND);
-    stubborn.refuse(20);
+    unreliable.refuse(20);
     simulation.run(SECOND);
     patient.whenSettled(() -> seen.addAll(phases()));
     assertThat(seen).isEmpty();
@@ -355,15 +355,15 @@ final class NemesisTest {
 
   @Test
   void aNodeThatDoesNotObeyCanStillBeKilledAndIsNotHeldAgainstOthers() {
-    StubbornCluster stubborn = new StubbornCluster(cluster);
-    Nemesis persistent = nemesis(stubborn);
+    UnreliableCluster unreliable = new UnreliableCluster(cluster);
+    Nemesis persistent = nemesis(unreliable);
     persistent.play(
         Schedule.parse(
             "1s..3s stall-timers:target=n2\n4s..6s kill:target=n1\n5s..7s kill:target=n2"));
     List<String> failures = new ArrayList<>();
 
     simulation.run(2 * SECOND);
-    stubborn.disobey(N2);
+    unreliable.makeUnresponsive(N2);
     simulation.run(SECOND);
     assertThat(phases()).last().isEqualTo(Phase.FAILED);
     simulation.run(2 * SECOND + SECOND / 2);
@@ -385,11 +385,11 @@ final class NemesisTest {
 
   @Test
   void failedHealingIsReported() {
-    StubbornCluster stubborn = new StubbornCluster(cluster);
-    Nemesis persistent = nemesis(stubborn);
+    UnreliableCluster unreliable = new UnreliableCluster(cluster);
+    Nemesis persistent = nemesis(unreliable);
     List<String> failures = new ArrayList<>();
 
-    stubborn.refuse(Integer.MAX_VALUE);
+    unreliable.refuse(Integer.MAX_VALUE);
     persistent.healAll(failures::addAll);
 
     assertThat(failures).hasSize(6).contains("network: refused").contains("n1: refused");

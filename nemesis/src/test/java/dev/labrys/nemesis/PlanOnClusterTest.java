@@ -262,7 +262,7 @@ final class PlanOnClusterTest {
     private final List<Incident> incidents = new ArrayList<>();
     private final List<Long> ends = new ArrayList<>();
     private final Simulation simulation;
-    private final StubbornCluster cluster;
+    private final UnreliableCluster cluster;
     private final Recorder recorder;
     private final Nemesis nemesis;
     private long succeeded;
@@ -278,7 +278,7 @@ final class PlanOnClusterTest {
               stepsHash = 31 * (31 * stepsHash + nanos) + node;
             }
           });
-      cluster = new StubbornCluster(new SimCluster(simulation));
+      cluster = new UnreliableCluster(new SimCluster(simulation));
       recorder = Recorder.inMemory(simulation::nowNanos);
       for (int client = 0; client < 4; client++) {
         call(new SimClient(simulation, raft, client + 1, false, 5 * SECOND), client);

@@ -88,7 +88,7 @@ final class RealTimelineTest {
   @Test
   void doesNotWaitForeverForStuckLane() throws InterruptedException {
     CountDownLatch never = new CountDownLatch(1);
-    timeline.perform("lane", TIMEOUT, () -> awaitStubbornly(never), told::add);
+    timeline.perform("lane", TIMEOUT, () -> awaitUninterruptibly(never), told::add);
     timeline.perform("lane", MILLI, () -> told.add("this is not to happen"), told::add);
 
     assertThat((Optional<?>) next())
@@ -99,7 +99,7 @@ final class RealTimelineTest {
     assertThat(next()).isEqualTo("and on it goes");
   }
 
-  private static void awaitStubbornly(CountDownLatch latch) {
+  private static void awaitUninterruptibly(CountDownLatch latch) {
     boolean isOpen = false;
     while (!isOpen) {
       try {

@@ -49,9 +49,9 @@ final class ClientPoolTest {
   void historyMatchesClientObservations() {
     Seed seed = new Seed(5);
     AtomicInteger ids = new AtomicInteger();
-    List<Diarist> clients =
+    List<LoggingClient> clients =
         IntStream.range(0, 8)
-            .mapToObj(client -> new Diarist(seed.stream("client " + client), ids))
+            .mapToObj(client -> new LoggingClient(seed.stream("client " + client), ids))
             .toList();
     Generator generator =
         new Counting(
@@ -74,12 +74,12 @@ final class ClientPoolTest {
   private record Line(Value key, Outcome outcome) {}
 
   /// Issues numbers, drops some responses, rejects some requests, and logs everything.
-  private static final class Diarist implements Client {
+  private static final class LoggingClient implements Client {
     final List<Line> diary = new ArrayList<>();
     private final RandomGenerator random;
     private final AtomicInteger ids;
 
-    Diarist(RandomGenerator random, AtomicInteger ids) {
+    LoggingClient(RandomGenerator random, AtomicInteger ids) {
       this.random = random;
       this.ids = ids;
     }
@@ -120,7 +120,7 @@ final class ClientPoolTest {
   @Test
   void abandonsUninterruptibleClientUntilItReturns() {
     CountDownLatch late = new CountDownLatch(1);
-    List<Client> clients = new ArrayList<>(clients(1, _ -> waitAnyhow(late)));
+    List<Client> clients = new ArrayList<>(clients(1, _ -> awaitUninterruptibly(late)));
     clients.addAll(clients(1, _ -> Reply.failed("no")));
 
     try (ClientPool pool = pool(clients, IMPATIENCE, (_, _, _) -> {})) {
@@ -134,7 +134,7 @@ final class ClientPoolTest {
     assertThat(recorder.history().size()).isEqualTo(2);
   }
 
-  private static Reply waitAnyhow(CountDownLatch latch) {
+  private static Reply awaitUninterruptibly(CountDownLatch latch) {
     while (true) {
       try {
         latch.await();

@@ -40,7 +40,7 @@ final class SimulatedPoolTest {
     Recorder recorder = Recorder.inMemory(time::nowNanos);
     List<AsyncClient> clients =
         IntStream.range(0, 5)
-            .<AsyncClient>mapToObj(client -> new Fickle(time, seed.stream("client " + client)))
+            .<AsyncClient>mapToObj(client -> new FlakyClient(time, seed.stream("client " + client)))
             .toList();
     ClientPool pool =
         ClientPool.simulated(clients, time, new OperationRecorder(recorder, true), (_, _, _) -> {});
@@ -54,7 +54,7 @@ final class SimulatedPoolTest {
   }
 
   /// A slow client for which every fourth action has an unknown outcome.
-  private record Fickle(ManualTimeline time, RandomGenerator random) implements AsyncClient {
+  private record FlakyClient(ManualTimeline time, RandomGenerator random) implements AsyncClient {
     @Override
     public void invoke(Action action, Consumer<Reply> then) {
       Reply reply =
@@ -97,7 +97,7 @@ final class SimulatedPoolTest {
     time.runUntil(50);
     ClientPool pool = pool(3, (_, then) -> then.accept(Reply.failed("no")));
 
-    CompletableFuture<Void> work = work(pool, new Noon());
+    CompletableFuture<Void> work = work(pool, new DelayedRead());
     time.runUntil(1_049);
     assertThat(recorder.history().size()).isZero();
     time.runUntil(1_050);
@@ -107,7 +107,7 @@ final class SimulatedPoolTest {
   }
 
   /// One read, 1,000 ns after the start.
-  private record Noon() implements Generator {
+  private record DelayedRead() implements Generator {
     @Override
     public Choice next(Context context, RandomGenerator random) {
       return context.timeNanos() < 1_000 ? new Wait(1_000, this) : new Act(READ, Generator.none());

@@ -52,7 +52,7 @@ final class MachineInspection {
   }
 
   /// Records the current networks, since links do not identify their creator.
-  void lookAtNetworks() throws IOException {
+  void recordNetworks() throws IOException {
     names(NAMESPACES).forEach(name -> links.add(name.replaceFirst("labrys-(\\w+).*", "lab$1")));
   }
 

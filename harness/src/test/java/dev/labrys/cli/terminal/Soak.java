@@ -97,14 +97,14 @@ public final class Soak {
     boolean isKilled = (number + number / FaultKind.values().length) % 2 == 1;
     int millis = isKilled ? random.nextInt(KILLED_WITHIN_MILLIS) : MAX_MILLIS;
     String end = end(run(millis, arguments(kind)), isKilled);
-    boolean isHurt = isHurt();
-    inspection.lookAtNetworks();
+    boolean hasInjectedFault = hasInjectedFault();
+    inspection.recordNetworks();
     requireSuccess("clean", "--registry", REGISTRY);
     inspection.requireNone();
     requireSuccess("runs", "prune", "--keep", "0");
     inspection.requireNoFiles();
     counts.merge(end, 1, Integer::sum);
-    if (isHurt) {
+    if (hasInjectedFault) {
       counts.merge("with a fault", 1, Integer::sum);
     }
     System.out.printf(
@@ -155,7 +155,7 @@ public final class Soak {
   }
 
   /// Whether a fault began before the run ended.
-  private boolean isHurt() throws IOException {
+  private boolean hasInjectedFault() throws IOException {
     try (Stream<Path> runs = Files.list(Files.createDirectories(machine.resolve("runs")))) {
       for (Path run : runs.toList()) {
         if (Files.exists(new RunFolder(run).history())) {

@@ -23,7 +23,7 @@ public record Typed(int exitCode, String out, String err) {
 
   /// Runs `labrys arguments...` in `directory`, and retries if it reports that the machine was
   /// overloaded.
-  public static Typed onAFreeMachine(Path directory, String... arguments) {
+  public static Typed retryingIfOverloaded(Path directory, String... arguments) {
     Typed typed = in(directory, arguments);
     for (int left = MAX_REPETITIONS; left > 0 && typed.err().contains("too busy"); left--) {
       typed = in(directory, arguments);

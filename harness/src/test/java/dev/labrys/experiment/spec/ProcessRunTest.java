@@ -113,7 +113,7 @@ final class ProcessRunTest {
             defaults.load(),
             new Experiment.NemesisPlan(new Faults.None(), Duration.ofSeconds(20)));
     RunFolder made = make(experiment);
-    Thread killer = Thread.ofVirtual().start(() -> killOnceAtWork(made));
+    Thread killer = Thread.ofVirtual().start(() -> killDuringLoad(made));
 
     RunReport report;
     try {
@@ -130,7 +130,7 @@ final class ProcessRunTest {
     nothingIsLeft();
   }
 
-  private static void killOnceAtWork(RunFolder run) {
+  private static void killDuringLoad(RunFolder run) {
     try {
       while (!Files.exists(run.history()) || !Files.readString(run.history()).contains("invoke")) {
         if (!Await.sleep(Duration.ofMillis(20))) {
@@ -290,7 +290,7 @@ final class ProcessRunTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(LonelyRun.class.getName());
+    command.add(KillableRun.class.getName());
     command.addAll(List.of(made.path().toString(), registry().toString()));
     Path said = folder.resolve("said");
     Process runner =

@@ -82,26 +82,27 @@ final class LinkProxiesTest {
   }
 
   /// Opens a connection from `from` to `to`.
-  private Talk talk(Party from, NodeId to) throws IOException {
-    Talk talk = Talk.through(upstream -> links.between(from, to, upstream, LOOPBACK));
-    open.add(talk);
-    return talk;
+  private TestConnection connection(Party from, NodeId to) throws IOException {
+    TestConnection connection =
+        TestConnection.through(upstream -> links.between(from, to, upstream, LOOPBACK));
+    open.add(connection);
+    return connection;
   }
 
   @Test
   void healthyLinksPassData() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
 
     links.set(Map.of());
 
-    talk.up().passes();
-    talk.down().passes();
+    connection.up().passes();
+    connection.down().passes();
   }
 
   @Test
   void cutIsDirectedRegardlessOfWhichSideConnected() throws IOException {
-    Talk opened = talk(new Party.Member(N1), N2);
-    Talk accepted = talk(new Party.Member(N2), N1);
+    TestConnection opened = connection(new Party.Member(N1), N2);
+    TestConnection accepted = connection(new Party.Member(N2), N1);
 
     links.set(Map.of(DirectedLink.between(N1, N2), LinkState.Blocked.HELD));
 
@@ -112,15 +113,15 @@ final class LinkProxiesTest {
 
     links.set(Map.of());
 
-    opened.up().bringsWhatWasHeld();
-    accepted.down().bringsWhatWasHeld();
+    opened.up().deliversHeldData();
+    accepted.down().deliversHeldData();
     opened.up().passes();
   }
 
   @Test
   void doesNotAffectOtherLinks() throws IOException {
-    Talk cut = talk(CLIENTS, N1);
-    Talk other = talk(CLIENTS, N2);
+    TestConnection cut = connection(CLIENTS, N1);
+    TestConnection other = connection(CLIENTS, N2);
 
     links.set(
         Map.of(
@@ -135,19 +136,19 @@ final class LinkProxiesTest {
 
   @Test
   void delayedDataDoesNotArriveEarly() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
 
     links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Delayed(150 * MILLI, 50 * MILLI)));
 
-    assertThat(talk.up().nanosToPass()).isGreaterThanOrEqualTo(100 * MILLI);
+    assertThat(connection.up().nanosToPass()).isGreaterThanOrEqualTo(100 * MILLI);
     links.set(Map.of());
-    talk.up().passes();
+    connection.up().passes();
   }
 
   @Test
   void delayIsDirectedRegardlessOfWhichSideConnected() throws IOException {
-    Talk opened = talk(new Party.Member(N1), N2);
-    Talk accepted = talk(new Party.Member(N2), N1);
+    TestConnection opened = connection(new Party.Member(N1), N2);
+    TestConnection accepted = connection(new Party.Member(N2), N1);
 
     links.set(Map.of(DirectedLink.between(N1, N2), new LinkState.Delayed(60_000 * MILLI, 0)));
 
@@ -157,43 +158,43 @@ final class LinkProxiesTest {
 
   @Test
   void noSequenceOfStatesLosesData() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
     LinkState soon = new LinkState.Delayed(5 * MILLI, 0);
     LinkState later = new LinkState.Delayed(20 * MILLI, 10 * MILLI);
 
     for (LinkState linkState :
         List.of(soon, later, LinkState.Blocked.HELD, soon, LinkState.Blocked.HELD, later, soon)) {
       links.set(Map.of(DirectedLink.toNode(N1), linkState));
-      talk.up().send();
+      connection.up().send();
     }
     links.set(Map.of());
 
-    talk.up().bringsWhatWasHeld();
-    talk.up().passes();
+    connection.up().deliversHeldData();
+    connection.up().passes();
   }
 
   @Test
   void delayedDataSurvivesACut() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
     LinkState late = new LinkState.Delayed(300 * MILLI, 0);
     for (LinkState after : List.of(late, new LinkState.Delayed(MILLI, 0))) {
       links.set(Map.of(DirectedLink.toNode(N1), late));
       for (int i = 0; i < 30; i++) {
-        talk.up().send();
-        talk.down().passes();
+        connection.up().send();
+        connection.down().passes();
       }
 
       links.set(Map.of(DirectedLink.toNode(N1), LinkState.Blocked.HELD));
       links.set(Map.of(DirectedLink.toNode(N1), after));
 
-      talk.up().bringsWhatWasHeld();
+      connection.up().deliversHeldData();
     }
   }
 
   @Test
   void peerThatDiesBehindCutDoesNotBlockHealing() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
-    Talk listener = talk(CLIENTS, N2);
+    TestConnection connection = connection(CLIENTS, N1);
+    TestConnection listener = connection(CLIENTS, N2);
     links.set(
         Map.of(
             DirectedLink.toNode(N1),
@@ -201,41 +202,41 @@ final class LinkProxiesTest {
             DirectedLink.toClients(N1),
             LinkState.Blocked.HELD));
     for (int i = 0; i < 10; i++) {
-      talk.up().send();
+      connection.up().send();
       listener.down().passes();
     }
-    talk.endAccepter();
+    connection.closeAccepter();
 
     links.set(Map.of());
 
-    try (Talk next = talk.again()) {
+    try (TestConnection next = connection.again()) {
       next.up().passes();
     }
   }
 
   @Test
   void stalledReaderDoesNotBlockUpdates() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
-    talk.up().fill();
+    TestConnection connection = connection(CLIENTS, N1);
+    connection.up().fill();
 
     links.set(Map.of(DirectedLink.toNode(N1), LinkState.Blocked.HELD));
     links.set(Map.of());
 
-    try (Talk next = talk.again()) {
+    try (TestConnection next = connection.again()) {
       next.up().passes();
     }
   }
 
   @Test
   void resetClosesConnectionsAndRefusesNewOnes() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
 
     links.set(Map.of(DirectedLink.toNode(N1), LinkState.Blocked.RESET));
 
-    assertThat(talk.isOver()).isTrue();
-    assertThatThrownBy(talk::again).isInstanceOf(IOException.class);
+    assertThat(connection.isClosedAtBothEnds()).isTrue();
+    assertThatThrownBy(connection::again).isInstanceOf(IOException.class);
     links.set(Map.of());
-    try (Talk next = talk.again()) {
+    try (TestConnection next = connection.again()) {
       next.up().passes();
     }
   }
@@ -243,7 +244,7 @@ final class LinkProxiesTest {
   @Test
   void cutHidesCloseAndBlocksNewConnections() throws Exception {
     assumeLabrysServer();
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
     links.set(
         Map.of(
             DirectedLink.toNode(N1),
@@ -251,15 +252,15 @@ final class LinkProxiesTest {
             DirectedLink.toClients(N1),
             LinkState.Blocked.HELD));
 
-    talk.endDown();
-    assertThat(talk.isSeenToEndWithin(200)).isFalse();
-    try (Socket newcomer = talk.knock()) {
-      assertThat(talk.isAnsweredWithin(200)).isFalse();
+    connection.shutdownAccepterOutput();
+    assertThat(connection.seesCloseWithin(200)).isFalse();
+    try (Socket newcomer = connection.openUnaccepted()) {
+      assertThat(connection.isAcceptedWithin(200)).isFalse();
       links.set(Map.of());
-      assertThat(talk.isAnsweredWithin(60_000)).isTrue();
+      assertThat(connection.isAcceptedWithin(60_000)).isTrue();
       assertThat(newcomer.isConnected()).isTrue();
     }
-    assertThat(talk.isSeenToEndWithin(60_000)).isTrue();
+    assertThat(connection.seesCloseWithin(60_000)).isTrue();
   }
 
   private static Proxy proxyToN1(ToxiproxyClient meddler) throws IOException {
@@ -271,22 +272,22 @@ final class LinkProxiesTest {
 
   @Test
   void toleratesToxicRemovedByAnotherClient() throws IOException {
-    Talk talk = talk(CLIENTS, N1);
+    TestConnection connection = connection(CLIENTS, N1);
     links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Delayed(MILLI, 0)));
     ToxiproxyClient meddler = new ToxiproxyClient(api.host(), api.port());
     proxyToN1(meddler).toxics().getAll().getFirst().remove();
 
     links.set(Map.of());
 
-    try (Talk again = talk.again()) {
+    try (TestConnection again = connection.again()) {
       again.up().passes();
     }
   }
 
   @Test
   void recreatesDeletedProxyAndHeals() throws IOException {
-    Talk removed = talk(CLIENTS, N1);
-    Talk other = talk(CLIENTS, N2);
+    TestConnection removed = connection(CLIENTS, N1);
+    TestConnection other = connection(CLIENTS, N2);
     links.set(
         Map.of(
             DirectedLink.toNode(N1),
@@ -299,7 +300,7 @@ final class LinkProxiesTest {
     links.set(Map.of());
     other.up().passes();
     links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Delayed(MILLI, 0)));
-    try (Talk again = removed.again()) {
+    try (TestConnection again = removed.again()) {
       again.up().passes();
     }
   }
@@ -316,7 +317,7 @@ final class LinkProxiesTest {
 
   @Test
   void leavesNoProxiesOnServer() throws IOException {
-    talk(CLIENTS, N1);
+    connection(CLIENTS, N1);
     ToxiproxyClient client = new ToxiproxyClient(api.host(), api.port());
     Proxy other = client.createProxy("of-somebody-else", LOOPBACK + ":0", LOOPBACK + ":9");
     open.add(other::delete);

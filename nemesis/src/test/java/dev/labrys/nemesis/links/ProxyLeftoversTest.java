@@ -50,7 +50,7 @@ final class ProxyLeftoversTest {
     ToxiproxyClient client = new ToxiproxyClient(LOOPBACK, api.port());
     client.createProxy("of-somebody-else", LOOPBACK + ":0", NOWHERE.toString());
     client.createProxy("labrys.run.clients.n1", LOOPBACK + ":0", NOWHERE.toString());
-    Process killed = LonelyLinks.start(api);
+    Process killed = LinksRunner.start(api);
     try (LinkProxies living = LinkProxies.shared(api)) {
       living.between(new Party.Clients(), NodeId.numbered(1), NOWHERE, LOOPBACK);
       assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();

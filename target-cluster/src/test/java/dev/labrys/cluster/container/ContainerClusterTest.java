@@ -47,19 +47,19 @@ final class ContainerClusterTest {
             engine,
             TestImage.ensure(engine),
             ClusterOptions.of(folder, 3).withSpares(2),
-            Inhabitant.NOTEBOOK);
+            TestProgram.RECORDING_SERVER);
   }
 
   @AfterAll
   static void nothingIsLeftBehind() throws IOException {
     Engine engine = Engine.find();
-    assertThat(Traces.of(engine, cluster.run())).hasSizeGreaterThan(8);
+    assertThat(RunResources.of(engine, cluster.run())).hasSizeGreaterThan(8);
     cluster.act(NodeAction.PAUSE, KILLED);
 
     cluster.close();
     cluster.close();
 
-    assertThat(Traces.of(engine, cluster.run())).isEmpty();
+    assertThat(RunResources.of(engine, cluster.run())).isEmpty();
   }
 
   private static String ask(NodeId node, String path) throws IOException {

@@ -25,7 +25,7 @@ final class ContainerLeftoversTest {
             ProcessHandle.current().info().command().orElseThrow(),
             "-cp",
             System.getProperty("java.class.path"),
-            LonelyRunner.class.getName(),
+            KillableRunner.class.getName(),
             folder.toString())
         .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();
@@ -47,18 +47,18 @@ final class ContainerLeftoversTest {
     Process runner = startRunner();
     try {
       String run = awaitRun(runner);
-      assertThat(Traces.runsOf(engine, runner.pid())).containsExactly(run);
+      assertThat(RunResources.runsOf(engine, runner.pid())).containsExactly(run);
       assertThat(leftovers.remove(CleanupScope.ORPHANS)).noneMatch(name -> name.contains(run));
 
       runner.destroyForcibly().onExit().join();
 
-      assertThat(Traces.of(engine, run)).hasSize(3);
+      assertThat(RunResources.of(engine, run)).hasSize(3);
       assertThat(leftovers.remove(CleanupScope.ORPHANS))
           .contains(
               "container labrys-%s-n1".formatted(run),
               "network labrys-%s-net".formatted(run),
               "volume labrys-%s-n1".formatted(run));
-      assertThat(Traces.of(engine, run)).isEmpty();
+      assertThat(RunResources.of(engine, run)).isEmpty();
     } finally {
       runner.destroyForcibly().onExit().join();
       leftovers.remove(CleanupScope.ORPHANS);
@@ -75,7 +75,7 @@ final class ContainerLeftoversTest {
       runner.destroy();
       runner.onExit().join();
 
-      assertThat(Traces.of(engine, run)).isEmpty();
+      assertThat(RunResources.of(engine, run)).isEmpty();
     } finally {
       runner.destroyForcibly().onExit().join();
       new ContainerLeftovers(engine).remove(CleanupScope.ORPHANS);
@@ -102,10 +102,10 @@ final class ContainerLeftoversTest {
           .contains("volume labrys-0000000001-v")
           .noneMatch(name -> name.contains("0000000002") || name.contains("0000000003"));
 
-      assertThat(Traces.of(engine, "0000000001")).isEmpty();
-      assertThat(Traces.of(engine, "0000000002")).hasSize(1);
-      assertThat(Traces.of(engine, "0000000003")).hasSize(1);
-      assertThat(Traces.of(engine, "labrys-of-somebody")).hasSize(1);
+      assertThat(RunResources.of(engine, "0000000001")).isEmpty();
+      assertThat(RunResources.of(engine, "0000000002")).hasSize(1);
+      assertThat(RunResources.of(engine, "0000000003")).hasSize(1);
+      assertThat(RunResources.of(engine, "labrys-of-somebody")).hasSize(1);
     } finally {
       for (Run run : runs) {
         new EngineResources(engine).remove(run.id());

@@ -54,7 +54,7 @@ final class FailedStartTest {
                 engine,
                 image,
                 ClusterOptions.of(folder, 2),
-                Inhabitant.of(Broken.class, "-Xmx64m", NEVER)))
+                TestProgram.of(Broken.class, "-Xmx64m", NEVER)))
         .isInstanceOf(IOException.class)
         .hasMessageMatching("(?s)n[12] exited with code 3 during startup.*")
         .hasMessageContaining("no disk space");
@@ -78,8 +78,9 @@ final class FailedStartTest {
 
   /// The first node waits, and the second fails.
   private static final class OneFails implements Program {
-    private static final Inhabitant WAITS = Inhabitant.of(Notebook.class, "-Xmx64m", NEVER);
-    private static final Inhabitant FAILS = Inhabitant.of(Broken.class, "-Xmx64m", NEVER);
+    private static final TestProgram WAITS =
+        TestProgram.of(RecordingServer.class, "-Xmx64m", NEVER);
+    private static final TestProgram FAILS = TestProgram.of(Broken.class, "-Xmx64m", NEVER);
 
     @Override
     public String name() {
@@ -103,7 +104,7 @@ final class FailedStartTest {
 
     assertThatThrownBy(() ->
             ContainerCluster.start(
-                engine, image, hasty, Inhabitant.of(Notebook.class, "-Xmx64m", NEVER)))
+                engine, image, hasty, TestProgram.of(RecordingServer.class, "-Xmx64m", NEVER)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("n1 did not start within 100ms");
     nothingIsLeft();
@@ -111,7 +112,7 @@ final class FailedStartTest {
 
   @Test
   void reportsProgramMissingFromImage() {
-    Inhabitant missing = new Inhabitant(List.of("no-such-program"), NEVER);
+    TestProgram missing = new TestProgram(List.of("no-such-program"), NEVER);
 
     assertThatThrownBy(
             () -> ContainerCluster.start(engine, image, ClusterOptions.of(folder, 1), missing))
@@ -127,7 +128,7 @@ final class FailedStartTest {
 
     assertThatThrownBy(() ->
             ContainerCluster.start(
-                engine, absent, ClusterOptions.of(folder, 1), Inhabitant.NOTEBOOK))
+                engine, absent, ClusterOptions.of(folder, 1), TestProgram.RECORDING_SERVER))
         .isInstanceOf(ContainersUnavailable.class)
         .hasMessageContaining("has no image localhost/labrys-test:absent")
         .hasMessageContaining("build it first");
@@ -135,6 +136,6 @@ final class FailedStartTest {
   }
 
   private void nothingIsLeft() {
-    assertThat(Traces.runsOf(engine, ProcessHandle.current().pid())).isEmpty();
+    assertThat(RunResources.runsOf(engine, ProcessHandle.current().pid())).isEmpty();
   }
 }

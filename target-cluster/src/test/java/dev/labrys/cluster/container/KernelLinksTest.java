@@ -59,7 +59,7 @@ final class KernelLinksTest {
                 engine,
                 TestImage.ensure(engine),
                 ClusterOptions.of(folder, 3).withLinks(links),
-                Inhabitant.NOTEBOOK)) {
+                TestProgram.RECORDING_SERVER)) {
       awaitHeard(cluster, N1, N2);
       assertThat(links.dropped()).isZero();
 
@@ -106,7 +106,7 @@ final class KernelLinksTest {
                 engine,
                 TestImage.ensure(engine),
                 ClusterOptions.of(folder, 2).withLinks(links),
-                Inhabitant.NOTEBOOK)) {
+                TestProgram.RECORDING_SERVER)) {
       awaitHeard(cluster, N1, N2);
       assertThat(links.lost()).isZero();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class BestEffortTest {
   private final List<Integer> tried = new ArrayList<>();
 
-  private void tryAnEvenOne(int number) throws IOException {
+  private void failIfOdd(int number) throws IOException {
     tried.add(number);
     if (number % 2 == 1) {
       throw new IOException(number + " is odd");
@@ -20,7 +20,7 @@ final class BestEffortTest {
 
   @Test
   void triesAllDespiteFailures() {
-    assertThatThrownBy(() -> BestEffort.forEach(List.of(2, 3, 4, 5), this::tryAnEvenOne))
+    assertThatThrownBy(() -> BestEffort.forEach(List.of(2, 3, 4, 5), this::failIfOdd))
         .isInstanceOf(IOException.class)
         .hasMessage("3 is odd")
         .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
@@ -29,7 +29,7 @@ final class BestEffortTest {
 
   @Test
   void throwsNothingIfAllSucceed() throws IOException {
-    BestEffort.forEach(List.of(2, 4), this::tryAnEvenOne);
+    BestEffort.forEach(List.of(2, 4), this::failIfOdd);
 
     assertThat(tried).containsExactly(2, 4);
   }

@@ -86,7 +86,7 @@ final class FileTreesTest {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
-            Feller.class.getName(),
+            Deleter.class.getName(),
             tree.toString());
     Process process = startOrSkip(command);
 
@@ -107,8 +107,8 @@ final class FileTreesTest {
   }
 
   /// Deletes a tree, and prints the reason if it fails.
-  static final class Feller {
-    private Feller() {}
+  static final class Deleter {
+    private Deleter() {}
 
     public static void main(String... arguments) {
       try {

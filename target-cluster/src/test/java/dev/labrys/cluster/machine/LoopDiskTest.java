@@ -190,7 +190,7 @@ final class LoopDiskTest {
   @Test
   void removesLeftoversOfKilledRunner() throws IOException {
     Path killed = folder.resolve("killed");
-    Process runner = LonelyRunner.start(LonelyDisk.class, killed.toString());
+    Process runner = KillableRunner.start(StalledDiskRunner.class, killed.toString());
     DiskLeftovers leftovers = new DiskLeftovers(folder.toRealPath());
     try {
       assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();

@@ -28,7 +28,7 @@ final class PacketFilterTest {
     keeper = new ProcessBuilder("unshare", "--net", "--", "sh", "-c", "echo ready; cat").start();
     assertThat(keeper.inputReader().readLine()).isEqualTo("ready");
     namespace = Path.of("/proc", "" + keeper.pid(), "ns", "net");
-    runner = LonelyRunner.start(LonelyFilter.class, namespace.toString());
+    runner = KillableRunner.start(PacketFilterRunner.class, namespace.toString());
   }
 
   @AfterEach

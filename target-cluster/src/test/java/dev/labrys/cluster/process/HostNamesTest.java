@@ -50,13 +50,13 @@ final class HostNamesTest {
     ProcessOptions options =
         ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry")).withLinks(links);
 
-    try (ProcessCluster cluster = ProcessCluster.start(options, new NamedTalker())) {
+    try (ProcessCluster cluster = ProcessCluster.start(options, new NamedPingProgram())) {
       Address second = cluster.peer(N2, N1);
 
       assertThat(second.host()).isEqualTo("n2");
       assertThat(cluster.peer(N2, N2)).isEqualTo(cluster.peer(N2, N3)).isEqualTo(second);
-      assertThat(Talker.hears(cluster, N1, second)).isTrue();
-      assertThat(Talker.hears(cluster, N3, second)).isTrue();
+      assertThat(PingProgram.hears(cluster, N1, second)).isTrue();
+      assertThat(PingProgram.hears(cluster, N3, second)).isTrue();
       assertThat(links.used)
           .containsExactly(DirectedLink.between(N1, N2), DirectedLink.between(N3, N2));
     }
@@ -72,7 +72,7 @@ final class HostNamesTest {
         MachineConditions.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
     Assumptions.assumeTrue(unsupportedReason.isEmpty(), () -> unsupportedReason.orElse(""));
 
-    try (ProcessCluster cluster = ProcessCluster.start(options, new NamedTalker())) {
+    try (ProcessCluster cluster = ProcessCluster.start(options, new NamedPingProgram())) {
       cluster.act(NodeAction.CUT_POWER, N1);
       cluster.act(NodeAction.START, N1);
 
@@ -81,8 +81,8 @@ final class HostNamesTest {
   }
 
   /// A node that needs common addresses.
-  private static final class NamedTalker implements Program {
-    private final Talker talker = new Talker();
+  private static final class NamedPingProgram implements Program {
+    private final PingProgram talker = new PingProgram();
 
     @Override
     public String name() {

@@ -35,7 +35,7 @@ final class KernelCutTest {
   @TempDir private Path folder;
 
   @BeforeAll
-  static void theKernelDropsPackets() {
+  static void assumeKernelDropsPackets() {
     Namespaces.unavailableReason()
         .or(() -> KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS))
         .ifPresent(Assumptions::abort);
@@ -50,24 +50,25 @@ final class KernelCutTest {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster =
             ProcessCluster.start(
-                options().withLinks(links).in(ProcessOptions.Network.NAMESPACES), new Talker())) {
-      Talker.awaitHeard(cluster, N1, N2);
-      Talker.awaitHeard(cluster, N1, N3);
+                options().withLinks(links).in(ProcessOptions.Network.NAMESPACES),
+                new PingProgram())) {
+      PingProgram.awaitHeard(cluster, N1, N2);
+      PingProgram.awaitHeard(cluster, N1, N3);
       assertThat(links.dropped()).isZero();
 
       cluster.network(FIRST_FROM_SECOND);
 
-      assertThat(Talker.hears(cluster, N1, N2)).isFalse();
-      assertThat(Talker.hears(cluster, N2, N1)).isFalse();
+      assertThat(PingProgram.hears(cluster, N1, N2)).isFalse();
+      assertThat(PingProgram.hears(cluster, N2, N1)).isFalse();
       assertThat(links.dropped()).isPositive();
-      Talker.awaitHeard(cluster, N1, N3);
-      Talker.awaitHeard(cluster, N2, N3);
+      PingProgram.awaitHeard(cluster, N1, N3);
+      PingProgram.awaitHeard(cluster, N2, N3);
 
       cluster.network(Map.of());
 
-      Talker.awaitHeard(cluster, N1, N2);
+      PingProgram.awaitHeard(cluster, N1, N2);
       long dropped = links.dropped();
-      Talker.awaitHeard(cluster, N1, N2);
+      PingProgram.awaitHeard(cluster, N1, N2);
       assertThat(links.dropped()).isEqualTo(dropped);
     }
   }
@@ -77,7 +78,8 @@ final class KernelCutTest {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster =
             ProcessCluster.start(
-                options().withLinks(links).in(ProcessOptions.Network.NAMESPACES), new Talker())) {
+                options().withLinks(links).in(ProcessOptions.Network.NAMESPACES),
+                new PingProgram())) {
       assertThat(cluster.capabilities().has(Capability.CUT_LINKS)).isTrue();
       assertThat(cluster.capabilities().unsupportedReason(Capability.CUT_ONE_WAY).orElseThrow())
           .contains("stalls TCP in both");
@@ -98,7 +100,7 @@ final class KernelCutTest {
   @Test
   void cannotDistinguishNodesWithSameAddress() throws IOException {
     try (KernelLinks links = KernelLinks.begin()) {
-      assertThatThrownBy(() -> ProcessCluster.start(options().withLinks(links), new Talker()))
+      assertThatThrownBy(() -> ProcessCluster.start(options().withLinks(links), new PingProgram()))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("each node to have its own address");
     }

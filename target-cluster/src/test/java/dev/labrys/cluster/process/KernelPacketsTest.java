@@ -30,7 +30,7 @@ final class KernelPacketsTest {
   @TempDir private Path folder;
 
   @BeforeAll
-  static void thereAreKernelLinks() {
+  static void assumeKernelLinks() {
     Namespaces.unavailableReason()
         .or(() -> KernelLinks.probe().unsupportedReason(Capability.DROP_PACKETS))
         .ifPresent(Assumptions::abort);
@@ -41,14 +41,14 @@ final class KernelPacketsTest {
         ProcessOptions.of(folder.resolve("run"), 2, folder.resolve("registry"))
             .withLinks(links)
             .in(ProcessOptions.Network.NAMESPACES),
-        new Talker());
+        new PingProgram());
   }
 
   @Test
   void retransmitsLostPacketsAndStopsDroppingOnceHealed() throws IOException {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster = start(links)) {
-      Talker.awaitHeard(cluster, N1, N2);
+      PingProgram.awaitHeard(cluster, N1, N2);
       assertThat(links.lost()).isZero();
 
       cluster.network(Map.of(WAY, new LinkState.Lossy(200_000, 0, 0)));
@@ -57,14 +57,14 @@ final class KernelPacketsTest {
       long deadline = System.nanoTime() + TIMEOUT_NANOS;
       while (heard < 5 || links.lost() < 5) {
         assertThat(System.nanoTime()).as("timeout").isLessThan(deadline);
-        heard += Talker.hears(cluster, N1, N2) ? 1 : 0;
+        heard += PingProgram.hears(cluster, N1, N2) ? 1 : 0;
       }
 
       cluster.network(Map.of());
 
       long lost = links.lost();
       for (int i = 0; i < 50; i++) {
-        Talker.awaitHeard(cluster, N1, N2);
+        PingProgram.awaitHeard(cluster, N1, N2);
       }
       assertThat(links.lost()).isEqualTo(lost);
       assertThat(links.dropped()).isZero();

@@ -30,7 +30,7 @@ final class NamespacesTest {
   @TempDir private Path folder;
 
   @BeforeAll
-  static void namespacesAreThere() {
+  static void assumeNamespaces() {
     Namespaces.unavailableReason().ifPresent(Assumptions::abort);
   }
 
@@ -69,7 +69,7 @@ final class NamespacesTest {
   @Test
   void assignsAddressToEachNode() throws IOException {
     String id;
-    try (ProcessCluster cluster = ProcessCluster.start(options(), Sleeper.LOOKING_AROUND)) {
+    try (ProcessCluster cluster = ProcessCluster.start(options(), Sleeper.PRINTS_INTERFACES)) {
       id = id();
       Address first = cluster.address(N1, new Party.Clients());
       Address second = cluster.address(N2, new Party.Clients());
@@ -94,7 +94,7 @@ final class NamespacesTest {
   @Test
   void removesLeftoversOfKilledRunner() throws IOException {
     Process runner =
-        LonelyRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
+        KillableRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
     String id = id();
     ProcessLeftovers leftovers = new ProcessLeftovers(registry());
     try {
@@ -114,7 +114,7 @@ final class NamespacesTest {
   @Test
   void terminatedRunnerLeavesNoNetwork() throws IOException {
     Process runner =
-        LonelyRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
+        KillableRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
     String id;
     try {
       id = id();

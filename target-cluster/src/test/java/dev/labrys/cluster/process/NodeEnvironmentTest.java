@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 final class NodeEnvironmentTest {
   /// The variables that shells set themselves.
-  private static final List<String> OF_THE_SHELL = List.of("PWD", "OLDPWD", "SHLVL", "_");
+  private static final List<String> SHELL_VARIABLES = List.of("PWD", "OLDPWD", "SHLVL", "_");
 
   @TempDir private Path folder;
 
@@ -52,7 +52,7 @@ final class NodeEnvironmentTest {
                   .map(line -> line.split("=", 2)[0])
                   .contains("PATH")
                   .allMatch(
-                      name -> NodeEnvironment.isDefault(name) || OF_THE_SHELL.contains(name)));
+                      name -> NodeEnvironment.isDefault(name) || SHELL_VARIABLES.contains(name)));
     }
   }
 }

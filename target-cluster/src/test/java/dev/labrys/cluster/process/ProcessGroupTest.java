@@ -147,7 +147,7 @@ final class ProcessGroupTest {
   @Test
   void killingRunnerKillsAllDescendants() throws IOException {
     Process runner =
-        LonelyRunner.start(
+        KillableRunner.start(
             folder.resolve("run"),
             folder.resolve("registry"),
             ProcessOptions.Network.LOOPBACK,
@@ -163,7 +163,7 @@ final class ProcessGroupTest {
   void doesNotSignalReusedPid() throws IOException {
     Process stranger = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
     try {
-      ProcessGroup group = new ProcessGroup(new FormerProcess(stranger.pid()));
+      ProcessGroup group = new ProcessGroup(new ExitedProcess(stranger.pid()));
 
       assertThatIOException()
           .isThrownBy(() -> group.send(Signal.CONT))
@@ -176,7 +176,7 @@ final class ProcessGroupTest {
   /// `kill` interprets -1 as all processes.
   @Test
   void neverSignalsAllProcesses() {
-    assertThatIllegalArgumentException().isThrownBy(() -> new ProcessGroup(new FormerProcess(1)));
+    assertThatIllegalArgumentException().isThrownBy(() -> new ProcessGroup(new ExitedProcess(1)));
   }
 
   @Test

@@ -114,7 +114,7 @@ final class ProcessLeftoversTest {
   @Test
   void nodesExitWithKilledRunnerAndAreUnregistered() throws IOException {
     Process runner =
-        LonelyRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.LOOPBACK);
+        KillableRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.LOOPBACK);
     List<ProcessHandle> nodes;
     try {
       nodes =

@@ -12,7 +12,7 @@ record Sleeper(String script) implements Program {
   static final Sleeper GOOD = new Sleeper("echo started >>starts; echo READY; exec sleep 1000");
 
   /// A sleeper that first prints its network interfaces.
-  static final Sleeper LOOKING_AROUND = new Sleeper("ip addr show; echo READY; exec sleep 1000");
+  static final Sleeper PRINTS_INTERFACES = new Sleeper("ip addr show; echo READY; exec sleep 1000");
 
   @Override
   public String name() {

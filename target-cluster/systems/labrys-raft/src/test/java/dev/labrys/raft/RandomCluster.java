@@ -26,7 +26,7 @@ final class RandomCluster implements TestServer.World {
   private final boolean hasFixedMembers;
   private final List<TestServer> servers = new ArrayList<>();
   private final List<InFlight> flights = new ArrayList<>();
-  private final SafetyWatch watch = new SafetyWatch();
+  private final SafetyMonitor watch = new SafetyMonitor();
   private final Deque<Supplier<String>> events = new ArrayDeque<>();
 
   /// Who waits for an answer, by server and number.

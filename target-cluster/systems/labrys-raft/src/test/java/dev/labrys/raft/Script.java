@@ -9,29 +9,29 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A list of commands to a [TestCluster], each followed by what happens.
+/// A script of commands for a [TestCluster], each followed by its trace.
 ///
-/// A script is a text of blocks: remarks (`#`) and commands, a line `----`, and the trace of those
-/// commands up to an empty line. [#rewritten] gives the text with the trace as it is now.
+/// A script consists of blocks: comments (`#`) and commands, a line `----`, and the trace of those
+/// commands up to an empty line. [#rewritten] returns the script with the actual traces.
 ///
 /// ```
-/// servers 3 [option=value…]         makes n1 n2 n3 and starts them
-/// disks 3 [option=value…]           makes them but leaves them off
-/// disk n1 term=3 [vote=n2] [log=1,1,2]  fills the disk of a server that is off
-/// add n4 [option=value…]            makes and starts a server that knows of no cluster
-/// start|crash|restart n1 …          a crash loses all that was not written
-/// campaign n1                       fires its timer until it stands for election
+/// servers 3 [option=value…]         creates and starts n1 n2 n3
+/// disks 3 [option=value…]           creates them without starting them
+/// disk n1 term=3 [vote=n2] [log=1,1,2]  sets the disk of a stopped server
+/// add n4 [option=value…]            starts a new server without a configuration
+/// start|crash|restart n1 …          a crash loses all pending writes
+/// campaign n1                       fires its timer until it starts an election
 /// fire n1                           fires its timer once
-/// advance n1 200ms                  its clock goes on; its messages wait
-/// run 1s                            all clocks go on together; messages arrive at once
+/// advance n1 200ms                  advances its clock; messages stay in flight
+/// run 1s                            advances all clocks; messages arrive immediately
 /// elect n1                          campaign, and deliver all
 /// propose n1 x y …                  one command each
 /// read n1, snapshot n1, transfer n1 n2, change n1 n1,n2,n3 [n4]
-/// deliver n1->n2 [COUNT|newest]     the oldest of what is on its way there, or the newest
+/// deliver n1->n2 [COUNT|newest]     the oldest messages in flight, or the newest
 /// duplicate|drop n1->n2             the oldest; all
-/// stabilize [n1 n2 …]               deliver all, or all between these, until nothing is on its way
+/// stabilize [n1 n2 …]               delivers messages (among these) until none are in flight
 /// cut n1->n2, isolate n1, heal
-/// slow n1, sync n1, prompt n1       a disk that writes when told to; at once again
+/// slow n1, sync n1, prompt n1       delays writes; completes one; stops delaying them
 /// status [n1 …], log n1 …, disk n1, messages
 /// quietly COMMAND                   without trace
 /// ```

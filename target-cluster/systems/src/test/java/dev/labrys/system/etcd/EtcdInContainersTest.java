@@ -52,9 +52,9 @@ final class EtcdInContainersTest {
                 engine, image, ClusterOptions.of(folder, 3).withLinks(links), etcd)) {
       run = cluster.run();
       assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL)).anyMatch(isOf(run));
-      replaceTheKilled(new Servers(etcd, cluster));
-      replaceTheMute(new Servers(etcd, cluster));
-      replaceTheCutOff(new Servers(etcd, cluster));
+      replaceKilledLeader(new Servers(etcd, cluster));
+      replaceMuteLeader(new Servers(etcd, cluster));
+      replaceIsolatedLeader(new Servers(etcd, cluster));
     }
 
     assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL)).noneMatch(isOf(run));
@@ -64,7 +64,7 @@ final class EtcdInContainersTest {
     return name -> name.contains(run);
   }
 
-  private static void replaceTheKilled(Servers servers) throws IOException {
+  private static void replaceKilledLeader(Servers servers) throws IOException {
     NodeId old = servers.leader(servers.cluster().nodes());
     servers.write(old, 1);
 
@@ -78,7 +78,7 @@ final class EtcdInContainersTest {
   }
 
   /// The leader receives messages, but cannot send any.
-  private static void replaceTheMute(Servers servers) throws IOException {
+  private static void replaceMuteLeader(Servers servers) throws IOException {
     NodeId old = servers.leader(servers.cluster().nodes());
     Map<DirectedLink, LinkState> cut = new HashMap<>();
     servers
@@ -93,7 +93,7 @@ final class EtcdInContainersTest {
     assertThat(servers.read(old)).isIn(Value.of(2), Value.of(3));
   }
 
-  private static void replaceTheCutOff(Servers servers) throws IOException {
+  private static void replaceIsolatedLeader(Servers servers) throws IOException {
     NodeId old = servers.leader(servers.cluster().nodes());
 
     servers.cluster().network(servers.cutOff(old));

@@ -40,7 +40,7 @@ final class EtcdStoreTest {
   }
 
   /// Returns the reply to an action if the server sends `answer` and disconnects.
-  private static Reply askWhoSays(String answer, Action action) throws IOException {
+  private static Reply invokeWithResponse(String answer, Action action) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> said =
           CompletableFuture.runAsync(() -> {
@@ -73,8 +73,8 @@ final class EtcdStoreTest {
 
   @Test
   void anUnansweredRequestIsUnknownUnlessItIsARead() throws IOException {
-    assertThat(askWhoSays("", WRITE)).isEqualTo(Reply.unknown("connection-lost"));
-    assertThat(askWhoSays("", READ)).isEqualTo(Reply.failed("connection-lost"));
+    assertThat(invokeWithResponse("", WRITE)).isEqualTo(Reply.unknown("connection-lost"));
+    assertThat(invokeWithResponse("", READ)).isEqualTo(Reply.failed("connection-lost"));
   }
 
   @Test
@@ -87,34 +87,36 @@ final class EtcdStoreTest {
   @Test
   void anErrorIsUnknownUnlessItIsDefinite() throws IOException {
     String late = "{\"error\":\"etcdserver: request timed out\",\"code\":14}";
-    assertThat(askWhoSays(answer(503, late), WRITE))
+    assertThat(invokeWithResponse(answer(503, late), WRITE))
         .isEqualTo(Reply.unknown("etcdserver: request timed out"));
-    assertThat(askWhoSays(answer(503, late), READ))
+    assertThat(invokeWithResponse(answer(503, late), READ))
         .isEqualTo(Reply.failed("etcdserver: request timed out"));
     // etcd may return this error even after it has applied the write.
     String full = "{\"error\":\"etcdserver: mvcc: database space exceeded\",\"code\":8}";
-    assertThat(askWhoSays(answer(429, full), WRITE).outcome()).isEqualTo(Outcome.unknown());
+    assertThat(invokeWithResponse(answer(429, full), WRITE).outcome()).isEqualTo(Outcome.unknown());
     String wrong = "{\"error\":\"etcdserver: key is not provided\",\"code\":3}";
-    assertThat(askWhoSays(answer(400, wrong), WRITE).outcome()).isEqualTo(Outcome.failed());
+    assertThat(invokeWithResponse(answer(400, wrong), WRITE).outcome()).isEqualTo(Outcome.failed());
   }
 
   @Test
   void aDeniedWriteFailsOnlyIfEtcdItselfDeniedIt() throws IOException {
-    assertThat(askWhoSays(answer(403, "{\"code\":7}"), WRITE).outcome())
+    assertThat(invokeWithResponse(answer(403, "{\"code\":7}"), WRITE).outcome())
         .isEqualTo(Outcome.failed());
-    assertThat(askWhoSays(answer(403, "Forbidden"), WRITE).outcome()).isEqualTo(Outcome.unknown());
+    assertThat(invokeWithResponse(answer(403, "Forbidden"), WRITE).outcome())
+        .isEqualTo(Outcome.unknown());
   }
 
   @Test
   void missingKeyHasNoValue() throws IOException {
-    assertThat(askWhoSays(answer(200, "{\"header\":{\"revision\":\"7\"}}"), READ))
+    assertThat(invokeWithResponse(answer(200, "{\"header\":{\"revision\":\"7\"}}"), READ))
         .isEqualTo(Reply.of(Outcome.ok(Value.nil())));
   }
 
   @Test
   void malformedResponseIsUnknown() throws IOException {
-    assertThat(askWhoSays(answer(200, "<html>"), WRITE).outcome()).isEqualTo(Outcome.unknown());
-    assertThat(askWhoSays(answer(200, "{}"), WRITE).outcome()).isEqualTo(Outcome.unknown());
-    assertThat(askWhoSays(answer(200, ""), WRITE).outcome()).isEqualTo(Outcome.unknown());
+    assertThat(invokeWithResponse(answer(200, "<html>"), WRITE).outcome())
+        .isEqualTo(Outcome.unknown());
+    assertThat(invokeWithResponse(answer(200, "{}"), WRITE).outcome()).isEqualTo(Outcome.unknown());
+    assertThat(invokeWithResponse(answer(200, ""), WRITE).outcome()).isEqualTo(Outcome.unknown());
   }
 }

@@ -120,7 +120,7 @@ final class RaftInContainersTest {
   @Test
   void leftoversOfAKilledRunnerAreRemoved() throws IOException {
     Engine engine = Engine.find();
-    Process runner = LonelyContainerRunner.start(folder);
+    Process runner = KillableContainerRunner.start(folder);
     ContainerLeftovers leftovers = new ContainerLeftovers(engine);
     try {
       String run = runner.inputReader().readLine();

@@ -55,7 +55,7 @@ final class RaftInProcessesTest {
 
     assertThat(processes).hasSize(6);
     processes.forEach(RaftInProcessesTest::awaitEnd);
-    assertThatAreFree(ports);
+    assertFree(ports);
     assertThat(names(folder)).containsExactly("registry", "run");
     assertThat(names(folder.resolve("registry"))).isEmpty();
     assertThat(names(folder.resolve("run")))
@@ -72,7 +72,7 @@ final class RaftInProcessesTest {
                 "-XX:-UsePerfData",
                 "-cp",
                 System.getProperty("java.class.path"),
-                LonelyRunner.class.getName(),
+                KillableRunner.class.getName(),
                 folder.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
@@ -88,7 +88,7 @@ final class RaftInProcessesTest {
     processes.forEach(RaftInProcessesTest::awaitEnd);
     try (ProcessCluster again = start(options(3))) {
       RaftNodes raft = over(again);
-      assertThat(raft.read(N1)).isEqualTo(RaftNodes.found(LonelyRunner.VALUE));
+      assertThat(raft.read(N1)).isEqualTo(RaftNodes.found(KillableRunner.VALUE));
     }
   }
 
@@ -138,7 +138,7 @@ final class RaftInProcessesTest {
         .toList();
   }
 
-  private static void assertThatAreFree(List<Address> ports) throws IOException {
+  private static void assertFree(List<Address> ports) throws IOException {
     for (Address each : ports) {
       try (ServerSocket socket = new ServerSocket()) {
         socket.bind(new InetSocketAddress(each.host(), each.port()));

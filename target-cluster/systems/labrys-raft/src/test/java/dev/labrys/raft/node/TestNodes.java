@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Nodes of one cluster in this process, on ports of their own choice.
+/// An in-process cluster on ephemeral ports.
 final class TestNodes implements AutoCloseable {
 
   private final Map<ServerId, Node> running = new TreeMap<>();
@@ -38,7 +38,7 @@ final class TestNodes implements AutoCloseable {
             .withAll(List.of(settings));
   }
 
-  /// `count` voters that know each other.
+  /// Starts `count` connected voters.
   static TestNodes started(Path folder, int count, String... settings) {
     TestNodes nodes = new TestNodes(folder, settings);
     Configuration all = Configuration.ofVoters(count);
@@ -46,7 +46,7 @@ final class TestNodes implements AutoCloseable {
     return nodes;
   }
 
-  /// Starts a node, with what its disk has if it ran before, and introduces it to all others.
+  /// Starts or restarts a node, and connects it to all others.
   Node start(ServerId id, Configuration initial) {
     NodeOptions options =
         new NodeOptions(
@@ -87,7 +87,7 @@ final class TestNodes implements AutoCloseable {
     return List.copyOf(running.values());
   }
 
-  /// Ends a node as it is.
+  /// Stops a node.
   void end(ServerId id) {
     Optional.ofNullable(running.remove(id)).orElseThrow().close();
   }
@@ -144,7 +144,7 @@ final class TestNodes implements AutoCloseable {
         });
   }
 
-  /// A node that runs and does not lead.
+  /// Returns a running node that is not the leader.
   Node follower() {
     Node leader = leader();
     return all().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /// Lists the resources of runs on an engine, independently of the cleanup code.
-final class Traces {
+final class RunResources {
 
-  private Traces() {}
+  private RunResources() {}
 
   /// Returns the names of all resources that are named after the run.
   static List<String> of(Engine engine, String run) {

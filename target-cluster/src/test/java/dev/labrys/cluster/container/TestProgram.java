@@ -12,12 +12,12 @@ import java.util.TreeMap;
 ///
 /// @param command the command, without the node's own arguments
 /// @param ready the readiness check
-record Inhabitant(List<String> command, Readiness ready) implements Program {
-  static final Inhabitant NOTEBOOK =
-      Inhabitant.of(Notebook.class, "-Xmx64m", new Readiness.Line("READY"));
+record TestProgram(List<String> command, Readiness ready) implements Program {
+  static final TestProgram RECORDING_SERVER =
+      TestProgram.of(RecordingServer.class, "-Xmx64m", new Readiness.Line("READY"));
 
-  static Inhabitant of(Class<?> main, String option, Readiness ready) {
-    return new Inhabitant(
+  static TestProgram of(Class<?> main, String option, Readiness ready) {
+    return new TestProgram(
         List.of("java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", option, main.getName()),
         ready);
   }

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Starts and queries a [TalkingNode].
-record Talker() implements Program {
+/// Starts and queries a [PingNode].
+record PingProgram() implements Program {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   /// Whether a byte that `from` sends to `to` comes back.
@@ -66,7 +66,7 @@ record Talker() implements Program {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
-            TalkingNode.class.getName(),
+            PingNode.class.getName(),
             client.host(),
             Integer.toString(client.port()),
             Integer.toString(site.listen(PEER_PORT).port())),

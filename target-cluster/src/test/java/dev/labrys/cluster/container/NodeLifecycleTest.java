@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class NodeLifeTest {
+final class NodeLifecycleTest {
   @Test
   void trimsLogOfFloodingContainer(@TempDir Path folder) throws IOException {
     NodeLog log = new NodeLog(folder.resolve("n1.log"), List.of());

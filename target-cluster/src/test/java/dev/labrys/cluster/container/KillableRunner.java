@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// A runner that starts a cluster, and then waits to be killed or terminated.
-final class LonelyRunner {
+final class KillableRunner {
 
-  private LonelyRunner() {}
+  private KillableRunner() {}
 
   public static void main(String... arguments) throws IOException {
     Engine engine = Engine.find();
@@ -18,8 +18,10 @@ final class LonelyRunner {
             engine,
             TestImage.ensure(engine),
             ClusterOptions.of(Path.of(arguments[0]), 1),
-            Inhabitant.of(
-                Notebook.class, "-Xmx64m", new Readiness.Http(Program.CLIENT_PORT, "/starts")));
+            TestProgram.of(
+                RecordingServer.class,
+                "-Xmx64m",
+                new Readiness.Http(Program.CLIENT_PORT, "/starts")));
     System.out.println("RUNNING " + cluster.run());
     System.out.flush();
     if (System.in.read() >= 0) {

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.Random;
 
 /// Runs the Toxiproxy server in a container image.
-final class LonelyToxiproxy {
-  private LonelyToxiproxy() {}
+final class ToxiproxyMain {
+  private ToxiproxyMain() {}
 
   /// Serves until it is terminated.
   ///

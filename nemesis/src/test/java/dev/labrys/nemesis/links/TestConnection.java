@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The two ends of a proxied connection.
-final class Talk implements AutoCloseable {
+final class TestConnection implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 60_000;
   private static final int ROUNDS = 20;
   private static final long QUIET_NANOS = 300_000_000;
@@ -37,13 +37,13 @@ final class Talk implements AutoCloseable {
     void perform() throws IOException;
   }
 
-  static Talk through(Route route) throws IOException {
+  static TestConnection through(Route route) throws IOException {
     ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     server.setSoTimeout(TIMEOUT_MILLIS);
-    return new Talk(server, route.to(new Address("127.0.0.1", server.getLocalPort())));
+    return new TestConnection(server, route.to(new Address("127.0.0.1", server.getLocalPort())));
   }
 
-  private Talk(ServerSocket server, Address address) throws IOException {
+  private TestConnection(ServerSocket server, Address address) throws IOException {
     this.server = server;
     this.address = address;
     this.opener = new Socket(address.host(), address.port());
@@ -65,16 +65,16 @@ final class Talk implements AutoCloseable {
   }
 
   /// Opens another connection between the same endpoints.
-  Talk again() throws IOException {
-    return new Talk(server, address);
+  TestConnection again() throws IOException {
+    return new TestConnection(server, address);
   }
 
   /// Returns whether both ends see the connection as closed.
-  boolean isOver() throws IOException {
-    return isOver(opener) && isOver(accepter);
+  boolean isClosedAtBothEnds() throws IOException {
+    return isClosedAtBothEnds(opener) && isClosedAtBothEnds(accepter);
   }
 
-  private static boolean isOver(Socket socket) throws IOException {
+  private static boolean isClosedAtBothEnds(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() < 0;
     } catch (java.net.SocketException reset) {
@@ -83,16 +83,16 @@ final class Talk implements AutoCloseable {
   }
 
   /// Shuts down the output of the accepting side.
-  void endDown() throws IOException {
+  void shutdownAccepterOutput() throws IOException {
     accepter.shutdownOutput();
   }
 
   /// Closes the accepting side, as if its process had died.
-  void endAccepter() throws IOException {
+  void closeAccepter() throws IOException {
     accepter.close();
   }
 
-  boolean isSeenToEndWithin(int millis) throws IOException {
+  boolean seesCloseWithin(int millis) throws IOException {
     opener.setSoTimeout(millis);
     try {
       return opener.getInputStream().read() < 0;
@@ -102,12 +102,12 @@ final class Talk implements AutoCloseable {
   }
 
   /// Opens a connection without waiting for it to be accepted.
-  Socket knock() throws IOException {
+  Socket openUnaccepted() throws IOException {
     return new Socket(address.host(), address.port());
   }
 
   /// Whether a connection arrives at the other side.
-  boolean isAnsweredWithin(int millis) throws IOException {
+  boolean isAcceptedWithin(int millis) throws IOException {
     server.setSoTimeout(millis);
     try (Socket accepted = server.accept()) {
       return accepted.isConnected();
@@ -145,7 +145,7 @@ final class Talk implements AutoCloseable {
     /// Sends more than the buffers can hold while nobody reads. The data is lost with the
     /// connection.
     void fill() throws IOException {
-      Thread writer = Thread.startVirtualThread(this::sendUntilTheEnd);
+      Thread writer = Thread.startVirtualThread(this::sendUntilClosed);
       long passed;
       do {
         passed = filled.get();
@@ -154,7 +154,7 @@ final class Talk implements AutoCloseable {
       assertThat(writer.isAlive()).isTrue();
     }
 
-    private void sendUntilTheEnd() {
+    private void sendUntilClosed() {
       byte[] many = new byte[1 << 16];
       try {
         while (true) {
@@ -168,7 +168,7 @@ final class Talk implements AutoCloseable {
 
     void passes() throws IOException {
       send();
-      bringsWhatWasHeld();
+      deliversHeldData();
     }
 
     /// Sends a byte, and asserts that it does not arrive while `meanwhile` runs repeatedly.
@@ -181,7 +181,7 @@ final class Talk implements AutoCloseable {
     }
 
     /// Asserts that all data arrives in order.
-    void bringsWhatWasHeld() throws IOException {
+    void deliversHeldData() throws IOException {
       while (read < sent) {
         assertThat(in.read()).isEqualTo(read & 0xFF);
         read++;

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// A runner that starts a cluster, writes a value, pauses a node, and waits to be killed.
-final class LonelyRunner {
+final class KillableRunner {
 
   /// The value that is written.
   static final int VALUE = 7;
 
-  private LonelyRunner() {}
+  private KillableRunner() {}
 
   public static void main(String... arguments) throws IOException {
     ProcessCluster cluster =

@@ -6,16 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A [LonelyRunner] with a stalled disk.
-final class LonelyDisk {
+/// A [KillableRunner] with a stalled disk.
+final class StalledDiskRunner {
 
-  private LonelyDisk() {}
+  private StalledDiskRunner() {}
 
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     LoopDisk disk = new LoopDisk(folder, NodeId.numbered(1), RunTag.next());
     disk.create();
     disk.freeze();
-    LonelyRunner.waitForTheEnd();
+    KillableRunner.awaitKill();
   }
 }

@@ -12,10 +12,10 @@ import java.nio.file.StandardOpenOption;
 
 /// A server that records each start in a file, and reports its state over HTTP. It runs in test
 /// containers, and needs only the JDK.
-final class Notebook {
+final class RecordingServer {
   private final Path notes;
 
-  private Notebook(Path notes) {
+  private RecordingServer(Path notes) {
     this.notes = notes;
   }
 
@@ -25,7 +25,7 @@ final class Notebook {
   public static void main(String... arguments) throws IOException {
     Path notes = Path.of(arguments[3], "starts");
     Files.writeString(notes, "started\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-    Notebook notebook = new Notebook(notes);
+    RecordingServer notebook = new RecordingServer(notes);
     for (int port = 1; port <= 2; port++) {
       HttpServer server =
           HttpServer.create(

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// A runner that starts a cluster and then waits to be killed.
-final class LonelyRunner {
+final class KillableRunner {
 
-  private LonelyRunner() {}
+  private KillableRunner() {}
 
   /// Takes the run folder, the registry, the network mode and the node script as arguments.
   public static void main(String... arguments) throws IOException {
@@ -36,7 +36,7 @@ final class LonelyRunner {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                LonelyRunner.class.getName(),
+                KillableRunner.class.getName(),
                 folder.toString(),
                 registry.toString(),
                 network.name(),

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /// A cluster that fails some operations on demand.
-final class StubbornCluster implements Cluster {
+final class UnreliableCluster implements Cluster {
   private final Cluster cluster;
   private Map<DirectedLink, LinkState> links = Map.of();
   private int refusals;
   private Optional<NodeId> disobedient = Optional.empty();
   private boolean isSilent;
 
-  StubbornCluster(Cluster cluster) {
+  UnreliableCluster(Cluster cluster) {
     this.cluster = cluster;
   }
 
@@ -36,7 +36,7 @@ final class StubbornCluster implements Cluster {
   }
 
   /// Fails all requests to `node` while it is running.
-  void disobey(NodeId node) {
+  void makeUnresponsive(NodeId node) {
     disobedient = Optional.of(node);
   }
 
@@ -50,7 +50,7 @@ final class StubbornCluster implements Cluster {
     return links;
   }
 
-  private void refuseMaybe() throws IOException {
+  private void maybeFail() throws IOException {
     if (refusals > 0) {
       refusals--;
       throw new IOException("refused");
@@ -74,26 +74,26 @@ final class StubbornCluster implements Cluster {
 
   @Override
   public void act(NodeAction action, NodeId node) throws IOException {
-    refuseMaybe();
+    maybeFail();
     cluster.act(action, node);
   }
 
   @Override
   public void network(Map<DirectedLink, LinkState> links) throws IOException {
-    refuseMaybe();
+    maybeFail();
     cluster.network(links);
     this.links = Map.copyOf(links);
   }
 
   @Override
   public void transfer(NodeId node) throws IOException {
-    refuseMaybe();
+    maybeFail();
     cluster.transfer(node);
   }
 
   @Override
   public boolean members(SortedSet<NodeId> members) throws IOException {
-    refuseMaybe();
+    maybeFail();
     return cluster.members(members);
   }
 

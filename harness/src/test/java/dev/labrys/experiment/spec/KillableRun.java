@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// A runner in a separate JVM, for tests that kill it.
-final class LonelyRun {
-  private LonelyRun() {}
+final class KillableRun {
+  private KillableRun() {}
 
   /// Performs the experiment in a run folder.
   ///

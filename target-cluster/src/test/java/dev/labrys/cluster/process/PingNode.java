@@ -13,14 +13,14 @@ import java.util.Map;
 
 /// A node that sends a byte to a peer on request, and reports whether it is echoed. It keeps one
 /// connection to each peer.
-final class TalkingNode {
+final class PingNode {
   private static final int TIMEOUT_MILLIS = 500;
   private static final int MAX_SENT = 120;
 
   private final Map<Address, Socket> open = new HashMap<>();
   private int sent;
 
-  private TalkingNode() {}
+  private PingNode() {}
 
   /// Serves until it is terminated.
   ///
@@ -30,7 +30,7 @@ final class TalkingNode {
         ServerSocket peers = listen(arguments[0], arguments[2])) {
       Thread.ofPlatform().daemon().start(() -> echoAll(peers));
       System.out.println("READY");
-      TalkingNode node = new TalkingNode();
+      PingNode node = new PingNode();
       while (true) {
         try (Socket client = clients.accept()) {
           node.serve(client);

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// A process that has exited, and whose PID may have been reused.
-record FormerProcess(long pid) implements ProcessHandle {
+record ExitedProcess(long pid) implements ProcessHandle {
 
   @Override
   public boolean isAlive() {

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 
 /// A runner that starts a cluster of containers, pauses a node, prints its run ID, and waits to be
 /// killed.
-final class LonelyContainerRunner {
+final class KillableContainerRunner {
 
-  private LonelyContainerRunner() {}
+  private KillableContainerRunner() {}
 
   public static void main(String... arguments) throws IOException {
     ContainerCluster cluster = RaftContainers.start(Engine.find(), Path.of(arguments[0]));
@@ -30,7 +30,7 @@ final class LonelyContainerRunner {
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
-            LonelyContainerRunner.class.getName(),
+            KillableContainerRunner.class.getName(),
             folder.toString())
         .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();

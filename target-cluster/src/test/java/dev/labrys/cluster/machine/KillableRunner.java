@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// A runner in a separate JVM that waits to be killed.
-final class LonelyRunner {
+final class KillableRunner {
   private static final String MADE = "RUNNING";
 
-  private LonelyRunner() {}
+  private KillableRunner() {}
 
   /// Starts the `main` of a program, and returns once it has created its resources.
   static Process start(Class<?> program, String... arguments) throws IOException {
@@ -34,7 +34,7 @@ final class LonelyRunner {
   }
 
   /// Called by the program to report that its resources exist, and to wait until it is killed.
-  static void waitForTheEnd() throws IOException {
+  static void awaitKill() throws IOException {
     System.out.println(MADE);
     System.out.flush();
     if (System.in.read() >= 0) {

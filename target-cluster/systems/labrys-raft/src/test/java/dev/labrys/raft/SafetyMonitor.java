@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It is independent of the simulator's invariants, and remembers every entry, applied command and
 /// vote.
-final class SafetyWatch {
+final class SafetyMonitor {
   private final Map<Long, ServerId> leaderOfTerm = new HashMap<>();
   private final Map<LogPosition, Created> made = new HashMap<>();
   private final Map<Ballot, ServerId> votes = new HashMap<>();

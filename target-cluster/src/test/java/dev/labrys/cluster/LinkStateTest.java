@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import org.junit.jupiter.api.Test;
 
-final class WayTest {
+final class LinkStateTest {
   private static final NodeId N1 = NodeId.numbered(1);
 
   @Test

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /// A runner in a separate JVM that creates a link on a Toxiproxy server, and waits to be killed.
-final class LonelyLinks {
-  private LonelyLinks() {}
+final class LinksRunner {
+  private LinksRunner() {}
 
   /// Creates a link and waits.
   ///
@@ -33,7 +33,7 @@ final class LonelyLinks {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                LonelyLinks.class.getName(),
+                LinksRunner.class.getName(),
                 api.host(),
                 Integer.toString(api.port()))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
