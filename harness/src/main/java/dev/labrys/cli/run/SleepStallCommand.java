@@ -21,13 +21,13 @@ import dev.labrys.repro.StallRun;
 import dev.labrys.repro.StallText;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -111,7 +111,10 @@ public final class SleepStallCommand implements Callable<Integer> {
       return (isDemonstration ? compareFixes(cluster) : test(cluster)).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
-    } catch (CancellationException _) {
+    } catch (IOException e) {
+      if (!isInterrupted) {
+        throw e;
+      }
       terminal.print("interrupted\n");
       return ExitCode.INCONCLUSIVE.code();
     }
@@ -205,7 +208,7 @@ public final class SleepStallCommand implements Callable<Integer> {
     try (Closeable _ = terminal.stopOnInterrupt(stop)) {
       StallRun completed = StallRun.perform(run, experiment.cluster(), stall);
       if (isInterrupted) {
-        throw new CancellationException();
+        throw new InterruptedIOException("the run was interrupted");
       }
       return completed;
     }
