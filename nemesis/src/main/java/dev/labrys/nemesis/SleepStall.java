@@ -44,20 +44,19 @@ public record SleepStall(
 
   /// Returns the plan for stalling `node`, which is for a system that does not report its leader.
   public Plan plan(Target node) {
-    Step cutClients = inject(Fault.parse("cut-clients:target=all"), Length.Until.THE_END);
+    Step cutClients = inject(FaultKind.CUT_CLIENTS.on(Target.Role.ALL), Length.Until.THE_END);
     Length stalled = new Length.Drawn(exactly(length));
     Step stall =
         switch (cause) {
-          case LATE_TIMERS ->
-              inject(Fault.parse("stall-timers:target=" + node), stalled, cutClients);
+          case LATE_TIMERS -> inject(FaultKind.STALL_TIMERS.on(node), stalled, cutClients);
           case FROZEN_PROCESS ->
               inject(
-                  Fault.parse("isolate:direction=inbound,target=" + node),
+                  FaultKind.ISOLATE.on(node).with(FaultOption.DIRECTION, Fault.Direction.INBOUND),
                   Length.Until.DONE,
                   // Long enough to replicate a command, and too short for CheckQuorum.
                   delay(electionTimeout.dividedBy(4)),
                   cutClients,
-                  inject(Fault.parse("pause:target=" + node), stalled));
+                  inject(FaultKind.PAUSE.on(node), stalled));
         };
     return new Plan(
         List.of(
