@@ -1,7 +1,7 @@
 package dev.labrys.report;
 
 /// Escapes text for HTML.
-public final class Html {
+final class Html {
   private Html() {}
 
   /// Returns an entry of a description list.
@@ -15,7 +15,7 @@ public final class Html {
   }
 
   /// Returns the text escaped for an element or a quoted attribute.
-  public static String escape(String text) {
+  static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")
