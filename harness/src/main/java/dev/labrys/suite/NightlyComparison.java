@@ -7,6 +7,7 @@ import dev.labrys.experiment.store.UntrustedOptions;
 import dev.labrys.report.NightPage;
 import dev.labrys.report.NightReport;
 import dev.labrys.report.NightReport.Novelty;
+import dev.labrys.report.Seconds;
 import dev.labrys.report.Story;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -456,7 +457,7 @@ public final class NightlyComparison {
         results.stream().mapToLong(Result::operations).sum(),
         results.stream().mapToLong(Result::leaderChanges).sum(),
         findings,
-        String.format(Locale.ROOT, "%.1f s", slowest / 1e9));
+        Seconds.format(slowest, 1));
   }
 
   /// Writes `index.html`, `summary.md` and `junit.xml`.

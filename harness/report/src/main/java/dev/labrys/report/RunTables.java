@@ -125,7 +125,7 @@ record RunTables(RunReport report) {
 
   private static String time(long nanos) {
     return "<td class=\"number\" data-sort=\"%d\">%s</td>"
-        .formatted(nanos, nanos == RunReport.NEVER ? "–" : seconds(nanos));
+        .formatted(nanos, nanos == RunReport.NEVER ? "–" : Seconds.format(nanos, 3));
   }
 
   private static String recovery(long nanos) {
@@ -134,10 +134,6 @@ record RunTables(RunReport report) {
     }
     return "<td class=\"number\" data-sort=\"%d\">%s</td>"
         .formatted(nanos, nanos == RunReport.NEVER ? "never" : duration(nanos));
-  }
-
-  static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%,.3f s", nanos / 1e9);
   }
 
   String availability() {
@@ -157,8 +153,8 @@ record RunTables(RunReport report) {
             "%s, from %s to %s"
                 .formatted(
                     duration(outage.nanos()),
-                    seconds(outage.fromNanos()),
-                    seconds(outage.toNanos())))
+                    Seconds.format(outage.fromNanos(), 3),
+                    Seconds.format(outage.toNanos(), 3)))
         .orElse("none");
   }
 

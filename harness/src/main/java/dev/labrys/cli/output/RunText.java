@@ -4,6 +4,7 @@ import dev.labrys.checker.finding.Finding;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Seconds;
 import dev.labrys.report.StoryText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public final class RunText {
                 run.nodes() == 1 ? "1 node" : run.nodes() + " nodes",
                 run.system(),
                 place(run.deployment()),
-                seconds(run.durationNanos()),
+                Seconds.format(run.durationNanos(), 1),
                 run.seed()));
     report.stories().stream()
         .findFirst()
@@ -106,7 +107,9 @@ public final class RunText {
                 .longestOutage()
                 .map(outage ->
                     "longest outage %s, starting at %s"
-                        .formatted(seconds(outage.nanos()), seconds(outage.fromNanos())))
+                        .formatted(
+                            Seconds.format(outage.nanos(), 1),
+                            Seconds.format(outage.fromNanos(), 1)))
                 .orElse("no outage of half a second or more"));
   }
 
@@ -147,10 +150,6 @@ public final class RunText {
     lines.add("");
     lines.add("  report  " + folder.resolve("report.html"));
     lines.add("  replay  " + report.run().replay());
-  }
-
-  private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
   }
 
   private static String millis(long nanos) {

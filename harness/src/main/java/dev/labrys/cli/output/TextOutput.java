@@ -6,6 +6,7 @@ import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.HistoryFiles;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.report.Seconds;
 import dev.labrys.report.VerdictText;
 import java.util.Locale;
 
@@ -87,7 +88,7 @@ public final class TextOutput implements VerdictOutput {
   private static String time(long nanos) {
     return nanos < 1_000_000_000L
         ? String.format(Locale.ROOT, "%.1f ms", nanos / 1e6)
-        : String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
+        : Seconds.format(nanos, 1);
   }
 
   private void line(FileVerdict verdict, String name, String text) {

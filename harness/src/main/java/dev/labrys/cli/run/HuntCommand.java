@@ -19,6 +19,7 @@ import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
 import dev.labrys.record.node.Feature;
+import dev.labrys.report.Seconds;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -180,7 +181,7 @@ public final class HuntCommand implements Callable<Integer> {
               .formatted(
                   plan.system(),
                   RunText.place(plan.deploymentText()),
-                  HuntText.seconds(time),
+                  Seconds.format(time.toNanos(), 1),
                   number));
       long startNanos = System.nanoTime();
       Hunt.State state =

@@ -8,6 +8,7 @@ import dev.labrys.experiment.events.Coverage;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
+import dev.labrys.report.Seconds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,10 +22,6 @@ import java.util.stream.Collectors;
 final class HuntText {
 
   private HuntText() {}
-
-  static String seconds(Duration time) {
-    return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1e3);
-  }
 
   static String summary(Hunt.State state, Map<Violation.Id, Path> folders) {
     List<String> lines = new ArrayList<>();
@@ -74,7 +71,8 @@ final class HuntText {
 
   static String heading(int number, Hunt.Found found, Duration elapsed) {
     return "%d. %s, in run %d after %s%n"
-        .formatted(number, title(found.violation()), found.run(), seconds(elapsed));
+        .formatted(
+            number, title(found.violation()), found.run(), Seconds.format(elapsed.toNanos(), 1));
   }
 
   private static String title(Violation violation) {

@@ -8,6 +8,7 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
+import dev.labrys.report.Seconds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -79,6 +80,6 @@ record Shrinking(Terminal terminal, Trials trials) {
             state.faults(),
             state.smallest().cluster().nodes(),
             state.smallest().load().clients(),
-            HuntText.seconds(state.smallest().load().time()));
+            Seconds.format(state.smallest().load().time().toNanos(), 1));
   }
 }

@@ -6,6 +6,7 @@ import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Seconds;
 import dev.labrys.report.Story;
 import dev.labrys.sim.ReplicaState;
 import java.util.ArrayList;
@@ -204,7 +205,7 @@ final class Illustration {
     String fate =
         receiver != null
             ? "received by n%d at %s"
-                .formatted(message.to, Sentences.seconds(receiver.nanos - originNanos))
+                .formatted(message.to, Seconds.format(receiver.nanos - originNanos, 3))
             : (message.isDropped ? "lost on its way to n" : "still on its way to n") + message.to;
     return new Story.Message(
         message.from(),
@@ -218,7 +219,7 @@ final class Illustration {
                 Sentences.name(message),
                 "sent by n%d at %s, %s"
                     .formatted(
-                        message.from(), Sentences.seconds(message.sentNanos - originNanos), fate),
+                        message.from(), Seconds.format(message.sentNanos - originNanos, 3), fate),
                 message.fields,
                 message.source)
             .filter(text -> !text.isEmpty())

@@ -4,6 +4,7 @@ import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.Summary;
+import dev.labrys.report.Seconds;
 import dev.labrys.sim.ReplicaState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ final class Sentences {
                   name(message),
                   message.from(),
                   delayNanos > Slice.LATE_NANOS
-                      ? " (sent %s earlier)".formatted(seconds(delayNanos))
+                      ? " (sent %s earlier)".formatted(Seconds.format(delayNanos, 3))
                       : ""));
       return;
     }
@@ -371,10 +372,6 @@ final class Sentences {
 
   static String names(Collection<Integer> nodes) {
     return join(nodes.stream().distinct().sorted().map(node -> "n" + node).toList());
-  }
-
-  static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
   }
 
   private static String join(List<String> parts) {

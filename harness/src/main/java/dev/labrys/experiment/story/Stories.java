@@ -15,6 +15,7 @@ import dev.labrys.record.node.EventFile;
 import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.ViolationException;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Seconds;
 import dev.labrys.report.Story;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -224,7 +225,7 @@ public final class Stories {
             };
     String text =
         "Client %d: %s, called at %s, %s."
-            .formatted(operation.process(), call, Sentences.seconds(operation.callTime()), outcome);
+            .formatted(operation.process(), call, Seconds.format(operation.callTime(), 3), outcome);
     Story.Kind kind = rank == 0 ? Story.Kind.VIOLATION : Story.Kind.EVENT;
     Optional<Moment> reply = slice.operation(attempts(operation), rank);
     if (reply.isPresent()) {
@@ -299,7 +300,7 @@ public final class Stories {
           if (!cycle.notes().isEmpty()) {
             notes.add(
                 "From %s on, %s."
-                    .formatted(Sentences.seconds(from), String.join("; ", cycle.notes())));
+                    .formatted(Seconds.format(from, 3), String.join("; ", cycle.notes())));
           }
           execution
               .until(last)
@@ -327,7 +328,7 @@ public final class Stories {
     notes.add(
         "Client operations from %s on: %s."
             .formatted(
-                Sentences.seconds(from),
+                Seconds.format(from, 3),
                 counts.isEmpty()
                     ? "none completed"
                     : counts.entrySet().stream()
