@@ -62,7 +62,7 @@ record CallGenerator(Function<Draw, Request> asking, BiFunction<Draw, Request, V
       case "list-append" ->
           new CallGenerator(CallGenerator::listsRequest, CallGenerator::answerLists);
       case "bank" -> new CallGenerator(CallGenerator::bankRequest, CallGenerator::answerBank);
-      default -> throw new IllegalArgumentException("nobody talks about " + model);
+      default -> throw new IllegalArgumentException("no generator for " + model);
     };
   }
 

@@ -26,7 +26,8 @@ record CellFrom(Model<?> model, Shape.Cell cell, Value initial) implements Model
       case Shape.Cell.Write(Value value) -> List.of(value);
       case Shape.Cell.Swap(Value from, Value to) -> state.equals(from) ? List.of(to) : List.of();
       case Shape.Cell.Nothing nothing -> List.of(state);
-      case Shape.Cell.Other other -> throw new IllegalArgumentException("not of a cell: " + call);
+      case Shape.Cell.Other other ->
+          throw new IllegalArgumentException("not a cell operation: " + call);
     };
   }
 

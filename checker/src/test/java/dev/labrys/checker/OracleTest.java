@@ -73,8 +73,8 @@ final class OracleTest {
   private static void compareStreaming(
       Model<?> model, History history, boolean expected, String place) {
     compareStreaming(StreamingChecker.of(model), model, history, expected, place);
-    StreamingChecker tired = StreamingChecker.of(model).withIdleScanInterval(1);
-    compareStreaming(tired, model, history, expected, place + ", resting");
+    StreamingChecker suspending = StreamingChecker.of(model).withIdleScanInterval(1);
+    compareStreaming(suspending, model, history, expected, place + ", resting");
   }
 
   private static void compareStreaming(

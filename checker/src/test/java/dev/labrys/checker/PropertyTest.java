@@ -44,9 +44,9 @@ final class PropertyTest {
   }
 
   private static History small(Model<?> model, RandomGenerator random) {
-    CallGenerator conversation =
+    CallGenerator generator =
         CallGenerator.about(model instanceof LossyRegister ? "register" : model.name());
-    RandomHistories histories = RandomHistories.of(model, conversation);
+    RandomHistories histories = RandomHistories.of(model, generator);
     return histories.next(random);
   }
 

@@ -102,7 +102,7 @@ interface ShapeReference {
       return switch (shape.order()) {
         case FIRST_IN_FIRST_OUT -> 0;
         case LAST_IN_FIRST_OUT -> elements.size() - 1;
-        case ANY -> throw new IllegalStateException("any may be the next");
+        case ANY -> throw new IllegalStateException("any element may be next");
       };
     }
 

@@ -34,7 +34,7 @@ public final class AbandonedRun {
     System.out.println("RUNNING");
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 
@@ -47,7 +47,7 @@ public final class AbandonedRun {
     String said = run.inputReader().readLine();
     if (!"RUNNING".equals(said)) {
       run.destroyForcibly();
-      throw new IOException("a run does not run: " + said);
+      throw new IOException("the run did not start: " + said);
     }
     return run;
   }

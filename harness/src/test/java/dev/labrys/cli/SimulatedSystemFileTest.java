@@ -40,7 +40,7 @@ final class SimulatedSystemFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"python", "java"})
-  void theExampleIsValidUnlessItReadsLocally(String language) throws IOException {
+  void exampleIsValidUnlessItReadsLocally(String language) throws IOException {
     labrys(0, "systems new myraft --simulated --language " + language);
 
     String run =
@@ -78,7 +78,7 @@ final class SimulatedSystemFileTest {
   }
 
   @Test
-  void theCommandThatAHuntPrintsWorksInAnyDirectory(@TempDir Path elsewhere) throws IOException {
+  void commandThatAHuntPrintsWorksInAnyDirectory(@TempDir Path elsewhere) throws IOException {
     createWith("pass" + CRASH_EARLY);
     String hunt = labrys(1, "hunt " + FILE + " --runs 1 --nodes 1 --parallel 1 --seed 1").out();
     String[] printed =

@@ -109,7 +109,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aStatusThatIsNeverReadIsReported() throws IOException {
+  void statusThatIsNeverReadIsReported() throws IOException {
     replace(FILE, "status: false", "status: true");
     replace(
         "mystore/node.py",
@@ -194,7 +194,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aMalformedReplyIsReportedWithTheNode() throws IOException {
+  void malformedReplyIsReportedWithTheNode() throws IOException {
     replace(
         "mystore/node.py",
         "        return \"ok\"\n",
@@ -300,7 +300,7 @@ final class SystemFileRunTest {
   }
 
   @Test
-  void aHuntWithoutAnyPossibleFaultIsAUsageError() throws IOException {
+  void huntWithoutAnyPossibleFaultIsAUsageError() throws IOException {
     Files.writeString(
         folder.resolve(FILE),
         "name: a\nstart: b\nelection-timeout: 1s\ndoes-not-tolerate: [kill, pause, disk]");

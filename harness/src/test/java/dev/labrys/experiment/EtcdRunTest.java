@@ -75,7 +75,7 @@ final class EtcdRunTest {
   }
 
   @Test
-  void aRemovedMemberRejoinsAndCatchesUp() throws IOException {
+  void removedMemberRejoinsAndCatchesUp() throws IOException {
     Experiment experiment =
         experiment(
             Deployment.PROCESSES,

@@ -31,14 +31,14 @@ final class IdleClusterTest {
   }
 
   @Test
-  void aNodeWithAnotherFaultNeedNotCatchUp() throws IOException {
+  void nodeWithAnotherFaultNeedNotCatchUp() throws IOException {
     String isolated = "{fault: 'isolate:target=n1,direction=both', for: 11s}";
 
     assertThat(violations("no-op=true", RESTART, CUT_OFF, isolated)).isEmpty();
   }
 
   @Test
-  void aSecondCutChangesNothing() throws IOException {
+  void secondCutChangesNothing() throws IOException {
     String second = "{fault: 'cut-clients:target=n1', at: 5s, for: 1500ms}";
 
     assertThat(violations("no-op=false", RESTART, CUT_OFF, second)).containsExactly("replicas");

@@ -122,7 +122,7 @@ final class SystemFileInContainersTest {
   @TempDir private Path folder;
 
   @Test
-  void aVendorImageIsTestedThroughAnAdapterOutsideOfIt() throws IOException {
+  void vendorImageIsTestedThroughAnAdapterOutsideOfIt() throws IOException {
     Image etcd = installedEtcd(Engine.find());
     Path image = Files.createDirectory(folder.resolve("image"));
     Files.writeString(image.resolve("Dockerfile"), DOCKERFILE.formatted(etcd.name()));
@@ -190,7 +190,7 @@ final class SystemFileInContainersTest {
   }
 
   @Test
-  void aPowerLossDiscardsExactlyTheUnsyncedWrites() throws IOException {
+  void powerLossDiscardsExactlyTheUnsyncedWrites() throws IOException {
     Files.writeString(
         folder.resolve("node.py"),
         """

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The `mutants` benchmark hunts for all planted mistakes; these are a few that are found at once.
 final class HuntTest {
-  private static final boolean IS_NIGHT = System.getProperty("nightly") != null;
+  private static final boolean IS_NIGHTLY = System.getProperty("nightly") != null;
 
   @TempDir private Path folder;
 
@@ -76,7 +76,7 @@ final class HuntTest {
     Hunt.State state =
         hunt(
             mutant.isEmpty() ? swarm() : swarm("mutant=" + mutant),
-            IS_NIGHT ? 10_000 : 40,
+            IS_NIGHTLY ? 10_000 : 40,
             2,
             false);
 

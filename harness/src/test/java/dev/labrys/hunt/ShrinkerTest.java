@@ -60,7 +60,7 @@ final class ShrinkerTest {
   }
 
   @Test
-  void theNumberOfSimultaneousRunsDoesNotChangeTheResult() throws IOException {
+  void numberOfSimultaneousRunsDoesNotChangeTheResult() throws IOException {
     Optional<Experiment> alone = shrinker(trials(1), Deployment.SIMULATION).shrink();
     Optional<Experiment> together = shrinker(trials(3), Deployment.SIMULATION).shrink();
 
@@ -68,7 +68,7 @@ final class ShrinkerTest {
   }
 
   @Test
-  void aTimeLimitStopsOnlyItsOwnShrinker() throws IOException {
+  void timeLimitStopsOnlyItsOwnShrinker() throws IOException {
     Trials trials = trials(1);
     Shrinker limited = shrinker(trials, Deployment.SIMULATION).within(Duration.ZERO);
     Shrinker next = shrinker(trials, Deployment.SIMULATION);
@@ -80,7 +80,7 @@ final class ShrinkerTest {
   }
 
   @Test
-  void aRealRunIsFirstCutAtItsViolation() throws Exception {
+  void realRunIsFirstCutAtItsViolation() throws Exception {
     Trials trials = trials(1);
     Shrinker shrinker = shrinker(trials, Deployment.PROCESSES);
     FutureTask<Optional<Experiment>> shrinking = new FutureTask<>(shrinker::shrink);
@@ -101,7 +101,7 @@ final class ShrinkerTest {
 
   /// Otherwise a hunt would repeat the run for its report, and might not see the violation again.
   @Test
-  void aRealRunIsKeptBeforeItsViolationIsPassedOn() throws IOException {
+  void realRunIsKeptBeforeItsViolationIsPassedOn() throws IOException {
     Trials trials = trials(1);
     Experiment experiment = stale(Deployment.PROCESSES);
     List<RunFolder> folders = new ArrayList<>();

@@ -84,7 +84,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void aFindingNamesTheVersionsBetweenWhichItAppeared() throws Exception {
+  void findingNamesTheVersionsBetweenWhichItAppeared() throws Exception {
     Suite suite = Samples.suite(Samples.TEXT);
     List<NightlyRun> earlier =
         List.of(
@@ -113,7 +113,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void anExpectedViolationIsNotAnEarlierSighting() throws Exception {
+  void expectedViolationIsNotAnEarlierSighting() throws Exception {
     Suite suite = Samples.suite(Samples.TEXT.replace(", expect: violation", ""));
     NightlyRun first =
         Samples.night(folder, suite, FIRST, Samples.but(_ -> false, (_, _, _) -> null));
@@ -128,7 +128,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void aLaterNightRerunsTheShrunkPlanOfAFinding() throws Exception {
+  void laterNightRerunsTheShrunkPlanOfAFinding() throws Exception {
     Suite suite =
         Samples.suite(
             """
@@ -175,7 +175,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void anUnfinishedNightHasFailingReports() throws Exception {
+  void unfinishedNightHasFailingReports() throws Exception {
     Suite suite = Samples.suite(Samples.TEXT);
     NightlyRun night = NightlyRun.begin(folder, suite, FIRST);
     for (Cell cell : suite.cells()) {
@@ -189,7 +189,7 @@ final class NightlyComparisonTest {
   }
 
   @Test
-  void anAcceptedViolationPassesUntilItsDate() throws Exception {
+  void acceptedViolationPassesUntilItsDate() throws Exception {
     NightlyRun night = night(0, Samples.suite(Samples.TEXT), Set.of("old read"));
     String id = night.results().getLast().findings().getFirst();
     String known = "known:\n" + Suite.knownEntry(new KnownIssue(id, "#1", TODAY));

@@ -88,7 +88,7 @@ final class SuiteTest {
   }
 
   @Test
-  void theSuiteOfKnownBugsHuntsForEachOnItsOwnClusterSize() throws IOException {
+  void suiteOfKnownBugsHuntsForEachOnItsOwnClusterSize() throws IOException {
     Suite suite = Suite.read(Path.of("../docs/findings/known-bugs.yaml"), Optional.empty());
 
     assertThat(suite.cells())
@@ -105,7 +105,7 @@ final class SuiteTest {
   }
 
   @Test
-  void anEntryCanNameAnImageOrADockerfile() {
+  void entryCanNameAnImageOrADockerfile() {
     Suite suite =
         Suite.parse(
             Path.of("/ci/nightly.yaml"),
@@ -126,7 +126,7 @@ final class SuiteTest {
   }
 
   @Test
-  void theShippedSuiteRunsInContainersUnlessOverridden() throws IOException {
+  void shippedSuiteRunsInContainersUnlessOverridden() throws IOException {
     Path file = Path.of("../nightly.yaml");
 
     assertThat(Suite.read(file, Optional.empty()).cells())

@@ -37,7 +37,7 @@ final class DesiredStateTest {
     assertThat(desired().links()).isEmpty();
     assertThat(desired().nodes())
         .containsOnlyKeys(N1, N2, N3)
-        .allSatisfy((_, lot) -> assertThat(lot).isEqualTo(DesiredState.Node.DEFAULT));
+        .allSatisfy((_, state) -> assertThat(state).isEqualTo(DesiredState.Node.DEFAULT));
   }
 
   @Test

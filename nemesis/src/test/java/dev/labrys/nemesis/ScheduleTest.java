@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ScheduleTest {
   private static final List<Fault> FAULTS =
       List.of(Fault.parse("kill:target=one"), Fault.parse("split:layout=bridge"));
-  private static final Schedule.Timing RHYTHM =
+  private static final Schedule.Timing TIMING =
       new Schedule.Timing(new TimeRange(1, 7), new TimeRange(2, 5), 1_000);
 
   @Test
@@ -101,7 +101,7 @@ final class ScheduleTest {
 
   @Test
   void noFaultsGiveAnEmptySchedule() {
-    assertThat(Schedule.draw(List.of(), RHYTHM, new Seed(1).stream("nemesis")).steps()).isEmpty();
+    assertThat(Schedule.draw(List.of(), TIMING, new Seed(1).stream("nemesis")).steps()).isEmpty();
   }
 
   @ParameterizedTest
@@ -137,6 +137,6 @@ final class ScheduleTest {
   }
 
   private static Schedule drawn(long seed) {
-    return Schedule.draw(FAULTS, RHYTHM, new Seed(seed).stream("nemesis"));
+    return Schedule.draw(FAULTS, TIMING, new Seed(seed).stream("nemesis"));
   }
 }

@@ -23,7 +23,7 @@ final class UnreliableCluster implements Cluster {
   private final Cluster cluster;
   private Map<DirectedLink, LinkState> links = Map.of();
   private int refusals;
-  private Optional<NodeId> disobedient = Optional.empty();
+  private Optional<NodeId> unresponsive = Optional.empty();
   private boolean isSilent;
 
   UnreliableCluster(Cluster cluster) {
@@ -37,7 +37,7 @@ final class UnreliableCluster implements Cluster {
 
   /// Fails all requests to `node` while it is running.
   void makeUnresponsive(NodeId node) {
-    disobedient = Optional.of(node);
+    unresponsive = Optional.of(node);
   }
 
   /// Stops reporting node statuses.
@@ -99,9 +99,9 @@ final class UnreliableCluster implements Cluster {
 
   @Override
   public void setConditions(NodeId node, NodeConditions conditions) throws IOException {
-    boolean isDeaf = disobedient.equals(Optional.of(node));
+    boolean isDeaf = unresponsive.equals(Optional.of(node));
     if (isDeaf && cluster.state(node) == NodeState.RUNNING) {
-      throw new IOException("it does not obey");
+      throw new IOException("the node does not respond");
     }
     cluster.setConditions(node, conditions);
   }

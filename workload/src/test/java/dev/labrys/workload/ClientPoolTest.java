@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClientPoolTest {
   private static final Action READ = new Action("register", "read", Value.of(1), Value.nil());
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final Duration IMPATIENCE = Duration.ofMillis(50);
+  private static final Duration SHORT_TIMEOUT = Duration.ofMillis(50);
 
   private final RealTimeline timeline =
       new RealTimeline(System.nanoTime(), Throwable::printStackTrace);
@@ -67,7 +67,7 @@ final class ClientPoolTest {
       assertThat(operations)
           .filteredOn(operation -> operation.process() % 8 == number)
           .extracting(operation -> new Line(operation.key(), operation.outcome()))
-          .isEqualTo(clients.get(client).diary);
+          .isEqualTo(clients.get(client).log);
     }
   }
 
@@ -75,7 +75,7 @@ final class ClientPoolTest {
 
   /// Issues numbers, drops some responses, rejects some requests, and logs everything.
   private static final class LoggingClient implements Client {
-    final List<Line> diary = new ArrayList<>();
+    final List<Line> log = new ArrayList<>();
     private final RandomGenerator random;
     private final AtomicInteger ids;
 
@@ -92,7 +92,7 @@ final class ClientPoolTest {
             case 1 -> Reply.unknown("lost");
             default -> new Reply(Outcome.ok(Value.of(ids.getAndIncrement())), "");
           };
-      diary.add(new Line(action.key(), reply.outcome()));
+      log.add(new Line(action.key(), reply.outcome()));
       return reply;
     }
 
@@ -101,7 +101,7 @@ final class ClientPoolTest {
   }
 
   @Test
-  void aClientExceptionIsAnUnknownOutcome() {
+  void clientExceptionIsAnUnknownOutcome() {
     work(
         clients(
             1,
@@ -123,7 +123,7 @@ final class ClientPoolTest {
     List<Client> clients = new ArrayList<>(clients(1, _ -> awaitUninterruptibly(late)));
     clients.addAll(clients(1, _ -> Reply.failed("no")));
 
-    try (ClientPool pool = pool(clients, IMPATIENCE, (_, _, _) -> {})) {
+    try (ClientPool pool = pool(clients, SHORT_TIMEOUT, (_, _, _) -> {})) {
       work(pool, Generator.each(List.of(READ, READ))).join();
       assertThat(recorder.history().operations())
           .extracting(Operation::outcome)
@@ -232,10 +232,10 @@ final class ClientPoolTest {
   }
 
   private static List<Client> clients(int number, Function<Action, Reply> behavior) {
-    return IntStream.range(0, number).<Client>mapToObj(_ -> new Made(behavior)).toList();
+    return IntStream.range(0, number).<Client>mapToObj(_ -> new FunctionClient(behavior)).toList();
   }
 
-  private record Made(Function<Action, Reply> behavior) implements Client {
+  private record FunctionClient(Function<Action, Reply> behavior) implements Client {
     @Override
     public Reply invoke(Action action, Duration timeout) {
       return behavior.apply(action);

@@ -20,7 +20,7 @@ final class PaceTest {
   }
 
   @Test
-  void aPoissonPaceKeepsItsMean() {
+  void poissonPaceKeepsItsMean() {
     assertThat(times(Pace.poisson(1_000), 20_000).getLast()).isBetween(19_000L, 21_000L);
   }
 

@@ -56,7 +56,7 @@ final class WorkloadsTest {
   }
 
   @Test
-  void aLimitedLoadKeepsItsFinalReads() {
+  void limitedLoadKeepsItsFinalReads() {
     Generator load = Workloads.named("set").load().limit(50);
     RandomGenerator random = new Seed(1).stream("workload");
     for (int i = 0; i < 50; i++) {

@@ -124,9 +124,9 @@ final class BudgetTest {
 
   @Test
   void reportsTimeLimit() {
-    SearchBudget impatient = new SearchBudget(Duration.ofNanos(1), 1L << 40, 1);
+    SearchBudget shortTimeout = new SearchBudget(Duration.ofNanos(1), 1L << 40, 1);
 
-    Verdict.Undecided verdict = undecided(counter().within(impatient).check(HARD));
+    Verdict.Undecided verdict = undecided(counter().within(shortTimeout).check(HARD));
 
     assertThat(verdict.reason()).contains("time");
     assertThat(verdict.effort().operations()).isEqualTo(HARD.size());

@@ -43,7 +43,7 @@ final class OccupancyTest {
     if (Elements.of(partition, shape, endless) instanceof Elements elements) {
       return new Occupancy(elements);
     }
-    throw new IllegalArgumentException("not a life of distinct elements: " + stays);
+    throw new IllegalArgumentException("not an operation on distinct elements: " + stays);
   }
 
   @Test

@@ -65,11 +65,11 @@ final class LinearizabilityTest {
 
   @Test
   void failsOnUndecidedHistory() {
-    LinearizabilityChecker hasty =
+    LinearizabilityChecker shortTimeout =
         LinearizabilityChecker.of(Models.register())
             .within(SearchBudget.standard().withTimeout(Duration.ofNanos(1)));
 
-    assertThatThrownBy(() -> assertLinearizable(answering(64), hasty))
+    assertThatThrownBy(() -> assertLinearizable(answering(64), shortTimeout))
         .hasMessageContaining("UNKNOWN");
   }
 }

@@ -86,7 +86,7 @@ final class ArchiveTest {
     Process process = builder.start();
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as("%s says%n%s", command, said).isZero();
+    assertThat(process.waitFor()).as("output of %s:%n%s", command, said).isZero();
     return said;
   }
 }

@@ -261,7 +261,7 @@ final class Browser implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("the browser does not end", e);
+      throw new IllegalStateException("the browser did not exit", e);
     }
   }
 }

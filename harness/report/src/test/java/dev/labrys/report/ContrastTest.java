@@ -57,9 +57,9 @@ final class ContrastTest {
     for (String pair : pairs) {
       int slash = pair.indexOf('/');
       List<String> text = named(colors, pair.substring(0, slash));
-      List<String> ground = named(colors, pair.substring(slash + 1));
+      List<String> background = named(colors, pair.substring(slash + 1));
       for (int mode = 0; mode < 2; mode++) {
-        assertThat(contrast(text.get(mode), ground.get(mode)))
+        assertThat(contrast(text.get(mode), background.get(mode)))
             .as("%s in %s mode", pair, mode == 0 ? "light" : "dark")
             .isGreaterThanOrEqualTo(4.5);
       }

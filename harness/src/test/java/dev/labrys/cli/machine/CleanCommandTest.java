@@ -63,8 +63,9 @@ final class CleanCommandTest {
       assertThat(dry.exitCode()).isZero();
       assertThat(dry.out().lines()).hasSize(2).allMatch(line -> line.startsWith("would remove "));
       assertThat(notes()).hasSize(4);
-      Typed wet = clean();
-      assertThat(wet).isEqualTo(new Typed(0, dry.out().replace("would remove", "removed"), ""));
+      Typed actualRun = clean();
+      assertThat(actualRun)
+          .isEqualTo(new Typed(0, dry.out().replace("would remove", "removed"), ""));
 
       assertThat(notes()).hasSize(2);
       assertThat(clean().out()).isEqualTo("nothing to clean up\n");
@@ -161,7 +162,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  void aSimulationLeavesNothing() {
+  void simulationLeavesNothing() {
     Typed typed = Typed.in(folder, "clean", "--deploy", "simulation");
 
     assertThat(typed.exitCode()).isEqualTo(64);

@@ -49,7 +49,7 @@ final class LabCommandTest {
   }
 
   @Test
-  void aStalledHeartbeatStopsCommitsOnlyUntilTheNextCommand() {
+  void stalledHeartbeatStopsCommitsOnlyUntilTheNextCommand() {
     Typed typed = Typed.in(tree, "repro", "sleep-stall", ".");
 
     assertThat(typed.exitCode()).as(typed.err()).isZero();
@@ -57,7 +57,7 @@ final class LabCommandTest {
   }
 
   @Test
-  void thePrintedCommandReplaysAFailure() {
+  void printedCommandReplaysAFailure() {
     Typed typed = Typed.in(tree, "lab", ".", "2B", "--runs", "20", "--seed", "1");
     MatchResult failure =
         Pattern.compile("(raft_test.go:\\d+: drew \\d+)\n +labrys (.*)")

@@ -311,7 +311,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void aTraceListsMessagesAndDoesNotChangeTheRun() throws IOException {
+  void traceListsMessagesAndDoesNotChangeTheRun() throws IOException {
     Typed.in(
         folder,
         "run --deploy simulation -w register -f kill -t 10s -r 20 --seed 1 -q".split(" ", -1));
@@ -336,7 +336,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void theSummaryOfAnEmptyRunOnOneNodeIsWellFormed(@TempDir Path directory) throws IOException {
+  void summaryOfAnEmptyRunOnOneNodeIsWellFormed(@TempDir Path directory) throws IOException {
     String command =
         "run --deploy simulation -n 1 -w register -f none -t 1s --recovery 1s"
             + " --set election-min=1000s --set election-max=2000s";

@@ -66,7 +66,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
-  void aLimitThatAllowsNoRunIsInconclusive() throws IOException {
+  void limitThatAllowsNoRunIsInconclusive() throws IOException {
     RunFolder failed = fail("simulation", "30s..31s kill:target=leader\n");
 
     Typed shrink = labrys("shrink " + failed.path() + " --for 1ms");

@@ -102,7 +102,7 @@ final class SuiteCommandTest {
   }
 
   @Test
-  void aShardOfADifferentSuiteFileIsNotMerged() throws IOException {
+  void shardOfADifferentSuiteFileIsNotMerged() throws IOException {
     Path shorter = folder.resolve("shorter.yaml");
     Files.writeString(shorter, SUITE.replace("time: 5s", "time: 1s"));
     Files.writeString(folder.resolve("nightly.yaml"), SUITE);

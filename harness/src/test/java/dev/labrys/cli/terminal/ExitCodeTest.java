@@ -14,7 +14,7 @@ final class ExitCodeTest {
   }
 
   @Test
-  void theWorstVerdictWins() {
+  void worstVerdictWins() {
     List<ExitCode> worstFirst =
         List.of(
             ExitCode.VIOLATION,

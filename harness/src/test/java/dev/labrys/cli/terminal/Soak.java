@@ -110,7 +110,7 @@ public final class Soak {
     System.out.printf(
         "%d %s: %s%s%n", number, kind, end, isKilled ? " at %d ms".formatted(millis) : "");
     if (end.equals("invalid") && !FORGETTING.contains(kind)) {
-      throw new IOException("a good Raft was found invalid: " + Files.readString(log));
+      throw new IOException("a correct Raft was reported as invalid: " + Files.readString(log));
     }
   }
 

@@ -31,7 +31,7 @@ record UntouchedFiles(Path folder, String digest) {
 
   void requireIntact() throws IOException {
     if (!digest(folder).equals(digest)) {
-      throw new IOException("somebody changed the files in " + folder);
+      throw new IOException("files were modified in " + folder);
     }
   }
 

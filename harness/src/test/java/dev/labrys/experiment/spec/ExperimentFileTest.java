@@ -118,14 +118,14 @@ final class ExperimentFileTest {
           "mixed"        | NaN    | experiment.json:17:
           "rate" : 0.5   | "rate" : -1.0 | the rate must be between 0 and 1000000, not -1.0
           """)
-  void reportsLocationOfError(String text, String other, String complaint) throws IOException {
+  void reportsLocationOfError(String text, String other, String expectedError) throws IOException {
     Path file = folder.resolve("experiment.json");
     ExperimentFile.of(EXPERIMENT, false).write(file);
     Files.writeString(file, Files.readString(file).replace(text, other));
 
     assertThatThrownBy(() -> ExperimentFile.read(file).experiment(file))
         .isInstanceOf(MalformedRunException.class)
-        .hasMessageContaining(complaint)
+        .hasMessageContaining(expectedError)
         .hasMessageContaining("experiment.json");
   }
 
@@ -153,7 +153,7 @@ final class ExperimentFileTest {
   }
 
   @Test
-  void aSystemFileIsReadOnceAndNotNeededToReadTheExperiment() throws IOException {
+  void systemFileIsReadOnceAndNotNeededToReadTheExperiment() throws IOException {
     Path system =
         Files.copy(
             Path.of("../target-cluster/systems/consul/consul.yaml"), folder.resolve("mine.yaml"));

@@ -158,9 +158,9 @@ final class ProcessRunTest {
         3s..4s power-loss:target=all
         """;
 
-    String simulated = undoing(Deployment.SIMULATION, schedule);
-    String really = undoing(Deployment.PROCESSES, simulated);
-    String again = undoing(Deployment.SIMULATION, really);
+    String simulated = loseAcknowledgedWrites(Deployment.SIMULATION, schedule);
+    String really = loseAcknowledgedWrites(Deployment.PROCESSES, simulated);
+    String again = loseAcknowledgedWrites(Deployment.SIMULATION, really);
 
     assertThat(List.of(simulated, really, again))
         .allMatch(done -> done.contains("timer-drift:target=n2,rate=-20%"))
@@ -172,7 +172,7 @@ final class ProcessRunTest {
   /// comes before the next write, which it does with one of many objects.
   ///
   /// @return what was really done
-  private String undoing(Deployment deployment, String schedule) throws IOException {
+  private String loseAcknowledgedWrites(Deployment deployment, String schedule) throws IOException {
     Experiment other = experiment("register:keys=50", Duration.ofSeconds(12));
     Experiment experiment =
         new Experiment(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class BuildTest {
   /// A bare name is looked up on the PATH, whose Java may be too old.
   @Test
-  void theBuildStartsOnlyProgramsOfItsOwnJdk() {
+  void buildStartsOnlyProgramsOfItsOwnJdk() {
     assertThat(
             Checkout.files("pom.xml").stream()
                 .flatMap(pom -> Checkout.text(pom).orElseThrow().lines())

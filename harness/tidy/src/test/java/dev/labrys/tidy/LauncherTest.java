@@ -202,10 +202,10 @@ final class LauncherTest {
   @Test
   void announcesBuildWithoutTerminal() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
-    String untilSaid = "until grep -q 'building checker' '%s'; do sleep 0.1; done";
+    String awaitOutput = "until grep -q 'building checker' '%s'; do sleep 0.1; done";
 
     Ending ending =
-        run(Map.of("MEANWHILE", untilSaid.formatted(machine.resolve("err"))), "--version");
+        run(Map.of("MEANWHILE", awaitOutput.formatted(machine.resolve("err"))), "--version");
 
     assertThat(ending.err()).contains("labrys: building checker [1/1]\n");
   }

@@ -263,8 +263,8 @@ final class LinkProxiesTest {
     assertThat(connection.seesCloseWithin(60_000)).isTrue();
   }
 
-  private static Proxy proxyToN1(ToxiproxyClient meddler) throws IOException {
-    return meddler.getProxies().stream()
+  private static Proxy proxyToN1(ToxiproxyClient otherClient) throws IOException {
+    return otherClient.getProxies().stream()
         .filter(proxy -> proxy.getName().contains(".clients.n1-"))
         .findFirst()
         .orElseThrow();
@@ -274,8 +274,8 @@ final class LinkProxiesTest {
   void toleratesToxicRemovedByAnotherClient() throws IOException {
     TestConnection connection = connection(CLIENTS, N1);
     links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Delayed(MILLI, 0)));
-    ToxiproxyClient meddler = new ToxiproxyClient(api.host(), api.port());
-    proxyToN1(meddler).toxics().getAll().getFirst().remove();
+    ToxiproxyClient otherClient = new ToxiproxyClient(api.host(), api.port());
+    proxyToN1(otherClient).toxics().getAll().getFirst().remove();
 
     links.set(Map.of());
 
@@ -294,8 +294,8 @@ final class LinkProxiesTest {
             LinkState.Blocked.HELD,
             DirectedLink.toNode(N2),
             LinkState.Blocked.HELD));
-    ToxiproxyClient meddler = new ToxiproxyClient(api.host(), api.port());
-    proxyToN1(meddler).delete();
+    ToxiproxyClient otherClient = new ToxiproxyClient(api.host(), api.port());
+    proxyToN1(otherClient).delete();
 
     links.set(Map.of());
     other.up().passes();

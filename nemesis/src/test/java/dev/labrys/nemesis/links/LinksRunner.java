@@ -21,7 +21,7 @@ final class LinksRunner {
     System.out.println("RUNNING");
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 
@@ -41,7 +41,7 @@ final class LinksRunner {
     String said = runner.inputReader().readLine();
     if (!"RUNNING".equals(said)) {
       runner.destroyForcibly();
-      throw new IOException("a runner does not run: " + said);
+      throw new IOException("the runner did not start: " + said);
     }
     return runner;
   }

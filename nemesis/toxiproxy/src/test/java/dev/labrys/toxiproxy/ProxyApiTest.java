@@ -199,7 +199,7 @@ final class ProxyApiTest {
   @Test
   void concurrentCreatesHaveOneWinner() {
     String name = TestBed.name();
-    List<CompletableFuture<Integer>> makers =
+    List<CompletableFuture<Integer>> creations =
         IntStream.range(0, 8)
             .mapToObj(_ ->
                 CompletableFuture.supplyAsync(() ->
@@ -207,7 +207,7 @@ final class ProxyApiTest {
                         .status()))
             .toList();
 
-    Stream<Integer> statuses = makers.stream().map(CompletableFuture::join);
+    Stream<Integer> statuses = creations.stream().map(CompletableFuture::join);
 
     assertThat(statuses).containsExactlyInAnyOrder(201, 409, 409, 409, 409, 409, 409, 409);
     bed.delete("/proxies/" + name);

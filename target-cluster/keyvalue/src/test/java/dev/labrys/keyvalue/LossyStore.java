@@ -90,7 +90,7 @@ final class LossyStore implements KeyValueStore {
         load = rest;
         idle.add(process);
       }
-      case Generator.Done _ -> throw new IllegalStateException("a load has no end");
+      case Generator.Done _ -> throw new IllegalStateException("the load did not end");
     }
   }
 
@@ -99,17 +99,17 @@ final class LossyStore implements KeyValueStore {
       return operation.get();
     }
     meanwhile();
-    int luck = random.nextInt(100);
-    if (luck == 0) {
+    int roll = random.nextInt(100);
+    if (roll == 0) {
       throw new NotDoneException("refused");
     }
-    if (luck == 1) {
+    if (roll == 1) {
       late.add(operation);
       throw loss.apply("late");
     }
     T answer = operation.get();
     meanwhile();
-    if (luck == 2) {
+    if (roll == 2) {
       throw loss.apply("lost");
     }
     return answer;

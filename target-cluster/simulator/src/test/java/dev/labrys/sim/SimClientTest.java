@@ -99,7 +99,7 @@ final class SimClientTest {
   }
 
   @Test
-  void aPinnedClientStartsEveryReadAtItsOwnNode() {
+  void pinnedClientStartsEveryReadAtItsOwnNode() {
     SimClient pinned = new SimClient(system.simulation, system, 1, true, 5 * SECOND);
     respond(id -> List.of(Output.Reply.redirect(id, 3)));
 

@@ -52,7 +52,7 @@ final class SimDiskTest {
   }
 
   @Test
-  void aSyncDoesNotCoverLaterWrites() {
+  void syncDoesNotCoverLaterWrites() {
     assertThat(afterPowerLoss(0, append("log", "a"), new Output.Sync(1), append("log", "b")))
         .containsExactlyInAnyOrder("{log=a}", "{log=ab}");
   }
@@ -77,7 +77,7 @@ final class SimDiskTest {
   }
 
   @Test
-  void aStalledDiskCompletesItsSyncsInOrderOnceHealed() {
+  void stalledDiskCompletesItsSyncsInOrderOnceHealed() {
     system.node(1).disk().set(NodeConditions.Disk.STALLED, 0);
     system.emit(1, append("log", "a"), new Output.Sync(7), new Output.Sync(8));
     system.run(10 * SECOND);
@@ -128,7 +128,7 @@ final class SimDiskTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FULL", "READ_ONLY", "FAILING"})
-  void aNodeExitsWhenAWriteFails(NodeConditions.Disk condition) {
+  void nodeExitsWhenAWriteFails(NodeConditions.Disk condition) {
     system.node(1).disk().set(condition, 0);
 
     system.emit(1, send(2, "before"), append("log", "a"), send(2, "after"));

@@ -34,12 +34,12 @@ final class SimNetworkTest {
   }
 
   @Test
-  void aHealthyLinkDeliversEveryMessageOnceAndInOrder() {
+  void healthyLinkDeliversEveryMessageOnceAndInOrder() {
     assertThat(sendAll()).isEqualTo(TEXTS);
   }
 
   @Test
-  void aSlowLinkKeepsTheOrder() {
+  void slowLinkKeepsTheOrder() {
     setLink(new LinkState.Delayed(100 * MILLI, 50 * MILLI));
 
     assertThat(sendAll()).isEqualTo(TEXTS);
@@ -48,21 +48,21 @@ final class SimNetworkTest {
   }
 
   @Test
-  void anUnreliableLinkDropsMessages() {
+  void unreliableLinkDropsMessages() {
     setLink(new LinkState.Unreliable(new LinkState.Chances(500_000, 0, 0), 0, 0));
 
     assertThat(sendAll()).hasSizeBetween(70, 130).doesNotHaveDuplicates();
   }
 
   @Test
-  void anUnreliableLinkDuplicatesMessages() {
+  void unreliableLinkDuplicatesMessages() {
     setLink(new LinkState.Unreliable(new LinkState.Chances(0, 500_000, 0), 0, 0));
 
     assertThat(sendAll()).hasSizeBetween(270, 330).containsAll(TEXTS);
   }
 
   @Test
-  void anUnreliableLinkReordersMessages() {
+  void unreliableLinkReordersMessages() {
     setLink(new LinkState.Unreliable(new LinkState.Chances(0, 0, 500_000), 0, 0));
 
     assertThat(sendAll()).isNotEqualTo(TEXTS).containsExactlyInAnyOrderElementsOf(TEXTS);
@@ -70,7 +70,7 @@ final class SimNetworkTest {
   }
 
   @Test
-  void aCutDropsMessagesInOneDirectionIncludingThoseInFlight() {
+  void cutDropsMessagesInOneDirectionIncludingThoseInFlight() {
     system.emit(1, send(2, "in flight"));
     setLink(LinkState.Blocked.HELD);
     system.emit(1, send(2, "cut"));
@@ -84,7 +84,7 @@ final class SimNetworkTest {
   }
 
   @Test
-  void aKillBreaksTheReceiversConnections() {
+  void killBreaksTheReceiversConnections() {
     system.emit(1, send(2, "before the kill"));
     system.node(2).kill();
     system.emit(1, send(2, "while down"));
@@ -96,7 +96,7 @@ final class SimNetworkTest {
   }
 
   @Test
-  void aMessageToAnUnknownNodeIsAnAdapterError() {
+  void messageToAnUnknownNodeIsAnAdapterError() {
     assertThatThrownBy(() -> system.emit(1, send(4, ""))).isInstanceOf(AdapterException.class);
   }
 }

@@ -34,7 +34,7 @@ final class SimNodeTest {
   }
 
   @Test
-  void aTimerFiresOnceAtItsLatestDeadline() {
+  void timerFiresOnceAtItsLatestDeadline() {
     setTimer(1, 100);
     setTimer(2, 500);
     setTimer(3, 50);
@@ -77,7 +77,7 @@ final class SimNodeTest {
   }
 
   @Test
-  void aPausedNodeHandlesItsInputsWhenItResumes() {
+  void pausedNodeHandlesItsInputsWhenItResumes() {
     setTimer(1, 100);
     node.pause();
     system.emit(2, send(1, "a"), send(1, "b"));
@@ -110,7 +110,7 @@ final class SimNodeTest {
   }
 
   @Test
-  void aCrashPointRestartsTheNodeOnceBetweenTwoOutputs() {
+  void crashPointRestartsTheNodeOnceBetweenTwoOutputs() {
     node.crashAt(Optional.of(new SimNode.CrashPoint(Output.Send.class::isInstance, false)));
 
     system.emit(1, append("log", "a"), send(2, "first"), append("log", "b"), send(2, "second"));
@@ -122,7 +122,7 @@ final class SimNodeTest {
   }
 
   @Test
-  void aCrashPointWithPowerLossCanLoseAnAcknowledgedWrite() {
+  void crashPointWithPowerLossCanLoseAnAcknowledgedWrite() {
     Set<Map<String, String>> disks = new HashSet<>();
     for (int seed = 0; seed < 20; seed++) {
       ScriptedSystem run = new ScriptedSystem(seed);
@@ -135,14 +135,14 @@ final class SimNodeTest {
   }
 
   @Test
-  void aCrashEndsTheSimulation() {
+  void crashEndsTheSimulation() {
     assertThatThrownBy(() -> system.emit(1, new Output.Crash("index out of range")))
         .isInstanceOfSatisfying(ViolationException.class, e -> assertThat(e.isCrash()).isTrue())
         .hasMessageContaining("n1 crashed: index out of range");
   }
 
   @Test
-  void aTimerLoopIsAnAdapterError() {
+  void timerLoopIsAnAdapterError() {
     system.onInput((_, _) -> List.of(new Output.SetTimer(1, 0)));
     setTimer(1, 0);
 

@@ -100,11 +100,15 @@ final class FailedStartTest {
 
   @Test
   void timesOutOnSilentNode() {
-    ClusterOptions hasty = ClusterOptions.of(folder, 1).withStartTimeout(Duration.ofMillis(100));
+    ClusterOptions shortTimeout =
+        ClusterOptions.of(folder, 1).withStartTimeout(Duration.ofMillis(100));
 
     assertThatThrownBy(() ->
             ContainerCluster.start(
-                engine, image, hasty, TestProgram.of(RecordingServer.class, "-Xmx64m", NEVER)))
+                engine,
+                image,
+                shortTimeout,
+                TestProgram.of(RecordingServer.class, "-Xmx64m", NEVER)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("n1 did not start within 100ms");
     nothingIsLeft();

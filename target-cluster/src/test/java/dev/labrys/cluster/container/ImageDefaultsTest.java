@@ -14,7 +14,7 @@ final class ImageDefaultsTest {
     "ore --port=1, ore --port=1",
     "/bin/store, /bin/store"
   })
-  void aCommandExtendsOrReplacesTheEntryPoint(String command, String expected) {
+  void commandExtendsOrReplacesTheEntryPoint(String command, String expected) {
     ImageDefaults image = new ImageDefaults(List.of("/opt/store", "serve"), false);
 
     assertThat(String.join(" ", image.resolve(List.of(command.split(" ", -1)))))

@@ -25,7 +25,7 @@ final class KillableRunner {
     System.out.println("RUNNING " + cluster.run());
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 }

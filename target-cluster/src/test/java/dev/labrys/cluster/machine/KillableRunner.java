@@ -28,7 +28,7 @@ final class KillableRunner {
     String said = runner.inputReader().readLine();
     if (!MADE.equals(said)) {
       runner.destroyForcibly();
-      throw new IOException("a runner does not run: " + said);
+      throw new IOException("the runner did not start: " + said);
     }
     return runner;
   }
@@ -38,7 +38,7 @@ final class KillableRunner {
     System.out.println(MADE);
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 }

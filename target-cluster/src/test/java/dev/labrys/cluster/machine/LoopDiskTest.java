@@ -118,7 +118,7 @@ final class LoopDiskTest {
 
   /// Containers and `ip netns exec` copy all mounts.
   @Test
-  void aPowerLossSucceedsWhileAnotherMountNamespaceHasTheDisk() throws IOException {
+  void powerLossSucceedsWhileAnotherMountNamespaceHasTheDisk() throws IOException {
     Files.writeString(disk.folder().resolve("unsynced"), "x");
     Process holder =
         new ProcessBuilder("unshare", "--mount", "--propagation", "private", "sh", "-c", HOLD)

@@ -36,7 +36,7 @@ final class NodeArchiveTest {
 
     @Override
     public Launch launch(NodeSetup site) {
-      throw new UnsupportedOperationException("nobody starts it");
+      throw new UnsupportedOperationException("this program is never started");
     }
 
     @Override
@@ -49,7 +49,7 @@ final class NodeArchiveTest {
   private record Down(Path data) implements RunningNodes {
     @Override
     public Address address(NodeId node, String port) {
-      throw new UnsupportedOperationException("nobody asks " + node);
+      throw new UnsupportedOperationException("unexpected query for " + node);
     }
 
     @Override

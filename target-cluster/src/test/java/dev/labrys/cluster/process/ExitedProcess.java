@@ -29,7 +29,7 @@ record ExitedProcess(long pid) implements ProcessHandle {
 
   @Override
   public Info info() {
-    throw new UnsupportedOperationException("nobody knows " + this);
+    throw new UnsupportedOperationException("no information about " + this);
   }
 
   @Override

@@ -17,7 +17,7 @@ final class KillableRunner {
     System.out.println("RUNNING");
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 
@@ -46,7 +46,7 @@ final class KillableRunner {
     String said = runner.inputReader().readLine();
     if (!"RUNNING".equals(said)) {
       runner.destroyForcibly();
-      throw new IOException("a runner does not run: " + said);
+      throw new IOException("the runner did not start: " + said);
     }
     return runner;
   }

@@ -41,10 +41,10 @@ final class NodeEnvironmentTest {
 
   @Test
   void nodeInheritsNoOtherVariables() throws IOException {
-    Sleeper talkative = new Sleeper("env >environment; echo READY; exec sleep 1000");
+    Sleeper envPrinter = new Sleeper("env >environment; echo READY; exec sleep 1000");
     try (ProcessCluster _ =
         ProcessCluster.start(
-            ProcessOptions.of(folder.resolve("run"), 1, folder.resolve("registry")), talkative)) {
+            ProcessOptions.of(folder.resolve("run"), 1, folder.resolve("registry")), envPrinter)) {
       assertThat(folder.resolve("run/n1/environment"))
           .content()
           .satisfies(text ->

@@ -70,7 +70,7 @@ final class PowerLossTest {
   }
 
   @Test
-  void aKillLosesNothing() throws IOException {
+  void killLosesNothing() throws IOException {
     try (ProcessCluster cluster = start()) {
       Path data = cluster.data(N1).orElseThrow();
 

@@ -78,7 +78,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void aFloodedLogIsTrimmedWhileTheNodeRuns() throws IOException {
+  void floodedLogIsTrimmedWhileTheNodeRuns() throws IOException {
     // The node becomes ready only once its log has shrunk.
     Sleeper flooding =
         new Sleeper(
@@ -125,7 +125,7 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void aPausedNodeCanBeStopped() throws IOException {
+  void pausedNodeCanBeStopped() throws IOException {
     try (ProcessCluster cluster = ProcessCluster.start(options(1), Sleeper.GOOD)) {
       cluster.act(NodeAction.PAUSE, N1);
       cluster.act(NodeAction.STOP, N1);
@@ -136,9 +136,9 @@ final class ProcessClusterTest {
 
   @Test
   void stoppedNodeShutsDownGracefully() throws IOException {
-    Sleeper polite =
+    Sleeper graceful =
         new Sleeper("trap 'kill $!; echo goodbye; exit' TERM; sleep 1000 & echo READY; wait");
-    try (ProcessCluster cluster = ProcessCluster.start(options(1), polite)) {
+    try (ProcessCluster cluster = ProcessCluster.start(options(1), graceful)) {
       cluster.act(NodeAction.STOP, N1);
 
       assertThat(cluster.log(N1).orElseThrow()).hasContent("READY\ngoodbye");
@@ -197,11 +197,12 @@ final class ProcessClusterTest {
   }
 
   @Test
-  void aNodeThatNeverBecomesReadyTimesOut() throws IOException {
+  void nodeThatNeverBecomesReadyTimesOut() throws IOException {
     Sleeper silent = new Sleeper("echo hello; exec sleep 1000");
-    ProcessOptions hasty = with(options(1).cluster().withStartTimeout(Duration.ofMillis(50)));
+    ProcessOptions shortTimeout =
+        with(options(1).cluster().withStartTimeout(Duration.ofMillis(50)));
 
-    assertThatThrownBy(() -> ProcessCluster.start(hasty, silent))
+    assertThatThrownBy(() -> ProcessCluster.start(shortTimeout, silent))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("did not start within 50ms");
     assertThat(registered()).isEmpty();
@@ -209,9 +210,9 @@ final class ProcessClusterTest {
 
   @Test
   void toleratesLongOutputBeforeReadiness() throws IOException {
-    Sleeper chatty =
+    Sleeper verbose =
         new Sleeper("head -c 3000000 /dev/zero | tr '\\0' x; echo READY; exec sleep 1000");
-    try (ProcessCluster cluster = ProcessCluster.start(options(1), chatty)) {
+    try (ProcessCluster cluster = ProcessCluster.start(options(1), verbose)) {
       assertThat(cluster.state(N1)).isEqualTo(NodeState.RUNNING);
     }
   }

@@ -72,11 +72,11 @@ final class ProcessGroupTest {
 
   @Test
   void stoppingLauncherStopsChildGracefully() throws IOException {
-    Sleeper polite =
+    Sleeper graceful =
         new Sleeper(
             "sh -c 'trap \"echo goodbye; exit\" TERM; echo READY;"
                 + " while true; do sleep 1000 & wait; done'; echo over");
-    try (ProcessCluster cluster = start(polite)) {
+    try (ProcessCluster cluster = start(graceful)) {
       cluster.act(NodeAction.STOP, N1);
 
       assertThat(cluster.log(N1).orElseThrow()).hasContent("READY\ngoodbye");
@@ -120,11 +120,11 @@ final class ProcessGroupTest {
             echo READY
             wait\
             """);
-    List<Process> crowd = new ArrayList<>();
+    List<Process> cpuHogs = new ArrayList<>();
     try (ProcessCluster cluster = start(patient)) {
       String untilThisEnds = "while kill -0 $PPID 2>/dev/null; do :; done";
       for (int each = 0; each < 3 * Runtime.getRuntime().availableProcessors(); each++) {
-        crowd.add(new ProcessBuilder("/bin/sh", "-c", untilThisEnds).start());
+        cpuHogs.add(new ProcessBuilder("/bin/sh", "-c", untilThisEnds).start());
       }
 
       for (int round = 0; round < 5; round++) {
@@ -133,7 +133,7 @@ final class ProcessGroupTest {
         cluster.act(NodeAction.RESUME, N1);
       }
     } finally {
-      crowd.forEach(Process::destroyForcibly);
+      cpuHogs.forEach(Process::destroyForcibly);
     }
   }
 

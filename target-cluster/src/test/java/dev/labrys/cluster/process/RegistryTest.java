@@ -24,13 +24,13 @@ final class RegistryTest {
   }
 
   @Test
-  void theHomeVariableOverridesTheHomeOfTheAccount() {
+  void homeVariableOverridesTheHomeOfTheAccount() {
     assertThat(Registry.of(Map.of("HOME", "/people/other"), Path.of("/nonexistent")))
         .isEqualTo(Path.of("/people/other/.local/state/labrys/nodes"));
   }
 
   @Test
-  void anUnwritableRegistryIsReportedWithTheFix(@TempDir Path folder) throws IOException {
+  void unwritableRegistryIsReportedWithTheFix(@TempDir Path folder) throws IOException {
     Path file = Files.createFile(folder.resolve("home"));
 
     assertThatIOException()

@@ -54,14 +54,14 @@ final class StatefulSetTest {
   }
 
   @Test
-  void aStatefulSetCannotBeCombinedWithCommands() {
+  void statefulSetCannotBeCombinedWithCommands() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> file(TEXT + "local: {kill: reboot}"))
         .withMessageContaining("line 4: 'local' cannot be combined with 'kubernetes'");
   }
 
   @Test
-  void theNumberOfReplicasIsValidated() throws IOException {
+  void numberOfReplicasIsValidated() throws IOException {
     assertThat(set().replicas(KubernetesObject.parse("{\"spec\": {\"replicas\": 3}}")))
         .isEqualTo(3);
     assertThatIOException()
@@ -72,7 +72,7 @@ final class StatefulSetTest {
   }
 
   @Test
-  void aPodIsDiscoveredDespiteWarnings() throws IOException {
+  void podIsDiscoveredDespiteWarnings() throws IOException {
     PodState pod = pod("Warning: version skew {1.30}\n" + recorded());
 
     assertThat(pod.isRunning()).isTrue();
@@ -84,7 +84,7 @@ final class StatefulSetTest {
   }
 
   @Test
-  void aPodOfAnotherOwnerIsIgnored() throws IOException {
+  void podOfAnotherOwnerIsIgnored() throws IOException {
     PodState pod = pod(recorded().replace("StatefulSet", "ReplicaSet"));
 
     assertThat(pod.isGone()).isTrue();

@@ -73,16 +73,18 @@ final class StageTest {
 
   @Test
   void jitterStaysWithinItsBoundsAndVaries() {
-    LinkedHashMap<Long, Boolean> dues = new LinkedHashMap<>();
+    LinkedHashMap<Long, Boolean> deadlines = new LinkedHashMap<>();
     for (int seed = 0; seed < 100; seed++) {
       Attributes attributes = new Attributes(Map.of("latency", 10L, "jitter", 4L), Map.of());
       Pipe pipe = new Pipe();
       pipe.put(Chunk.copyOf(StandardCharsets.UTF_8.encode("x"), 0));
-      dues.put(new Latency(attributes, new SplittableRandom(seed)).flow(pipe, out, 0), true);
+      deadlines.put(new Latency(attributes, new SplittableRandom(seed)).flow(pipe, out, 0), true);
     }
 
-    assertThat(dues.keySet()).hasSizeGreaterThan(50).allMatch(due -> due >= 6 * MILLI);
-    assertThat(dues.keySet()).allMatch(due -> due < 14 * MILLI).anyMatch(due -> due < 8 * MILLI);
+    assertThat(deadlines.keySet()).hasSizeGreaterThan(50).allMatch(due -> due >= 6 * MILLI);
+    assertThat(deadlines.keySet())
+        .allMatch(due -> due < 14 * MILLI)
+        .anyMatch(due -> due < 8 * MILLI);
   }
 
   @Test

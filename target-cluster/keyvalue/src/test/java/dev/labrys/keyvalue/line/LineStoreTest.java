@@ -40,8 +40,8 @@ final class LineStoreTest {
 
   private final List<Node> nodes = new ArrayList<>();
 
-  /// A node that sends prepared replies, and none if there is none left. What comes after a `|` is
-  /// sent separately.
+  /// A node that sends scripted replies until it runs out of them. The text after a `|` is sent
+  /// separately.
   private static final class Node {
     private final ServerSocket listener;
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
@@ -67,7 +67,7 @@ final class LineStoreTest {
             }
           }
         } catch (IOException closed) {
-          // The next client comes, or the test is over.
+          // Either the next client connects, or the test is over.
         }
       }
     }
@@ -97,7 +97,7 @@ final class LineStoreTest {
   }
 
   @Test
-  void eachOperationIsALine() throws IOException {
+  void sendsOneLinePerOperation() throws IOException {
     Node node = node("ok", "ok 5", "ok -", "ok true", "ok false");
     try (LineStore store = store(Client.Routing.OWN_NODE)) {
       store.put("x", "5", LONG);
@@ -112,7 +112,7 @@ final class LineStoreTest {
   }
 
   @Test
-  void onlyFailMeansThatNothingWasDone() throws IOException {
+  void onlyFailIsDefiniteFailure() throws IOException {
     node("fail no quorum", "unknown it was deposed", "what?", "ok\nok");
     try (LineStore store = store(Client.Routing.OWN_NODE)) {
       assertThatThrownBy(() -> store.put("x", "1", LONG))
@@ -146,7 +146,7 @@ final class LineStoreTest {
   }
 
   @Test
-  void aNodeThatAnswersTwiceIsNamed() throws IOException {
+  void reportsNodeThatRepliesTwice() throws IOException {
     node(Collections.nCopies(1_000, "ok 1|ok 1").toArray(String[]::new));
     try (LineStore store = store(Client.Routing.OWN_NODE)) {
       assertThatThrownBy(
@@ -160,7 +160,7 @@ final class LineStoreTest {
   }
 
   @Test
-  void aLateReplyAnswersNoOtherRequest() throws IOException {
+  void lateReplyIsNotMatchedToOtherRequest() throws IOException {
     Node node = node();
     try (LineStore store = store(Client.Routing.OWN_NODE)) {
       assertThatThrownBy(() -> store.get("x", SHORT)).hasMessage("timed-out");
@@ -171,7 +171,7 @@ final class LineStoreTest {
   }
 
   @Test
-  void anotherNodeIsAskedIfThisOneDoesNotLead() throws IOException {
+  void triesAnotherNodeIfNotLeader() throws IOException {
     Node own = node("fail not-leader", "ok 2");
     node("ok 1");
     try (LineStore store = store(Client.Routing.OWN_NODE)) {
@@ -182,7 +182,7 @@ final class LineStoreTest {
   }
 
   @Test
-  void aClientOfTheLeaderStaysWithIt() throws IOException {
+  void clientSticksToLeader() throws IOException {
     Node down = node();
     down.listener.close();
     Node leader = node("ok 1", "ok 2");

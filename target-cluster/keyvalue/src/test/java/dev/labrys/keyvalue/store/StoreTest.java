@@ -46,7 +46,7 @@ final class StoreTest {
   }
 
   @Test
-  void aRegisterHoldsWhatWasPutLast() {
+  void registerReturnsLastPut() {
     assertThat(ask(new Query.Get("x"))).isEqualTo(NOTHING);
     assertThat(apply(new Command.Put("x", Datum.of(7)))).isEqualTo(DONE);
     assertThat(apply(new Command.Put("y", Datum.of("seven")))).isEqualTo(DONE);
@@ -58,7 +58,7 @@ final class StoreTest {
   }
 
   @Test
-  void textsGrowByAppending() {
+  void appendsToText() {
     assertThat(apply(new Command.Append("x", Datum.of("a")))).isEqualTo(DONE);
     assertThat(apply(new Command.Append("x", Datum.of("žb")))).isEqualTo(DONE);
     Bytes before = store.query(new Query.Get("x").toBytes());
@@ -69,7 +69,7 @@ final class StoreTest {
   }
 
   @Test
-  void aTextThatWasReplacedGrowsAnew() {
+  void appendsToReplacedText() {
     apply(new Command.Append("x", Datum.of("a")));
     apply(new Command.Append("x", Datum.of("b")));
     apply(new Command.Put("x", Datum.of("c")));
@@ -79,7 +79,7 @@ final class StoreTest {
   }
 
   @Test
-  void nothingIsAppendedToANumber() {
+  void doesNotAppendToNumber() {
     apply(new Command.Put("x", Datum.of(7)));
 
     assertThat(apply(new Command.Append("x", Datum.of("a"))))
@@ -88,7 +88,7 @@ final class StoreTest {
   }
 
   @Test
-  void compareAndSetReplacesWhatItExpects() {
+  void compareAndSetReplacesExpectedValue() {
     assertThat(apply(new Command.CompareAndSet("x", Datum.of(1), Datum.of(2)))).isEqualTo(NO);
     assertThat(apply(new Command.CompareAndSet("x", Datum.nothing(), Datum.of(1)))).isEqualTo(YES);
     assertThat(apply(new Command.CompareAndSet("x", Datum.of("1"), Datum.of(3)))).isEqualTo(NO);
@@ -99,7 +99,7 @@ final class StoreTest {
   }
 
   @Test
-  void aListReturnsTheIndexOfEachItem() {
+  void listReturnsIndexOfEachItem() {
     assertThat(apply(new Command.AppendItem("l", Datum.of(5)))).isEqualTo(found(0));
     assertThat(apply(new Command.AppendItem("l", Datum.of("b")))).isEqualTo(found(1));
     assertThat(apply(new Command.AppendItem("m", Datum.of(6)))).isEqualTo(found(0));
@@ -113,7 +113,7 @@ final class StoreTest {
   }
 
   @Test
-  void aCounterReturnsEachTotal() {
+  void counterReturnsEachTotal() {
     assertThat(apply(new Command.Add("c", 5))).isEqualTo(found(5));
     assertThat(apply(new Command.Add("c", -7))).isEqualTo(found(-2));
     assertThat(ask(new Query.ReadCounter("c"))).isEqualTo(found(-2));
@@ -122,7 +122,7 @@ final class StoreTest {
   }
 
   @Test
-  void aSetHasEachElementOnce() {
+  void setIgnoresDuplicates() {
     assertThat(apply(new Command.Insert("s", Datum.of(2)))).isEqualTo(YES);
     assertThat(apply(new Command.Insert("s", Datum.of(1)))).isEqualTo(YES);
     assertThat(apply(new Command.Insert("s", Datum.of(2)))).isEqualTo(NO);
@@ -143,7 +143,7 @@ final class StoreTest {
   }
 
   @Test
-  void aLockIsHeldByOneOwner() {
+  void lockIsExclusive() {
     assertThat(apply(new Command.Acquire("k", "ann"))).isEqualTo(found(1));
     assertThat(apply(new Command.Acquire("k", "bob"))).isEqualTo(NOTHING);
     assertThat(apply(new Command.Acquire("k", "ann"))).isEqualTo(NOTHING);
@@ -155,7 +155,7 @@ final class StoreTest {
   }
 
   @Test
-  void objectsOfDifferentKindsShareNoNames() {
+  void kindsHaveSeparateNamespaces() {
     apply(new Command.Put("x", Datum.of(1)));
     apply(new Command.AppendItem("x", Datum.of(2)));
     apply(new Command.Add("x", 3));
@@ -170,7 +170,7 @@ final class StoreTest {
   }
 
   @Test
-  void theStepsOfATransactionSeeEachOther() {
+  void transactionReadsItsOwnWrites() {
     Command transaction =
         new Command.All(
             List.of(
@@ -194,7 +194,7 @@ final class StoreTest {
   }
 
   @Test
-  void stepsDontNest() {
+  void rejectsNestedSteps() {
     Query.All queries = new Query.All(List.of());
     Command.All steps = new Command.All(List.of(new Query.Get("x")));
 
@@ -209,7 +209,7 @@ final class StoreTest {
   }
 
   @Test
-  void aCommandIsNoQuery() {
+  void rejectsCommandAsQuery() {
     assertThat(answer(store.query(new Command.Add("x", 1).toBytes())))
         .isEqualTo(new StepResult.Refused(StepResult.Reason.NOT_A_QUERY));
     assertThat(ask(new Query.ReadCounter("x"))).isEqualTo(found(0));
@@ -217,7 +217,7 @@ final class StoreTest {
   }
 
   @Test
-  void malformedBytesAreRefused() {
+  void rejectsMalformedBytes() {
     StepResult malformed = new StepResult.Refused(StepResult.Reason.MALFORMED);
 
     assertThat(answer(store.apply(1, Bytes.EMPTY))).isEqualTo(malformed);

@@ -26,7 +26,7 @@ final class WireWriterTest {
         Long.MAX_VALUE,
         Long.MIN_VALUE
       })
-  void everyNumberComesBackAndHasTheSizeThatWasCounted(long number) throws WireFormatException {
+  void roundTripsNumbersWithPredictedSize(long number) throws WireFormatException {
     Bytes plain = new WireWriter(0).number(number).toBytes();
     Bytes signed = new WireWriter(0).signed(number).toBytes();
 
@@ -36,7 +36,7 @@ final class WireWriterTest {
   }
 
   @Test
-  void everyLengthOfNumberIsCounted() {
+  void predictsSizeOfEveryNumberLength() {
     for (int bits = 0; bits < Long.SIZE; bits++) {
       long number = 1L << bits;
       assertThat(new WireWriter(0).number(number).length())
@@ -46,7 +46,7 @@ final class WireWriterTest {
   }
 
   @Test
-  void textsAndBytesComeBackInOrder() throws WireFormatException {
+  void roundTripsStringsAndBytesInOrder() throws WireFormatException {
     Bytes written =
         new WireWriter(0).text("žluť").bytes(Bytes.EMPTY).octet(200).rest(Bytes.of("!")).toBytes();
 
@@ -72,7 +72,7 @@ final class WireWriterTest {
   }
 
   @Test
-  void aSliceIsReadByItself() throws WireFormatException {
+  void readsSliceIndependently() throws WireFormatException {
     Bytes slice = Bytes.of("xabcx").slice(1, 4);
     WireReader reader = new WireReader(slice);
 
@@ -83,7 +83,7 @@ final class WireWriterTest {
   }
 
   @Test
-  void compactBytesLeaveTheOthersBehind() {
+  void compactCopiesOnlySmallSlices() {
     Bytes large = Bytes.copyOf(new byte[1000]);
 
     assertThat(large.slice(10, 20).compact().array()).hasSize(10);

@@ -82,7 +82,7 @@ final class ChildPoolTest {
   }
 
   @Test
-  void anExitIsACrashWithTheLastOutput() throws IOException {
+  void exitIsACrashWithTheLastOutput() throws IOException {
     try (ChildPool pool = pool("send('fsync'); print('x' * 10**7); sys.exit('out of range')")) {
       for (int run = 0; run < 2; run++) {
         try (Nodes nodes = pool.open()) {
@@ -115,7 +115,7 @@ final class ChildPoolTest {
           while True: s.sendall(b'x' * 99999) | the line is longer than
           os.kill(os.getpid(), 9) | killed by signal 9
           """)
-  void aMisbehavingChildIsAnAdapterFailure(String statement, String message) throws IOException {
+  void misbehavingChildIsAnAdapterFailure(String statement, String message) throws IOException {
     try (ChildPool pool = pool(statement);
         Nodes nodes = pool.open()) {
       assertThatThrownBy(() -> step(nodes, TIMER))
@@ -126,7 +126,7 @@ final class ChildPoolTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"time.sleep(999)", "while True: print('flood')"})
-  void aChildThatNeverRepliesTimesOut(String statement) throws IOException {
+  void childThatNeverRepliesTimesOut(String statement) throws IOException {
     try (ChildPool pool =
             new ChildPool(child("labrys 1", statement), Map.of(), Duration.ofSeconds(1));
         Nodes nodes = pool.open()) {
@@ -150,7 +150,7 @@ final class ChildPoolTest {
   }
 
   @Test
-  void aSpinningChildDoesNotOutliveAKilledRunner() throws Exception {
+  void spinningChildDoesNotOutliveAKilledRunner() throws Exception {
     Process runner =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

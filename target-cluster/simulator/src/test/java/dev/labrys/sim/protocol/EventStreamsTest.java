@@ -84,7 +84,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aLeaderNeedsOnlyTheVotesThatItHasReceived() throws IOException {
+  void leaderNeedsOnlyTheVotesThatItHasReceived() throws IOException {
     write(1, "state 1 1 candidate 0\ndone\n");
     write(1, "receive 3 - vote-response 1 0 0 1\nstate 1 1 leader 0\ndone\n");
     poll();
@@ -97,7 +97,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aLeaderMayBeDeposedInTheStepThatElectsIt() throws IOException {
+  void leaderMayBeDeposedInTheStepThatElectsIt() throws IOException {
     write(1, "state 1 1 candidate 0\ndone\n");
     write(1, "receive 3 - vote-response 1 0 0 1\nreceive 2 - vote-request 2 0 0 0\n");
     write(1, "state 2 0 follower 0\ndone\nsend 3 - append-request 1 0 0 0\ndone\n");
@@ -109,7 +109,7 @@ final class EventStreamsTest {
   }
 
   @Test
-  void aVoteMustSurviveARestart() throws IOException {
+  void voteMustSurviveARestart() throws IOException {
     write(1, "state 1 2 follower 0\nsend 2 - vote-response 1 0 0 1\ndone\n" + START);
 
     assertThatThrownBy(this::poll).hasMessageContaining("voted for n2 in term 1, but restarted");

@@ -81,7 +81,7 @@ final class SimClockTest {
   }
 
   @Test
-  void anUnreachableTimeIsFarInTheFuture() {
+  void unreachableTimeIsFarInTheFuture() {
     assertThat(clock.timeOf(Long.MAX_VALUE)).isGreaterThan(1_000_000 * SECOND);
   }
 }

@@ -1,9 +1,9 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N1;
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N1;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.keyvalue.wire.Bytes;
@@ -17,13 +17,13 @@ import dev.labrys.raft.Response.Rejected;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What goes out how fast, and that answers which come late, twice or out of order do no harm
-/// (thesis §10.2).
+/// Tests flow control, and the handling of delayed, duplicated and reordered replies (thesis
+/// §10.2).
 final class FlowTest {
 
-  /// A leader of term 5 with the log 1,4, which n2 and n3 have as well.
-  private static Subject leader(RaftOptions options) {
-    Subject n1 = Subject.follower(options, 3, 4, "1,4");
+  /// Returns a leader of term 5 with the log 1,4, which is replicated on n2 and n3.
+  private static ServerUnderTest leader(RaftOptions options) {
+    ServerUnderTest n1 = ServerUnderTest.follower(options, 3, 4, "1,4");
     List<Effect> beats = n1.win();
     n1.acceptLast(N2, beats);
     n1.acceptLast(N3, beats);
@@ -31,13 +31,13 @@ final class FlowTest {
   }
 
   private static List<AppendEntries> appends(List<Effect> effects, ServerId to) {
-    return Subject.messages(effects, to, AppendEntries.class);
+    return ServerUnderTest.messages(effects, to, AppendEntries.class);
   }
 
-  /// Before it is known where the logs part, one message at a time.
+  /// The leader sends one message at a time until it knows where the logs diverge.
   @Test
-  void aLeaderProbesWithOneMessage() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void leaderProbesWithOneMessage() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
 
     assertThat(appends(n1.propose("x"), N2)).isEmpty();
     assertThat(appends(n1.propose("y"), N2)).isEmpty();
@@ -48,10 +48,10 @@ final class FlowTest {
         .satisfies(append -> assertThat(append.entries()).hasSize(2));
   }
 
-  /// Then without waiting for answers, up to a limit.
+  /// After probing, the leader sends without waiting for replies, up to a limit.
   @Test
-  void aLeaderSendsAheadUpToTheLimit() {
-    Subject n1 = leader(PLAIN.with("pipeline", "2"));
+  void leaderPipelinesUpToLimit() {
+    ServerUnderTest n1 = leader(PLAIN.with("pipeline", "2"));
 
     assertThat(appends(n1.propose("a"), N2)).hasSize(1);
     List<Effect> second = n1.propose("b");
@@ -65,10 +65,10 @@ final class FlowTest {
         .satisfies(append -> assertThat(append.entries()).hasSize(2));
   }
 
-  /// What comes at the same time goes out together, and is written at once.
+  /// Commands that arrive together share one message and one write.
   @Test
-  void commandsThatComeTogetherGoOutInOneMessage() {
-    Subject n1 = leader(PLAIN);
+  void batchesConcurrentCommands() {
+    ServerUnderTest n1 = leader(PLAIN);
 
     List<Effect> effects =
         n1.handle(
@@ -81,15 +81,16 @@ final class FlowTest {
     assertThat(appends(effects, N2))
         .singleElement()
         .satisfies(append -> assertThat(append.entries()).hasSize(3));
-    assertThat(Subject.only(effects, Effect.Persist.class))
+    assertThat(ServerUnderTest.only(effects, Effect.Persist.class))
         .singleElement()
         .satisfies(write -> assertThat(write.entries()).hasSize(3));
   }
 
-  /// A leader that hears of its successor at the same time as of a commitment answers first.
+  /// A leader that learns of a commit and of its successor in the same batch answers the client
+  /// first.
   @Test
-  void committedDataIsAnsweredWhateverComesWithIt() {
-    Subject n1 = leader(PLAIN);
+  void answersCommittedRequestBeforeSteppingDown() {
+    ServerUnderTest n1 = leader(PLAIN);
     RequestId request = n1.nextRequest();
     List<Effect> sent = n1.handle(new Input.Proposed(request, Bytes.of("a")));
     AppendEntries append = appends(sent, N2).getFirst();
@@ -105,16 +106,16 @@ final class FlowTest {
                     new Input.Received(
                         N3, new AppendEntries(6, new LogPosition(9, 6), List.of(), 0, 1)))));
 
-    assertThat(Subject.only(effects, Effect.Apply.class))
+    assertThat(ServerUnderTest.only(effects, Effect.Apply.class))
         .extracting(Effect.Apply::request)
         .contains(request);
-    assertThat(Subject.only(effects, Respond.class)).isEmpty();
+    assertThat(ServerUnderTest.only(effects, Respond.class)).isEmpty();
   }
 
-  /// An answer to a later message answers the earlier ones as well.
+  /// A reply to a later message also acknowledges the earlier ones.
   @Test
-  void aLaterReplyCoversEarlierOnes() {
-    Subject n1 = leader(PLAIN);
+  void laterReplyCoversEarlierOnes() {
+    ServerUnderTest n1 = leader(PLAIN);
     n1.propose("a");
     n1.propose("b");
     List<Effect> third = n1.propose("c");
@@ -124,10 +125,9 @@ final class FlowTest {
     assertThat(n1.status().commitIndex()).isEqualTo(5);
   }
 
-  /// Answers that come in the wrong order do not undo each other.
   @Test
-  void anEarlierAnswerDoesNotUndoALaterOne() {
-    Subject n1 = leader(PLAIN);
+  void reorderedReplyDoesNotUndoProgress() {
+    ServerUnderTest n1 = leader(PLAIN);
     List<Effect> first = n1.propose("a");
     List<Effect> second = n1.propose("b");
     n1.acceptLast(N2, second);
@@ -140,10 +140,10 @@ final class FlowTest {
     assertThat(n1.status().commitIndex()).isEqualTo(4);
   }
 
-  /// The same answer twice is one copy, not two.
+  /// A duplicate reply counts as one replica, not two.
   @Test
-  void theSameAnswerTwiceIsOneCopy() {
-    Subject n1 = Subject.follower(PLAIN, 5, 4, "1,4");
+  void countsDuplicateReplyOnce() {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 5, 4, "1,4");
     List<Effect> beats = n1.win();
     for (int other = 2; other <= 5; other++) {
       n1.acceptLast(new ServerId(other), beats);
@@ -156,10 +156,10 @@ final class FlowTest {
     assertThat(n1.status().commitIndex()).isZero();
   }
 
-  /// What matters is what the answer says was accepted, not how long the log has become since.
+  /// The match index comes from the reply, not from the current length of the leader's log.
   @Test
-  void anAnswerVouchesForWhatItWasSent() {
-    Subject n1 = leader(PLAIN);
+  void replyAcknowledgesOnlyEntriesSent() {
+    ServerUnderTest n1 = leader(PLAIN);
     List<Effect> first = n1.propose("a");
     n1.propose("b");
 
@@ -168,10 +168,10 @@ final class FlowTest {
     assertThat(n1.status().commitIndex()).isEqualTo(3);
   }
 
-  /// A late refusal of what has been accepted since changes nothing.
+  /// A delayed rejection of entries that have since been accepted has no effect.
   @Test
-  void aRefusalThatWasOvertakenIsIgnored() {
-    Subject n1 = leader(PLAIN);
+  void ignoresStaleRejection() {
+    ServerUnderTest n1 = leader(PLAIN);
     List<Effect> effects = n1.propose("a");
     AppendEntries append = appends(effects, N2).getLast();
     n1.acceptLast(N2, effects);
@@ -184,10 +184,10 @@ final class FlowTest {
     assertThat(appends(next, N2).getLast().previous().index()).isEqualTo(3);
   }
 
-  /// However wrong a refusal is, a leader does not go back behind what was accepted, nor ahead.
+  /// Whatever a rejection says, the next index neither falls below the match index nor advances.
   @Test
-  void aRefusalGoesBackNoFurtherThanWhatIsKnown() {
-    Subject n1 = leader(PLAIN);
+  void rejectionNeverBacksUpPastMatchIndex() {
+    ServerUnderTest n1 = leader(PLAIN);
     n1.acceptLast(N2, n1.propose("a"));
     List<Effect> effects = n1.propose("b");
     AppendEntries append = appends(n1.propose("c"), N2).getLast();
@@ -199,11 +199,10 @@ final class FlowTest {
     assertThat(appends(back, N2).getFirst().previous().index()).isBetween(3L, 4L);
   }
 
-  /// When one of many messages is lost, the rest are refused; the leader goes back once, not once
-  /// for each.
+  /// If one pipelined message is lost, the rest are rejected. The leader backs up only once.
   @Test
-  void aLostMessageIsSentAgainOnce() {
-    Subject n1 = leader(PLAIN);
+  void resendsLostMessageOnce() {
+    ServerUnderTest n1 = leader(PLAIN);
     n1.propose("lost");
     AppendEntries second = appends(n1.propose("b"), N2).getLast();
     AppendEntries third = appends(n1.propose("c"), N2).getLast();
@@ -220,10 +219,9 @@ final class FlowTest {
     assertThat(again).isEmpty();
   }
 
-  /// Answers to what was never sent are no answers.
   @Test
-  void anAnswerToNothingIsIgnored() {
-    Subject n1 = leader(PLAIN);
+  void ignoresReplyToUnsentMessage() {
+    ServerUnderTest n1 = leader(PLAIN);
     n1.propose("x");
     Status before = n1.status();
 
@@ -235,21 +233,19 @@ final class FlowTest {
     assertThat(n1.status()).isEqualTo(before);
   }
 
-  /// A heartbeat is due when nothing was sent for its time: entries say as well that the leader is
-  /// there, and are due no sooner for it.
+  /// Entries also serve as a heartbeat.
   @Test
-  void aFollowerThatJustGotEntriesNeedsNoHeartbeatInTheSameStep() {
-    Subject n1 = leader(PLAIN);
+  void sendsNoHeartbeatAlongWithEntries() {
+    ServerUnderTest n1 = leader(PLAIN);
 
     List<Effect> effects = n1.propose("x");
 
     assertThat(appends(effects, N2)).hasSize(1);
   }
 
-  /// A message takes no more entries than it may.
   @Test
-  void entriesGoOutInBatches() {
-    Subject n1 = Subject.leader(PLAIN.with("batch-entries", "2"), 3, 4, "1,4");
+  void limitsEntriesPerMessage() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN.with("batch-entries", "2"), 3, 4, "1,4");
     for (String command : List.of("a", "b", "c", "d", "e")) {
       n1.propose(command);
     }
@@ -261,10 +257,10 @@ final class FlowTest {
         .containsExactly(2, 2, 1);
   }
 
-  /// Nor more bytes than it may, unless a single entry has more.
+  /// Only a single entry may exceed the byte limit.
   @Test
-  void bytesGoOutInBatches() {
-    Subject n1 = Subject.leader(PLAIN.with("batch-bytes", "4"), 3, 4, "1,4");
+  void limitsBytesPerMessage() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN.with("batch-bytes", "4"), 3, 4, "1,4");
     for (String command : List.of("12", "34", "5", "678901", "2")) {
       n1.propose(command);
     }
@@ -276,10 +272,10 @@ final class FlowTest {
         .containsExactly(2, 1, 1, 1);
   }
 
-  /// Requests beyond the limit are refused, and leave no trace.
+  /// Requests beyond the limit are rejected without side effects.
   @Test
-  void tooManyCommandsAreRefused() {
-    Subject n1 = leader(PLAIN.with("waiting-requests", "2"));
+  void rejectsTooManyCommands() {
+    ServerUnderTest n1 = leader(PLAIN.with("waiting-requests", "2"));
     n1.propose("a");
     List<Effect> second = n1.propose("b");
 

@@ -1,10 +1,10 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.N4;
-import static dev.labrys.raft.Subject.N5;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.N4;
+import static dev.labrys.raft.ServerUnderTest.N5;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.keyvalue.wire.Bytes;
@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// §5.3 and §5.4 of the paper, and the rules of Figure 2 for leaders.
+/// Tests §5.3 and §5.4 of the paper, and the leader rules of Figure 2.
 final class LeaderPaperTest {
 
   private static Entry command(long index, long term, String command) {
     return new Entry(index, term, new Content.Command(Bytes.of(command)));
   }
 
-  /// A leader of term 5 whose other servers have all of its log, so that it sends without asking.
-  private static Subject followedLeader(RaftOptions options, int servers) {
-    Subject n1 = Subject.follower(options, servers, 4, "1,4");
+  /// Returns a leader of term 5 whose followers are up to date, so that it does not probe.
+  private static ServerUnderTest followedLeader(RaftOptions options, int servers) {
+    ServerUnderTest n1 = ServerUnderTest.follower(options, servers, 4, "1,4");
     List<Effect> beats = n1.win();
     for (int other = 2; other <= servers; other++) {
       n1.acceptLast(new ServerId(other), beats);
@@ -41,17 +41,17 @@ final class LeaderPaperTest {
     return n1;
   }
 
-  /// §5.3: a command becomes an entry of the leader's log, with its term, and goes to all others at
-  /// once, with the position before it.
+  /// §5.3: the leader appends a command as an entry of its term, and sends it to all followers in
+  /// parallel with the position of the previous entry.
   @Test
-  void aLeaderSendsANewEntryToEveryServer() {
-    Subject n1 = followedLeader(PLAIN, 5);
+  void replicatesNewEntryToAllServers() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 5);
 
     List<Effect> effects = n1.propose("x");
 
     assertThat(n1.terms()).isEqualTo("1,4,5");
     for (ServerId other : List.of(N2, N3, N4, N5)) {
-      assertThat(Subject.messages(effects, other, AppendEntries.class))
+      assertThat(ServerUnderTest.messages(effects, other, AppendEntries.class))
           .singleElement()
           .satisfies(append -> assertThat(append.term()).isEqualTo(5))
           .satisfies(append -> assertThat(append.previous()).isEqualTo(new LogPosition(2, 4)))
@@ -59,25 +59,25 @@ final class LeaderPaperTest {
     }
   }
 
-  /// Thesis §10.2.1: a leader may write its own copy while the others write theirs.
+  /// Thesis §10.2.1: the leader may write to its disk in parallel with the followers.
   @Test
-  void aLeaderSendsWithoutWaitingForItsDisk() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void replicatesWithoutWaitingForOwnDisk() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
 
     List<Effect> effects =
         n1.handleWithSlowDisk(new Input.Proposed(n1.nextRequest(), Bytes.of("x")));
 
-    assertThat(Subject.messages(effects, N2, AppendEntries.class)).hasSize(1);
+    assertThat(ServerUnderTest.messages(effects, N2, AppendEntries.class)).hasSize(1);
     assertThat(effects).allMatch(SendImmediately.class::isInstance);
     assertThat(n1.stored().entries()).hasSize(2);
   }
 
-  /// §5.3: an entry that the leader of its term has on a majority of servers is committed: the
-  /// leader applies it, and answers the client with what comes of it.
+  /// §5.3: an entry is committed once the leader that created it has replicated it on a majority.
+  /// The leader applies it and returns the result to the client.
   @ParameterizedTest
   @CsvSource({"2,1", "3,1", "4,2", "5,2", "6,3", "7,3"})
-  void aLeaderAppliesWhatAMajorityHas(int servers, int othersNeeded) {
-    Subject n1 = followedLeader(PLAIN, servers);
+  void appliesEntryReplicatedOnMajority(int servers, int othersNeeded) {
+    ServerUnderTest n1 = followedLeader(PLAIN, servers);
     List<Effect> effects = n1.propose("x");
 
     for (int other = 1; other < othersNeeded; other++) {
@@ -90,10 +90,10 @@ final class LeaderPaperTest {
     assertThat(commit).contains(new Apply(command(3, 5, "x"), new RequestId(1)));
   }
 
-  /// A cluster of one commits what it has stored – and not before.
+  /// A single server commits an entry only once it is persisted.
   @Test
-  void aLeaderAloneCommitsWhatItHasStored() {
-    Subject n1 = Subject.leader(PLAIN, 1, 4, "1,4");
+  void singleServerCommitsPersistedEntries() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 1, 4, "1,4");
 
     List<Effect> before =
         n1.handleWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
@@ -105,56 +105,57 @@ final class LeaderPaperTest {
     assertThat(after).contains(new Apply(command(3, 5, "x"), new RequestId(9)));
   }
 
-  /// A leader's own copy is a copy when it is stored, like any other (thesis §10.2.1).
+  /// Thesis §10.2.1: the leader's own replica counts only once it is persisted.
   @Test
-  void aLeadersOwnCopyCountsOnceItIsStored() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void countsOwnReplicaOncePersisted() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     List<Effect> effects =
         n1.handleWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
-    AppendEntries append = Subject.messages(effects, N2, AppendEntries.class).getLast();
+    AppendEntries append = ServerUnderTest.messages(effects, N2, AppendEntries.class).getLast();
 
-    n1.handleWithSlowDisk(new Input.Received(N2, Subject.accept(append)));
+    n1.handleWithSlowDisk(new Input.Received(N2, ServerUnderTest.accept(append)));
     assertThat(n1.status().commitIndex()).isZero();
     n1.completeWrites();
 
     assertThat(n1.status().commitIndex()).isEqualTo(3);
   }
 
-  /// Thesis §10.2.1: followers are majority enough; what they have is committed even before the
-  /// leader's own copy is stored.
+  /// Thesis §10.2.1: a majority of followers commits an entry even before the leader has persisted
+  /// it.
   @Test
-  void aMajorityWithoutTheLeaderCommits() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void commitsOnMajorityOfFollowers() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     List<Effect> effects =
         n1.handleWithSlowDisk(new Input.Proposed(new RequestId(9), Bytes.of("x")));
 
     for (ServerId other : List.of(N2, N3)) {
-      AppendEntries append = Subject.messages(effects, other, AppendEntries.class).getLast();
-      n1.handleWithSlowDisk(new Input.Received(other, Subject.accept(append)));
+      AppendEntries append =
+          ServerUnderTest.messages(effects, other, AppendEntries.class).getLast();
+      n1.handleWithSlowDisk(new Input.Received(other, ServerUnderTest.accept(append)));
     }
 
     assertThat(n1.status().commitIndex()).isEqualTo(3);
   }
 
-  /// §5.3: a commit takes with it everything before it in the leader's log, also what earlier
-  /// leaders have made. It is applied in order.
+  /// §5.3: committing an entry commits all preceding ones, including those of previous leaders.
+  /// They are applied in order.
   @Test
-  void aCommitTakesEverythingBeforeWithIt() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void commitsAllPrecedingEntries() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     List<Effect> effects = n1.propose("x");
 
     List<Effect> commit = n1.acceptLast(N2, effects);
 
-    assertThat(Subject.only(commit, Apply.class))
+    assertThat(ServerUnderTest.only(commit, Apply.class))
         .extracting(apply -> apply.entry().index())
         .containsExactly(1L, 2L, 3L);
     assertThat(n1.executed()).containsExactly("a1", "b4", "x");
   }
 
-  /// §5.4.2: counting copies commits entries of the leader's own term, and none of an earlier one.
+  /// §5.4.2: only entries of the leader's current term are committed by counting replicas.
   @Test
-  void anEntryOfAnEarlierTermIsNotCommittedByCounting() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void doesNotCommitEarlierTermByCountingReplicas() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
 
     assertThat(n1.status().commitIndex()).isZero();
 
@@ -163,59 +164,58 @@ final class LeaderPaperTest {
     assertThat(n1.status().commitIndex()).isEqualTo(3);
   }
 
-  /// §5.3: the leader tells in all of its messages, heartbeats included, how far it knows the log
-  /// to be committed.
+  /// §5.3: the leader includes its commit index in every AppendEntries, including heartbeats.
   @Test
-  void aLeaderSendsItsCommitIndex() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void sendsCommitIndex() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     n1.acceptLast(N2, n1.propose("x"));
 
     List<Effect> beats = n1.advance(PLAIN.heartbeatNanos());
     List<Effect> appends = n1.propose("y");
 
     for (List<Effect> effects : List.of(beats, appends)) {
-      assertThat(Subject.messages(effects, N2, AppendEntries.class).getLast().commitIndex())
+      assertThat(ServerUnderTest.messages(effects, N2, AppendEntries.class).getLast().commitIndex())
           .isEqualTo(3);
     }
   }
 
-  /// §5.3: however long a follower is away, the leader goes on sending, even when the client has
-  /// long been answered, until everybody has everything.
+  /// §5.3: the leader retries indefinitely, even after it has answered the client, until all
+  /// followers store all entries.
   @Test
-  void aLeaderRetriesUntilEveryServerHasEverything() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void retriesUntilAllFollowersCatchUp() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     n1.acceptLast(N2, n1.propose("x"));
     assertThat(n1.executed()).contains("x");
 
     n1.advance(50 * PLAIN.heartbeatNanos());
     List<Effect> beat = n1.advance(PLAIN.heartbeatNanos());
-    AppendEntries last = Subject.messages(beat, N3, AppendEntries.class).getLast();
+    AppendEntries last = ServerUnderTest.messages(beat, N3, AppendEntries.class).getLast();
     List<Effect> retry =
         n1.receive(
             N3,
             new AppendRejected(5, last.round(), last.previous().index(), new Conflict(0, 3, 2)));
 
-    assertThat(Subject.messages(retry, N3, AppendEntries.class).getLast().entries())
+    assertThat(ServerUnderTest.messages(retry, N3, AppendEntries.class).getLast().entries())
         .containsExactly(command(3, 5, "x"));
   }
 
-  /// §5.3: a new leader starts with the index after its own last one for everybody.
+  /// §5.3: a new leader initializes each next index to just after its last entry.
   @Test
-  void aNewLeaderAssumesThatFollowersHaveItsLog() {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  void initializesNextIndexToEndOfLog() {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
 
     List<Effect> beats = n1.win();
 
-    assertThat(Subject.messages(beats, N2, AppendEntries.class))
+    assertThat(ServerUnderTest.messages(beats, N2, AppendEntries.class))
         .singleElement()
         .satisfies(beat -> assertThat(beat.previous()).isEqualTo(new LogPosition(2, 4)));
   }
 
-  /// Figure 2, volatile state of leaders: what a new leader takes others to have is a guess, and
-  /// what it knows them to have is nothing.
+  /// Figure 2, volatile state on leaders: the next index is only a guess, and the match index
+  /// starts at 0.
   @Test
-  void aGuessCommitsNothing() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void doesNotCommitByNextIndex() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
 
     n1.propose("x");
     n1.receive(N2, new AppendAccepted(5, 1, 2));
@@ -223,26 +223,26 @@ final class LeaderPaperTest {
     assertThat(n1.status().commitIndex()).isZero();
   }
 
-  /// §5.3: refused, a leader goes back and tries again – by a term at a time: past its own last
-  /// entry of the follower's term if it has one, else before all of the follower's entries of that
-  /// term, else to the follower's end.
+  /// §5.3: after a rejection, the leader backs up by a whole term: to just after its own last entry
+  /// of the conflicting term if it has one, otherwise to the follower's first entry of that term,
+  /// or to the end of the follower's log.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        // leader's log before its term | conflict: term, first, last | where it tries next
+        // leader's log before its term | conflict: term, first, last | next attempt
         "4,4,4     | 0 | 3 | 2 | 2", // the follower's log is too short
         "4,6,6,6   | 4 | 1 | 4 | 1", // the leader has that term
         "4,4,6,6,6 | 4 | 1 | 5 | 2",
-        "4,6,6,6   | 5 | 2 | 4 | 1", // the leader has not
+        "4,6,6,6   | 5 | 2 | 4 | 1", // the leader lacks that term
         "4,6,6,6   | 2 | 1 | 4 | 0",
         "6,6,6     | 1 | 1 | 3 | 0",
       })
-  void aLeaderSkipsAWholeTerm(String log, long term, long first, long last, long previous) {
-    Subject n1 = Subject.follower(PLAIN, 3, 7, log);
+  void backsUpByWholeTerm(String log, long term, long first, long last, long previous) {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 7, log);
     n1.win();
     List<Effect> effects = n1.advance(PLAIN.heartbeatNanos());
-    AppendEntries probe = Subject.messages(effects, N2, AppendEntries.class).getLast();
+    AppendEntries probe = ServerUnderTest.messages(effects, N2, AppendEntries.class).getLast();
     n1.propose("x");
 
     List<Effect> retry =
@@ -251,15 +251,15 @@ final class LeaderPaperTest {
             new AppendRejected(
                 8, probe.round(), probe.previous().index(), new Conflict(term, first, last)));
 
-    assertThat(Subject.messages(retry, N2, AppendEntries.class).getFirst().previous().index())
+    assertThat(
+            ServerUnderTest.messages(retry, N2, AppendEntries.class).getFirst().previous().index())
         .isEqualTo(previous);
   }
 
-  /// Figure 3, Leader Append-Only: a leader neither changes nor deletes what it has in its log; it
-  /// adds to it.
+  /// Figure 3, Leader Append-Only: a leader never overwrites or deletes entries in its log.
   @Test
-  void aLeaderOnlyAppends() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void onlyAppendsToOwnLog() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
     List<Entry> before = n1.stored().entries();
 
     n1.propose("x");
@@ -270,10 +270,10 @@ final class LeaderPaperTest {
     assertThat(n1.terms()).isEqualTo("1,4,5,5");
   }
 
-  /// §5.2: there is one leader in a term; what says otherwise is not from this cluster.
+  /// §5.2: a term has one leader, so a message from a second one cannot be from this cluster.
   @Test
-  void aLeaderIsNotOverwrittenInItsOwnTerm() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void isNotOverwrittenInOwnTerm() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
 
     n1.receive(N2, new AppendEntries(5, LogPosition.ZERO, List.of(Logs.entry(1, 3)), 1, 1));
 
@@ -281,19 +281,19 @@ final class LeaderPaperTest {
     assertThat(n1.terms()).isEqualTo("1,4");
   }
 
-  /// Figure 8: in (d) a server with an entry of term 3 may overwrite an entry of term 2 that is on
-  /// a majority; so in (c) the leader of term 4 must not take it for committed. Once an entry of
-  /// its own is on a majority as in (e), both are.
+  /// Figure 8: in (d), a server with an entry of term 3 may overwrite an entry of term 2 that is on
+  /// a majority, so in (c) the leader of term 4 must not consider it committed. Once an entry of
+  /// its own term is on a majority, as in (e), both are committed.
   @Test
-  void figure8() {
-    Subject s1 = Subject.follower(PLAIN, 5, 3, "1,2");
+  void commitsSafelyInFigure8() {
+    ServerUnderTest s1 = ServerUnderTest.follower(PLAIN, 5, 3, "1,2");
     List<Effect> beats = s1.win();
     assertThat(s1.term()).isEqualTo(4);
-    AppendEntries probe = Subject.messages(beats, N3, AppendEntries.class).getLast();
+    AppendEntries probe = ServerUnderTest.messages(beats, N3, AppendEntries.class).getLast();
     List<Effect> sent =
         s1.receive(N3, new AppendRejected(4, probe.round(), 2, new Conflict(0, 2, 1)));
 
-    // (c): the entry of term 2 comes to be on s1, s2 and s3.
+    // (c): the entry of term 2 is replicated on s1, s2 and s3.
     s1.acceptLast(N3, sent);
     s1.acceptLast(N2, beats);
     assertThat(s1.status().commitIndex()).isZero();
@@ -306,10 +306,10 @@ final class LeaderPaperTest {
     assertThat(s1.status().commitIndex()).isEqualTo(3);
   }
 
-  /// §5.3: one slow follower slows nobody down.
+  /// §5.3: a single slow follower does not affect performance.
   @Test
-  void aSilentFollowerDoesNotBlockCommits() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void silentFollowerDoesNotBlockCommits() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
 
     for (int command = 0; command < 1_000; command++) {
       n1.acceptLast(N2, n1.propose("x"));
@@ -318,42 +318,43 @@ final class LeaderPaperTest {
     assertThat(n1.status().commitIndex()).isEqualTo(1_002);
   }
 
-  /// A leader that steps down does not know what becomes of what it has not committed, and says so:
-  /// the entries may be committed yet.
+  /// A leader that steps down reports uncommitted requests as indeterminate, since they may still
+  /// be committed.
   @Test
   void pendingRequestsFailWhenTheLeaderStepsDown() {
-    Subject n1 = followedLeader(PLAIN, 3);
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     n1.propose("x");
 
     List<Effect> effects = n1.receive(N3, new AppendEntries(9, LogPosition.ZERO, List.of(), 0, 1));
 
-    assertThat(Subject.only(effects, Effect.Respond.class))
+    assertThat(ServerUnderTest.only(effects, Effect.Respond.class))
         .containsExactly(
             new Effect.Respond(
                 new RequestId(1), new Rejected(RejectReason.LEADERSHIP_LOST, ServerId.NONE)));
     assertThat(RejectReason.LEADERSHIP_LOST.isDefinite()).isFalse();
   }
 
-  /// An entry belongs to the request that made it. If another leader puts another entry in its
-  /// place, the request has no part in that.
+  /// If another leader replaces the entry of a request, the request does not get the result of the
+  /// new entry.
   @Test
-  void aRequestIsNotAnsweredByAnothersEntry() {
-    Subject n1 = followedLeader(PLAIN, 3);
+  void doesNotAnswerRequestWithResultOfOtherEntry() {
+    ServerUnderTest n1 = followedLeader(PLAIN, 3);
     n1.propose("x");
     n1.receive(N3, new AppendEntries(9, new LogPosition(2, 4), List.of(command(3, 9, "y")), 0, 1));
 
     List<Effect> effects =
         n1.receive(N3, new AppendEntries(9, new LogPosition(3, 9), List.of(), 3, 2));
 
-    assertThat(Subject.only(effects, Apply.class))
+    assertThat(ServerUnderTest.only(effects, Apply.class))
         .contains(new Apply(command(3, 9, "y"), RequestId.NONE));
     assertThat(n1.executed()).containsExactly("a1", "b4", "y");
   }
 
-  /// §8: a server that does not lead refuses a client, and says who leads as far as it has heard.
+  /// §8: a server that is not the leader rejects clients, and names the most recent leader that it
+  /// knows.
   @Test
-  void aFollowerNamesTheLeader() {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  void followerRedirectsToLeader() {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
 
     List<Effect> early = n1.propose("x");
     n1.receive(N3, new AppendEntries(4, LogPosition.ZERO, List.of(), 0, 1));
@@ -367,25 +368,25 @@ final class LeaderPaperTest {
     assertThat(RejectReason.NOT_LEADER.isDefinite()).isTrue();
   }
 
-  /// §8: a leader starts its term with an empty entry. With it, all that earlier leaders left is
-  /// committed without a client.
+  /// §8: a leader starts its term with a no-op entry, which commits the entries of previous
+  /// leaders.
   @Test
-  void aLeaderStartsItsTermWithANoOp() {
-    Subject n1 = Subject.follower(RaftOptions.DEFAULTS, 3, 4, "1,4");
+  void startsTermWithNoOp() {
+    ServerUnderTest n1 = ServerUnderTest.follower(RaftOptions.DEFAULTS, 3, 4, "1,4");
 
     List<Effect> effects = n1.win();
     List<Effect> commit = n1.acceptLast(N2, effects);
 
     assertThat(n1.log().at(3)).isEqualTo(new Entry(3, 5, new Content.Noop()));
     assertThat(n1.status().commitIndex()).isEqualTo(3);
-    assertThat(Subject.only(commit, Apply.class)).hasSize(3);
+    assertThat(ServerUnderTest.only(commit, Apply.class)).hasSize(3);
     assertThat(n1.executed()).containsExactly("a1", "b4");
   }
 
-  /// Without it, what earlier leaders left waits for a client.
+  /// Without the no-op, entries of previous leaders stay uncommitted until a client writes.
   @Test
-  void aLeaderWithoutANoOpSendsNoEntries() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void sendsNoEntriesWithoutNoOp() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
 
     assertThat(n1.terms()).isEqualTo("1,4");
   }

@@ -1,9 +1,9 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N1;
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N1;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.raft.Effect.Respond;
@@ -23,8 +23,8 @@ final class LeadershipTest {
   private static final RaftOptions CHECKED = PLAIN.with("check-quorum", "true");
 
   /// Returns a leader of term 5 whose log, 1,4, is replicated on all servers.
-  private static Subject leader(RaftOptions options, int servers) {
-    Subject n1 = Subject.follower(options, servers, 4, "1,4");
+  private static ServerUnderTest leader(RaftOptions options, int servers) {
+    ServerUnderTest n1 = ServerUnderTest.follower(options, servers, 4, "1,4");
     List<Effect> beats = n1.win();
     for (int other = 2; other <= servers; other++) {
       n1.acceptLast(new ServerId(other), beats);
@@ -32,7 +32,7 @@ final class LeadershipTest {
     return n1;
   }
 
-  private static List<Effect> transfer(Subject n1, ServerId target) {
+  private static List<Effect> transfer(ServerUnderTest n1, ServerId target) {
     return n1.handle(new Input.TransferRequested(n1.nextRequest(), target));
   }
 
@@ -40,7 +40,7 @@ final class LeadershipTest {
   /// majority.
   @Test
   void stepsDownWithoutQuorum() {
-    Subject n1 = leader(CHECKED, 3);
+    ServerUnderTest n1 = leader(CHECKED, 3);
     n1.propose("x");
 
     List<Effect> effects = n1.advance(CHECKED.electionMinNanos() + CHECKED.heartbeatNanos());
@@ -56,7 +56,7 @@ final class LeadershipTest {
   /// One of four followers is not a majority, however often it replies.
   @Test
   void stepsDownIfOnlyMinorityReplies() {
-    Subject n1 = leader(CHECKED, 5);
+    ServerUnderTest n1 = leader(CHECKED, 5);
 
     for (int beat = 0; beat < 6 && n1.role() == RoleName.LEADER; beat++) {
       List<Effect> beats = n1.advance(CHECKED.heartbeatNanos());
@@ -70,7 +70,7 @@ final class LeadershipTest {
 
   @Test
   void staysLeaderIfMajorityReplies() {
-    Subject n1 = leader(CHECKED, 5);
+    ServerUnderTest n1 = leader(CHECKED, 5);
 
     for (int beat = 0; beat < 100; beat++) {
       List<Effect> beats = n1.advance(CHECKED.heartbeatNanos());
@@ -83,7 +83,7 @@ final class LeadershipTest {
 
   @Test
   void singleServerStaysLeader() {
-    Subject n1 = Subject.leader(CHECKED, 1, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.leader(CHECKED, 1, 4, "1,4");
 
     n1.advance(100 * CHECKED.electionMaxNanos());
 
@@ -93,7 +93,7 @@ final class LeadershipTest {
   /// Replies to old heartbeats do not prove that a follower is still reachable.
   @Test
   void staleRepliesDoNotCountTowardQuorum() {
-    Subject n1 = leader(CHECKED, 3);
+    ServerUnderTest n1 = leader(CHECKED, 3);
 
     n1.advance(CHECKED.electionMinNanos() + CHECKED.heartbeatNanos());
     n1.receive(N2, new Message.AppendAccepted(5, 1, 2));
@@ -103,7 +103,7 @@ final class LeadershipTest {
 
   @Test
   void staysLeaderWithoutCheckQuorum() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
 
     n1.advance(100 * PLAIN.electionMaxNanos());
 
@@ -114,7 +114,7 @@ final class LeadershipTest {
   /// term nor grants its vote. A leader always hears from itself.
   @Test
   void activeLeaderIsNotDeposedByRequestVote() {
-    Subject n1 = leader(CHECKED, 3);
+    ServerUnderTest n1 = leader(CHECKED, 3);
 
     List<Effect> effects =
         n1.receive(N3, new RequestVote(9, new LogPosition(9, 9), Campaign.ELECTION));
@@ -127,7 +127,7 @@ final class LeadershipTest {
   /// A server with a later term must be able to rejoin, so its reply deposes the leader.
   @Test
   void stepsDownOnReplyWithLaterTerm() {
-    Subject n1 = leader(CHECKED, 3);
+    ServerUnderTest n1 = leader(CHECKED, 3);
 
     n1.receive(N3, new Message.AppendRejected(9, 3, 2, new Message.Conflict(0, 3, 2)));
 
@@ -138,7 +138,7 @@ final class LeadershipTest {
   /// Thesis §3.10: the leader sends TimeoutNow immediately if the target's log is up to date.
   @Test
   void sendsTimeoutNowToUpToDateTarget() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
 
     List<Effect> effects = transfer(n1, N3);
 
@@ -148,21 +148,21 @@ final class LeadershipTest {
   /// Thesis §3.10: the target is brought up to date first.
   @Test
   void catchesUpTargetBeforeTransfer() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
     List<Effect> entries = n1.propose("x");
 
     List<Effect> early = transfer(n1, N3);
     n1.acceptLast(N2, entries);
     List<Effect> later = n1.acceptLast(N3, entries);
 
-    assertThat(Subject.messages(early, N3, TimeoutNow.class)).isEmpty();
-    assertThat(Subject.messages(later, N3, TimeoutNow.class)).hasSize(1);
+    assertThat(ServerUnderTest.messages(early, N3, TimeoutNow.class)).isEmpty();
+    assertThat(ServerUnderTest.messages(later, N3, TimeoutNow.class)).hasSize(1);
   }
 
   /// Thesis §3.10: the leader stops accepting client requests during a transfer.
   @Test
   void rejectsCommandsDuringTransfer() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
     List<Effect> effects = n1.propose("x");
@@ -175,21 +175,21 @@ final class LeadershipTest {
 
   @Test
   void transferSucceedsWhenTargetCampaigns() {
-    Subject n1 = leader(CHECKED, 3);
+    ServerUnderTest n1 = leader(CHECKED, 3);
     transfer(n1, N3);
 
     List<Effect> effects =
         n1.receive(N3, new RequestVote(6, new LogPosition(2, 4), Campaign.TRANSFER));
 
     assertThat(effects).contains(new Respond(new RequestId(1), new Done()));
-    assertThat(Subject.messages(effects, N3))
+    assertThat(ServerUnderTest.messages(effects, N3))
         .containsExactly(new Message.VoteReply(6, 6, Campaign.TRANSFER, true));
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);
   }
 
   @Test
   void transferFailsIfAnotherServerTakesOver() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
     List<Effect> effects = n1.receive(N2, new AppendEntries(9, LogPosition.ZERO, List.of(), 0, 1));
@@ -203,21 +203,21 @@ final class LeadershipTest {
   /// Lost messages are resent. After an election timeout, the leader aborts the transfer.
   @Test
   void stalledTransferTimesOut() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
     List<Effect> effects = n1.advance(PLAIN.electionMaxNanos() + PLAIN.heartbeatNanos());
     List<Effect> command = n1.propose("x");
 
-    assertThat(Subject.messages(effects, N3, TimeoutNow.class)).hasSizeGreaterThan(3);
+    assertThat(ServerUnderTest.messages(effects, N3, TimeoutNow.class)).hasSizeGreaterThan(3);
     assertThat(effects)
         .contains(new Respond(new RequestId(1), new Rejected(RejectReason.TRANSFER_FAILED, N1)));
-    assertThat(Subject.messages(command, N2, AppendEntries.class)).hasSize(1);
+    assertThat(ServerUnderTest.messages(command, N2, AppendEntries.class)).hasSize(1);
   }
 
   @Test
   void allowsOneTransferAtATime() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
     transfer(n1, N3);
 
     assertThat(transfer(n1, N2))
@@ -227,7 +227,7 @@ final class LeadershipTest {
 
   @Test
   void transfersOnlyToVoters() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
 
     assertThat(transfer(n1, new ServerId(7)))
         .containsExactly(new Respond(new RequestId(1), new Rejected(RejectReason.IMPOSSIBLE, N1)));
@@ -239,19 +239,19 @@ final class LeadershipTest {
   @Test
   void timeoutNowStartsAnElectionImmediately() {
     RaftOptions options = CHECKED.with("pre-vote", "true");
-    Subject n1 = Subject.follower(options, 3, 5, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(options, 3, 5, "1,4");
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 4), List.of(), 0, 1));
 
     List<Effect> effects = n1.receive(N2, new TimeoutNow(5));
 
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
-    assertThat(Subject.messages(effects, N3))
+    assertThat(ServerUnderTest.messages(effects, N3))
         .containsExactly(new RequestVote(6, new LogPosition(2, 4), Campaign.TRANSFER));
   }
 
   @Test
   void followerVotesForTransferTarget() {
-    Subject n1 = Subject.follower(CHECKED, 3, 5, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(CHECKED, 3, 5, "1,4");
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 4), List.of(), 0, 1));
 
     Message reply = n1.reply(N3, new RequestVote(6, new LogPosition(2, 4), Campaign.TRANSFER));
@@ -262,7 +262,7 @@ final class LeadershipTest {
   /// TimeoutNow is ignored unless it is from the leader of the current term.
   @Test
   void onlyTheLeaderMaySendTimeoutNow() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,4");
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 4), List.of(), 0, 1));
 
     List<Effect> old = n1.receive(N2, new TimeoutNow(4));
@@ -277,7 +277,7 @@ final class LeadershipTest {
   /// A duplicate TimeoutNow does not start a second election.
   @Test
   void candidateIgnoresTimeoutNow() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,4");
     n1.receive(N2, new AppendEntries(5, new LogPosition(2, 4), List.of(), 0, 1));
     n1.receive(N2, new TimeoutNow(5));
 
@@ -291,13 +291,13 @@ final class LeadershipTest {
   /// memory do not count.
   @Test
   void sendsNoTimeoutNowToLaggingTarget() {
-    Subject n1 = leader(PLAIN, 3);
+    ServerUnderTest n1 = leader(PLAIN, 3);
     List<Effect> entries = n1.propose("x");
-    AppendEntries append = Subject.messages(entries, N3, AppendEntries.class).getLast();
-    Subject n3 = Subject.follower(PLAIN, 3, 5, "1,4");
+    AppendEntries append = ServerUnderTest.messages(entries, N3, AppendEntries.class).getLast();
+    ServerUnderTest n3 = ServerUnderTest.follower(PLAIN, 3, 5, "1,4");
 
     List<Effect> before = n3.handleWithSlowDisk(new Input.Received(N2, append));
 
-    assertThat(Subject.messages(before, N2)).isEmpty();
+    assertThat(ServerUnderTest.messages(before, N2)).isEmpty();
   }
 }

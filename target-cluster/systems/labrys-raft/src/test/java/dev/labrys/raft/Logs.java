@@ -4,12 +4,12 @@ import dev.labrys.keyvalue.wire.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Logs as the paper draws them: a term in each box.
+/// Builds logs in the notation of the paper's figures: one term per entry.
 final class Logs {
   private Logs() {}
 
-  /// Entries from index 1 on, one for each of `terms`, which are written "1,1,2". What they command
-  /// tells them apart: the second entry of term 1 is "b1" wherever it is.
+  /// Returns entries from index 1 for `terms`, such as "1,1,2". The command identifies the
+  /// position: entry 2 of term 1 is "b1" in every log.
   static List<Entry> ofTerms(String terms) {
     List<Entry> entries = new ArrayList<>();
     if (!terms.isEmpty()) {
@@ -20,13 +20,13 @@ final class Logs {
     return entries;
   }
 
-  /// The entry that any leader of `term` has made at `index`.
+  /// Returns the entry that the leader of `term` creates at `index`.
   static Entry entry(long index, long term) {
     return new Entry(
         index, term, new Content.Command(Bytes.of((char) ('a' + index - 1) + "" + term)));
   }
 
-  /// The terms of all entries that the log still has.
+  /// Returns the terms of the entries that have not been compacted.
   static String terms(LogView log) {
     List<String> terms = new ArrayList<>();
     for (long index = log.snapshot().index() + 1; index <= log.last().index(); index++) {

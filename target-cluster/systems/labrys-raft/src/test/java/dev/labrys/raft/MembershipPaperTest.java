@@ -1,11 +1,11 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N1;
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.N4;
-import static dev.labrys.raft.Subject.N5;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N1;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.N4;
+import static dev.labrys.raft.ServerUnderTest.N5;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.raft.Effect.Respond;
@@ -29,8 +29,8 @@ final class MembershipPaperTest {
       new Configuration(NEW.voters(), OLD.voters(), List.of());
 
   /// Returns a leader of term 5 in the cluster n1, n2, n3 that has committed an entry of its term.
-  private static Subject leader() {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  private static ServerUnderTest leader() {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
     List<Effect> beats = n1.win();
     n1.acceptLast(N2, beats);
     n1.acceptLast(N3, beats);
@@ -41,7 +41,7 @@ final class MembershipPaperTest {
     return n1;
   }
 
-  private static List<Effect> change(Subject n1, Configuration target) {
+  private static List<Effect> change(ServerUnderTest n1, Configuration target) {
     return n1.handle(
         new Input.MembershipRequested(n1.nextRequest(), target.voters(), target.learners()));
   }
@@ -51,15 +51,15 @@ final class MembershipPaperTest {
   }
 
   /// Replicates the leader's whole log to `from`.
-  private static void catchUp(Subject n1, ServerId from) {
+  private static void catchUp(ServerUnderTest n1, ServerId from) {
     List<Effect> effects = n1.advance(PLAIN.heartbeatNanos());
-    AppendEntries beat = Subject.messages(effects, from, AppendEntries.class).getLast();
-    n1.receive(from, Subject.accept(beat));
+    AppendEntries beat = ServerUnderTest.messages(effects, from, AppendEntries.class).getLast();
+    n1.receive(from, ServerUnderTest.accept(beat));
   }
 
   /// Returns a follower in term 5 whose log ends with these uncommitted configurations.
-  private static Subject follower(Configuration... memberships) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1");
+  private static ServerUnderTest follower(Configuration... memberships) {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1");
     for (int i = 0; i < memberships.length; i++) {
       LogPosition previous = n1.log().last();
       n1.receive(
@@ -72,7 +72,7 @@ final class MembershipPaperTest {
   /// §6: the cluster first switches to joint consensus, of the old configuration and the new one.
   @Test
   void changeStartsWithJointConsensus() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
 
     change(n1, NEW);
 
@@ -83,20 +83,20 @@ final class MembershipPaperTest {
   /// §6: a server uses the latest configuration in its log at once, committed or not.
   @Test
   void usesConfigurationOnceAppended() {
-    Subject n1 = follower(JOINT);
+    ServerUnderTest n1 = follower(JOINT);
 
     assertThat(n1.status().commitIndex()).isEqualTo(1);
     assertThat(n1.status().configuration()).isEqualTo(JOINT);
     List<Effect> effects = n1.campaign();
     for (ServerId other : List.of(N2, N3, N4, N5)) {
-      assertThat(Subject.messages(effects, other, RequestVote.class)).hasSize(1);
+      assertThat(ServerUnderTest.messages(effects, other, RequestVote.class)).hasSize(1);
     }
   }
 
   /// If a conflict truncates a configuration entry, the server falls back to the previous one.
   @Test
   void revertsTruncatedConfiguration() {
-    Subject n1 = follower(JOINT);
+    ServerUnderTest n1 = follower(JOINT);
 
     n1.receive(N3, new AppendEntries(6, new LogPosition(1, 1), List.of(Logs.entry(2, 6)), 1, 1));
 
@@ -108,7 +108,7 @@ final class MembershipPaperTest {
   /// A persisted configuration is used after a restart.
   @Test
   void configurationSurvivesCrash() {
-    Subject n1 = follower(JOINT);
+    ServerUnderTest n1 = follower(JOINT);
 
     n1.restart();
 
@@ -118,13 +118,13 @@ final class MembershipPaperTest {
   /// §6: log entries are replicated to all servers in both configurations.
   @Test
   void replicatesToBothConfigurations() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     change(n1, NEW);
 
     List<Effect> effects = n1.advance(PLAIN.heartbeatNanos());
 
     for (ServerId other : List.of(N2, N3, N4, N5)) {
-      assertThat(Subject.messages(effects, other, AppendEntries.class)).isNotEmpty();
+      assertThat(ServerUnderTest.messages(effects, other, AppendEntries.class)).isNotEmpty();
     }
   }
 
@@ -143,7 +143,7 @@ final class MembershipPaperTest {
         "2,3,5 | true",
       })
   void commitRequiresBothMajorities(String others, boolean isCommitted) {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     change(n1, NEW);
 
     for (String other : others.split(",", -1)) {
@@ -166,11 +166,11 @@ final class MembershipPaperTest {
         "2,3,4 | true",
       })
   void electionRequiresBothMajorities(String voters, boolean isElected) {
-    Subject n1 = follower(JOINT);
+    ServerUnderTest n1 = follower(JOINT);
     n1.campaign();
 
     for (String voter : voters.split(",", -1)) {
-      n1.receive(new ServerId(Integer.parseInt(voter)), Subject.vote(6, true));
+      n1.receive(new ServerId(Integer.parseInt(voter)), ServerUnderTest.vote(6, true));
     }
 
     assertThat(n1.role()).isEqualTo(isElected ? RoleName.LEADER : RoleName.CANDIDATE);
@@ -179,7 +179,7 @@ final class MembershipPaperTest {
   /// §6: once the joint configuration is committed, the leader appends the new one.
   @Test
   void appendsNewConfigurationOnceJointIsCommitted() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     change(n1, NEW);
 
     catchUp(n1, N2);
@@ -194,13 +194,13 @@ final class MembershipPaperTest {
   /// old one is then irrelevant.
   @Test
   void commitsNewConfigurationWithNewMajorityOnly() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     change(n1, NEW);
     catchUp(n1, N2);
     catchUp(n1, N4);
 
     List<Effect> effects = n1.advance(PLAIN.heartbeatNanos());
-    assertThat(Subject.messages(effects, N2)).isEmpty();
+    assertThat(ServerUnderTest.messages(effects, N2)).isEmpty();
     effects = n1.acceptLast(N5, effects);
     List<Effect> done = n1.acceptLast(N5, effects);
 
@@ -211,7 +211,7 @@ final class MembershipPaperTest {
   /// Thesis §4.3: a new leader that finds the joint configuration in its log completes the change.
   @Test
   void nextLeaderCompletesChange() {
-    Subject n1 = follower(JOINT);
+    ServerUnderTest n1 = follower(JOINT);
     n1.win();
     catchUp(n1, N2);
     catchUp(n1, N4);
@@ -228,7 +228,7 @@ final class MembershipPaperTest {
   /// that configuration is committed.
   @Test
   void removedLeaderStepsDownAfterCommit() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     Configuration others = new Configuration(List.of(N2, N3), List.of(), List.of());
     change(n1, others);
     catchUp(n1, N2);
@@ -247,7 +247,7 @@ final class MembershipPaperTest {
   /// A server that knows that its removal is committed never campaigns again.
   @Test
   void removedServerDoesNotCampaign() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1");
     Configuration others = new Configuration(List.of(N2, N3), List.of(), List.of());
     n1.receive(
         N2, new AppendEntries(5, new LogPosition(1, 1), List.of(membership(2, 5, others)), 2, 1));
@@ -266,8 +266,8 @@ final class MembershipPaperTest {
     Configuration both = Configuration.ofVoters(2);
     Configuration other = new Configuration(List.of(N2), List.of(), List.of());
     Configuration joint = new Configuration(other.voters(), both.voters(), List.of());
-    Subject n1 =
-        Subject.of(
+    ServerUnderTest n1 =
+        ServerUnderTest.of(
             PLAIN,
             new PersistentState(
                 new HardState(5, N1),
@@ -275,10 +275,10 @@ final class MembershipPaperTest {
                 List.of(membership(1, 5, joint), membership(2, 5, other))));
 
     List<Effect> effects = n1.campaign();
-    assertThat(Subject.messages(effects, N2))
+    assertThat(ServerUnderTest.messages(effects, N2))
         .containsExactly(new RequestVote(6, new LogPosition(2, 5), Campaign.ELECTION));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
-    n1.receive(N2, Subject.vote(6, true));
+    n1.receive(N2, ServerUnderTest.vote(6, true));
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
     catchUp(n1, N2);
     n1.propose("x");
@@ -293,12 +293,12 @@ final class MembershipPaperTest {
   @Test
   void removedServerDoesNotCountOwnVote() {
     Configuration joint = new Configuration(List.of(N2, N3), OLD.voters(), List.of());
-    Subject n1 = follower(joint, joint.afterChange());
+    ServerUnderTest n1 = follower(joint, joint.afterChange());
     n1.campaign();
 
-    n1.receive(N2, Subject.vote(6, true));
+    n1.receive(N2, ServerUnderTest.vote(6, true));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
-    n1.receive(N3, Subject.vote(6, true));
+    n1.receive(N3, ServerUnderTest.vote(6, true));
 
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
   }
@@ -307,18 +307,18 @@ final class MembershipPaperTest {
   /// be behind.
   @Test
   void grantsVoteToNonMember() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1");
 
     Message reply = n1.reply(N4, new RequestVote(6, new LogPosition(2, 5), Campaign.ELECTION));
 
-    assertThat(reply).isEqualTo(Subject.vote(6, true));
+    assertThat(reply).isEqualTo(ServerUnderTest.vote(6, true));
   }
 
   /// Thesis §4.2.2: a leader need not be in the follower's configuration. This is how a new server
   /// joins.
   @Test
   void newServerFollowsUnknownLeader() {
-    Subject n1 = Subject.of(PLAIN, PersistentState.initial(Configuration.NONE));
+    ServerUnderTest n1 = ServerUnderTest.of(PLAIN, PersistentState.initial(Configuration.NONE));
     assertThat(n1.advance(10 * PLAIN.electionMaxNanos())).isEmpty();
 
     n1.receive(N2, new AppendEntries(5, LogPosition.ZERO, List.of(membership(1, 5, NEW)), 0, 1));
@@ -332,7 +332,7 @@ final class MembershipPaperTest {
   /// majorities.
   @Test
   void learnerReceivesEntriesButIsNotCounted() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     Configuration learning = new Configuration(OLD.voters(), List.of(), List.of(N4, N5));
     change(n1, learning);
     assertThat(n1.log().at(4)).isEqualTo(membership(4, 5, learning));
@@ -348,8 +348,8 @@ final class MembershipPaperTest {
   /// A learner does not campaign, and its vote does not count.
   @Test
   void learnerDoesNotCampaign() {
-    Subject n1 =
-        Subject.of(
+    ServerUnderTest n1 =
+        ServerUnderTest.of(
             PLAIN,
             PersistentState.initial(new Configuration(List.of(N2, N3), List.of(), List.of(N1))));
 
@@ -361,7 +361,7 @@ final class MembershipPaperTest {
   /// earlier change could overlap with one that it has not seen (Ongaro, 2015).
   @Test
   void newLeaderRejectsChangeBeforeFirstCommit() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
 
     List<Effect> effects = change(n1, NEW);
 
@@ -372,7 +372,7 @@ final class MembershipPaperTest {
 
   @Test
   void rejectsConcurrentChange() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     change(n1, NEW);
 
     List<Effect> joint = change(n1, OLD);
@@ -389,7 +389,7 @@ final class MembershipPaperTest {
   /// A configuration must have voters, and no server may be both a voter and a learner.
   @Test
   void rejectsInvalidConfiguration() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
 
     List<Effect> none =
         n1.handle(new Input.MembershipRequested(new RequestId(8), List.of(), List.of(N1)));
@@ -406,31 +406,32 @@ final class MembershipPaperTest {
   /// no-op change needs a quorum.
   @Test
   void noOpChangeWaitsForQuorum() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     Respond done = new Respond(new RequestId(2), new Response.Done());
 
     assertThat(change(n1, OLD)).doesNotContain(done);
     AppendEntries beat =
-        Subject.messages(n1.advance(PLAIN.heartbeatNanos()), N2, AppendEntries.class).getLast();
+        ServerUnderTest.messages(n1.advance(PLAIN.heartbeatNanos()), N2, AppendEntries.class)
+            .getLast();
 
-    assertThat(n1.receive(N2, Subject.accept(beat))).contains(done);
+    assertThat(n1.receive(N2, ServerUnderTest.accept(beat))).contains(done);
   }
 
   /// Replies from before a server was removed and added again say nothing about its current disk.
   @Test
   void ignoresRepliesFromEarlierMembership() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     Configuration learning = new Configuration(OLD.voters(), List.of(), List.of(N4));
     change(n1, learning);
     catchUp(n1, N2);
     List<Effect> old = n1.advance(PLAIN.heartbeatNanos());
-    AppendEntries late = Subject.messages(old, N4, AppendEntries.class).getLast();
+    AppendEntries late = ServerUnderTest.messages(old, N4, AppendEntries.class).getLast();
     change(n1, OLD);
     catchUp(n1, N2);
 
     change(n1, new Configuration(List.of(N1, N4), List.of(), List.of()));
     catchUp(n1, N2);
-    n1.receive(N4, Subject.accept(late));
+    n1.receive(N4, ServerUnderTest.accept(late));
 
     assertThat(n1.status().commitIndex()).isEqualTo(5);
     assertThat(n1.status().configuration().isJoint()).isTrue();
@@ -439,7 +440,7 @@ final class MembershipPaperTest {
   /// The outcome of a pending change is indeterminate once the leader is deposed.
   @Test
   void pendingChangeFailsWhenLeaderStepsDown() {
-    Subject n1 = leader();
+    ServerUnderTest n1 = leader();
     change(n1, NEW);
 
     List<Effect> effects = n1.receive(N3, new AppendEntries(9, LogPosition.ZERO, List.of(), 0, 1));
@@ -455,7 +456,7 @@ final class MembershipPaperTest {
   @Test
   void ignoresRequestVoteWhileLeaderIsActive() {
     RaftOptions options = PLAIN.with("check-quorum", "true");
-    Subject n1 = Subject.follower(options, 3, 5, "1");
+    ServerUnderTest n1 = ServerUnderTest.follower(options, 3, 5, "1");
     n1.receive(N2, new AppendEntries(5, new LogPosition(1, 1), List.of(), 0, 1));
     RequestVote request = new RequestVote(9, new LogPosition(9, 5), Campaign.ELECTION);
 
@@ -466,6 +467,6 @@ final class MembershipPaperTest {
     n1.advance(1);
     Message reply = n1.reply(N4, request);
 
-    assertThat(reply).isEqualTo(Subject.vote(9, true));
+    assertThat(reply).isEqualTo(ServerUnderTest.vote(9, true));
   }
 }

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/// How traces write what servers are told, say and do: short, and in the words of the paper.
+/// Formats inputs, messages and effects for traces, in the terms of the paper.
 final class Notation {
   private Notation() {}
 
-  /// A step, in as many lines as it takes: what the server was told, what is new about it, what it
-  /// wants done.
+  /// Formats a step: its input, the changes of the status, and its effects.
   static String text(
       ServerId server,
       Input input,
@@ -167,7 +166,7 @@ final class Notation {
     };
   }
 
-  /// All of it, in a line.
+  /// Formats a status on one line.
   static String text(Status status) {
     return "%s term %d vote %s leader %s commit %d applied %d last %s of %s"
         .formatted(
@@ -181,7 +180,7 @@ final class Notation {
             text(status.configuration()));
   }
 
-  /// What is new in `after`; empty if nothing is.
+  /// Returns the changes in `after`, or an empty string if there are none.
   private static String difference(Status before, Status after) {
     StringJoiner news = new StringJoiner(" ", "= ", "").setEmptyValue("");
     add(news, "", before.role(), after.role());
@@ -201,7 +200,7 @@ final class Notation {
     }
   }
 
-  /// Whole milliseconds; what is below does not help anybody who reads.
+  /// Formats whole milliseconds, for readability.
   static String millis(long nanos) {
     return nanos / 1_000_000 + "ms";
   }

@@ -1,10 +1,10 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N1;
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.N4;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N1;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.N4;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.raft.Message.AppendAccepted;
@@ -32,7 +32,7 @@ final class PreVoteTest {
 
   @Test
   void requestsPreVoteWithoutIncrementingTerm() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
 
     List<Effect> effects = n1.campaign();
 
@@ -45,7 +45,7 @@ final class PreVoteTest {
 
   @Test
   void startsElectionAfterWinningPreVote() {
-    Subject n1 = Subject.follower(OPTIONS, 5, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 5, 4, "1,4");
     n1.campaign();
 
     n1.receive(N2, answer(4, 5, true));
@@ -56,14 +56,14 @@ final class PreVoteTest {
 
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
     assertThat(n1.stored().state()).isEqualTo(new HardState(5, N1));
-    assertThat(Subject.messages(effects, N2))
+    assertThat(ServerUnderTest.messages(effects, N2))
         .containsExactly(new RequestVote(5, new LogPosition(2, 4), Campaign.ELECTION));
   }
 
   /// A server that grants a pre-vote may not have seen the pre-candidate's term yet.
   @Test
   void countsGrantFromEarlierTerm() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
 
     n1.receive(N2, answer(2, 5, true));
@@ -74,7 +74,7 @@ final class PreVoteTest {
   /// A grant applies only to the term that it was requested for.
   @Test
   void ignoresGrantForOtherTerm() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
 
     n1.receive(N2, answer(3, 4, true));
@@ -85,7 +85,7 @@ final class PreVoteTest {
 
   @Test
   void doesNotCountPreVoteAsVote() {
-    Subject n1 = Subject.follower(OPTIONS, 5, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 5, 4, "1,4");
     n1.campaign();
     n1.receive(N2, answer(4, 5, true));
     n1.receive(N3, answer(4, 5, true));
@@ -102,7 +102,7 @@ final class PreVoteTest {
   /// A late grant must not make a leader campaign again, which would depose it.
   @Test
   void leaderIgnoresLateGrant() {
-    Subject n1 = Subject.leader(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.leader(OPTIONS, 3, 4, "1,4");
     Status before = n1.status();
 
     assertThat(n1.receive(N3, answer(4, 5, true))).isEmpty();
@@ -113,7 +113,7 @@ final class PreVoteTest {
 
   @Test
   void followerIgnoresLateGrant() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
     n1.receive(N2, new AppendEntries(4, new LogPosition(2, 4), List.of(), 0, 1));
     Status before = n1.status();
@@ -142,7 +142,7 @@ final class PreVoteTest {
         "3 | 9 | 9 | false",
       })
   void preVoteReplyPredictsVote(long term, long index, long lastTerm, boolean isGranted) {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     PersistentState before = n1.stored();
     long timer = n1.timerInNanos();
 
@@ -155,7 +155,7 @@ final class PreVoteTest {
 
   @Test
   void followerWithLeaderDeniesPreVote() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.receive(N3, new AppendEntries(4, new LogPosition(2, 4), List.of(), 0, 1));
 
     n1.advance(OPTIONS.electionMinNanos() - 1);
@@ -169,7 +169,7 @@ final class PreVoteTest {
 
   @Test
   void leaderDeniesPreVote() {
-    Subject n1 = Subject.leader(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.leader(OPTIONS, 3, 4, "1,4");
 
     assertThat(n1.reply(N2, question(9, 9, 9))).isEqualTo(answer(5, 9, false));
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
@@ -179,7 +179,7 @@ final class PreVoteTest {
   /// with a later term would reject each other forever.
   @Test
   void adoptsLaterTermFromRejection() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
 
     n1.receive(N2, answer(7, 5, false));
@@ -191,18 +191,18 @@ final class PreVoteTest {
   /// A pre-candidate may still vote for another server in its current term.
   @Test
   void preCandidateMayVote() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
 
     Message reply = n1.reply(N2, new RequestVote(5, new LogPosition(2, 4), Campaign.ELECTION));
 
-    assertThat(reply).isEqualTo(Subject.vote(5, true));
+    assertThat(reply).isEqualTo(ServerUnderTest.vote(5, true));
     assertThat(n1.role()).isEqualTo(RoleName.FOLLOWER);
   }
 
   @Test
   void preCandidateFollowsNewLeader() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
 
     Message reply = n1.reply(N2, new AppendEntries(4, new LogPosition(2, 4), List.of(), 0, 1));
@@ -214,12 +214,12 @@ final class PreVoteTest {
   /// A server that gets no replies keeps retrying without incrementing its term.
   @Test
   void partitionedServerKeepsItsTerm() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
 
     List<Effect> effects = n1.advance(20 * OPTIONS.electionMaxNanos());
 
     assertThat(n1.term()).isEqualTo(4);
-    assertThat(Subject.messages(effects, N2))
+    assertThat(ServerUnderTest.messages(effects, N2))
         .hasSizeGreaterThan(19)
         .containsOnly(question(5, 2, 4));
   }
@@ -227,7 +227,7 @@ final class PreVoteTest {
   /// A candidate that times out runs another pre-vote before it campaigns again.
   @Test
   void candidateRepeatsPreVoteAfterTimeout() {
-    Subject n1 = Subject.follower(OPTIONS, 3, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(OPTIONS, 3, 4, "1,4");
     n1.campaign();
     n1.receive(N2, answer(4, 5, true));
     assertThat(n1.role()).isEqualTo(RoleName.CANDIDATE);
@@ -235,13 +235,13 @@ final class PreVoteTest {
     List<Effect> effects = n1.advanceUntil(status -> status.role() != RoleName.CANDIDATE);
 
     assertThat(n1.role()).isEqualTo(RoleName.PRE_CANDIDATE);
-    assertThat(Subject.messages(effects, N2)).containsExactly(question(6, 2, 4));
+    assertThat(ServerUnderTest.messages(effects, N2)).containsExactly(question(6, 2, 4));
     assertThat(n1.term()).isEqualTo(5);
   }
 
   @Test
   void singleServerSkipsPreVote() {
-    Subject n1 = Subject.fresh(OPTIONS, 1);
+    ServerUnderTest n1 = ServerUnderTest.fresh(OPTIONS, 1);
 
     n1.advance(OPTIONS.electionMaxNanos());
 

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/// The log, compared with a plain list of which nothing is ever forgotten.
+/// Compares the log with a plain list that is never compacted.
 final class RaftLogTest {
 
   @Test
-  void itIsAListThatForgetsItsBeginning() {
+  void behavesLikeListWithCompactedPrefix() {
     Property.forAll(400, RaftLogTest::compareWithAList);
   }
 
@@ -82,7 +82,7 @@ final class RaftLogTest {
     }
   }
 
-  /// Grows a list until one more would be too many.
+  /// Returns the longest run of entries from `first` that is within the limits.
   private static List<Entry> someFrom(List<Entry> all, int first, int max, int maxBytes) {
     int count = 1;
     while (first + count <= all.size() && count < max) {
@@ -99,7 +99,7 @@ final class RaftLogTest {
   }
 
   @Test
-  void itHoldsWhatWasStored() {
+  void loadsPersistedEntries() {
     RaftLog log = new RaftLog(new LogPosition(3, 2), List.of(Logs.entry(4, 2), Logs.entry(5, 4)));
 
     assertThat(log.snapshot()).isEqualTo(new LogPosition(3, 2));
@@ -108,9 +108,9 @@ final class RaftLogTest {
     assertThat(log.at(4)).isEqualTo(Logs.entry(4, 2));
   }
 
-  /// A term of 0 for an entry that is gone would "match" a message that has none.
+  /// Returning term 0 for a compacted entry would match a message without a previous entry.
   @Test
-  void aMissingEntryHasNoTerm() {
+  void missingEntryHasNoTerm() {
     RaftLog log = new RaftLog(new LogPosition(3, 2), List.of(Logs.entry(4, 2)));
 
     assertThatExceptionOfType(IndexOutOfBoundsException.class).isThrownBy(() -> log.termAt(2));
@@ -119,7 +119,7 @@ final class RaftLogTest {
   }
 
   @Test
-  void aGapIsRefused() {
+  void rejectsGap() {
     RaftLog log = new RaftLog(new LogPosition(3, 2), List.of(Logs.entry(4, 2)));
 
     assertThatIllegalArgumentException().isThrownBy(() -> log.append(List.of(Logs.entry(6, 2))));

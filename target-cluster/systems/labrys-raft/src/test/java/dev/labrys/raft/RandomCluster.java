@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// A cluster to which anything may happen in any order: messages arrive late, twice, in another
-/// order or never; timers go off whenever they like; disks take their time; servers crash between
-/// any two effects, with what they have not written lost, and come back.
+/// A cluster with arbitrary interleavings. Messages are delayed, duplicated, reordered or lost;
+/// timers fire at any time; disks are slow; and servers crash between any two effects, lose
+/// unsynced writes, and restart.
 final class RandomCluster implements TestServer.World {
   private static final long SECOND = 1_000_000_000L;
 
@@ -29,22 +29,22 @@ final class RandomCluster implements TestServer.World {
   private final SafetyMonitor watch = new SafetyMonitor();
   private final Deque<Supplier<String>> events = new ArrayDeque<>();
 
-  /// Who waits for an answer, by server and number.
+  /// The pending requests, by server and request ID.
   private final Map<String, Pending> waiting = new HashMap<>();
 
   private final Map<String, Integer> counts = new TreeMap<>();
   private final List<String> definitelyRejected = new ArrayList<>();
 
-  /// The last entry of which some client has heard, directly or in an answer to a read.
+  /// The last entry that a client has observed, through a write or a read.
   private long knownToClients;
 
   private ServerId cutOff = ServerId.NONE;
   private int commands;
 
-  /// A request that is not answered yet.
+  /// A pending request.
   ///
-  /// @param command empty for what is no command
-  /// @param mustSee what the answer to a read must take into account
+  /// @param command the command, or empty for other requests
+  /// @param mustSee the index that the result of a read must reflect
   private record Pending(String command, long mustSee) {}
 
   RandomCluster(RandomGenerator random, RaftOptions options, Rules rules, int size, int members) {
@@ -61,7 +61,7 @@ final class RandomCluster implements TestServer.World {
     servers.forEach(TestServer::start);
   }
 
-  /// From now on, servers are told things when so many have gathered, or time passes.
+  /// Delivers inputs in batches of up to `max`, which are flushed when time advances.
   void setBatchSize(int max) {
     servers.forEach(server -> server.setBatchSize(max));
   }
@@ -70,7 +70,7 @@ final class RandomCluster implements TestServer.World {
     servers.forEach(TestServer::flushBatch);
   }
 
-  /// What has happened, as often.
+  /// Returns how often each kind of event occurred.
   Map<String, Integer> counts() {
     return counts;
   }
@@ -79,12 +79,12 @@ final class RandomCluster implements TestServer.World {
     counts.merge(what, 1, Integer::sum);
   }
 
-  /// The last things that happened.
+  /// Returns the most recent events.
   List<String> events() {
     return events.stream().map(Supplier::get).toList();
   }
 
-  /// Most events are never looked at, so they are put into words when they are.
+  /// Formats events lazily, since most are never read.
   private void note(Supplier<String> event) {
     events.add(event);
     if (events.size() > 400) {
@@ -128,8 +128,7 @@ final class RandomCluster implements TestServer.World {
         Pending answered = answered(server, request);
         if (server.appliedIndex() < answered.mustSee()) {
           throw new AssertionError(
-              "a stale read: %d instead of %d"
-                  .formatted(server.appliedIndex(), answered.mustSee()));
+              "stale read: %d instead of %d".formatted(server.appliedIndex(), answered.mustSee()));
         }
         knownToClients = Math.max(knownToClients, server.appliedIndex());
         count("read");
@@ -161,24 +160,24 @@ final class RandomCluster implements TestServer.World {
     }
   }
 
-  /// Lets so many things happen.
+  /// Runs the given number of random steps.
   void runSteps(int steps) {
     Weights weights = Weights.drawn(random);
     for (int step = 0; step < steps; step++) {
-      int dice = random.nextInt(weights.sum());
-      if ((dice -= weights.deliver()) < 0) {
+      int roll = random.nextInt(weights.sum());
+      if ((roll -= weights.deliver()) < 0) {
         deliver();
-      } else if ((dice -= weights.work()) < 0) {
+      } else if ((roll -= weights.work()) < 0) {
         work();
-      } else if ((dice -= weights.time()) < 0) {
+      } else if ((roll -= weights.time()) < 0) {
         passTime();
-      } else if ((dice -= weights.lose()) < 0) {
+      } else if ((roll -= weights.lose()) < 0) {
         lose();
-      } else if ((dice -= weights.ask()) < 0) {
+      } else if ((roll -= weights.ask()) < 0) {
         ask();
-      } else if ((dice -= weights.crash()) < 0) {
+      } else if ((roll -= weights.crash()) < 0) {
         crash();
-      } else if ((dice -= weights.start()) < 0) {
+      } else if ((roll -= weights.start()) < 0) {
         pick(server -> !server.isUp()).forEach(TestServer::start);
       } else {
         cutOff();
@@ -189,8 +188,8 @@ final class RandomCluster implements TestServer.World {
     }
   }
 
-  /// How often what happens: each run has a taste of its own, so that one is about elections,
-  /// another about crashes, a third about long logs.
+  /// The weights of the kinds of steps. Each run draws its own, so that some runs stress elections,
+  /// others crashes or long logs.
   private record Weights(
       int deliver, int work, int time, int lose, int ask, int crash, int start, int cut) {
 
@@ -211,7 +210,7 @@ final class RandomCluster implements TestServer.World {
     }
   }
 
-  /// One server is out of touch, or none any more.
+  /// Isolates one server, or ends the isolation.
   private void cutOff() {
     cutOff = new ServerId(random.nextInt(servers.size() + 1));
     String news = "cut off is " + cutOff;
@@ -223,7 +222,7 @@ final class RandomCluster implements TestServer.World {
     return all.isEmpty() ? List.of() : List.of(all.get(random.nextInt(all.size())));
   }
 
-  /// Most messages arrive in about the order in which they were sent.
+  /// Delivers a message, usually in about the order of sending.
   private void deliver() {
     if (flights.isEmpty()) {
       return;
@@ -256,7 +255,7 @@ final class RandomCluster implements TestServer.World {
     }
   }
 
-  /// Clocks run as they please – but alike where leases depend on it.
+  /// Advances clocks independently, unless leases require equal rates.
   private void passTime() {
     flushBatch();
     if (options.reads() == RaftOptions.Reads.LEASE) {
@@ -294,7 +293,7 @@ final class RandomCluster implements TestServer.World {
     }
   }
 
-  /// Leaders are asked more often: the others mostly refuse.
+  /// Sends a request, preferably to a leader, since other servers mostly reject it.
   private void ask() {
     boolean isForLeader = random.nextInt(3) > 0;
     for (TestServer server :
@@ -344,8 +343,7 @@ final class RandomCluster implements TestServer.World {
     server.step(new Input.MembershipRequested(wait(server, ""), voters, learners));
   }
 
-  /// Ends all trouble, and lets the cluster do what it is there for: commit a new command, and
-  /// answer everybody.
+  /// Heals all faults, and checks that the cluster commits a new command and answers all requests.
   void healAndVerify() {
     note(() -> "all is well");
     setBatchSize(1);
@@ -372,10 +370,10 @@ final class RandomCluster implements TestServer.World {
       }
     }
     throw new AssertionError(
-        "it never comes to rest: " + servers.stream().map(TestServer::status).toList());
+        "the cluster never quiesces: " + servers.stream().map(TestServer::status).toList());
   }
 
-  /// Whether the last command is committed on all members, and nobody waits.
+  /// Returns whether the last command is committed on all members, and no request is pending.
   private boolean isQuiescent() {
     String last = "c" + commands;
     for (TestServer server : servers) {
@@ -398,7 +396,7 @@ final class RandomCluster implements TestServer.World {
     settle();
   }
 
-  /// Delivers and writes everything.
+  /// Delivers all messages and completes all writes.
   private void settle() {
     for (int steps = 0; steps < 100_000; steps++) {
       servers.forEach(TestServer::performAll);
@@ -407,6 +405,6 @@ final class RandomCluster implements TestServer.World {
       }
       receive(flights.removeFirst());
     }
-    throw new AssertionError("messages without end");
+    throw new AssertionError("endless message exchange");
   }
 }

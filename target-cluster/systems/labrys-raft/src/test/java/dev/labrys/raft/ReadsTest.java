@@ -1,9 +1,9 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N1;
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N1;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.keyvalue.wire.Bytes;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// §8 of the paper and §6.4 of the thesis: reads that never return stale data – and those that may.
+/// Tests linearizable and stale reads: §8 of the paper and §6.4 of the thesis.
 final class ReadsTest {
   private static final RaftOptions INDEX = RaftOptions.DEFAULTS.with("pre-vote", "false");
   private static final RaftOptions LEASE = INDEX.with("reads", "lease");
@@ -33,9 +33,9 @@ final class ReadsTest {
     return new Query(new RequestId(request), Bytes.of(text));
   }
 
-  /// A leader of term 5 whose first entry is committed: its log is 1,4,5.
-  private static Subject leader(RaftOptions options, int servers) {
-    Subject n1 = Subject.follower(options, servers, 4, "1,4");
+  /// Returns a leader of term 5 with the log 1,4,5, which is committed.
+  private static ServerUnderTest leader(RaftOptions options, int servers) {
+    ServerUnderTest n1 = ServerUnderTest.follower(options, servers, 4, "1,4");
     List<Effect> beats = n1.win();
     for (int other = 2; other <= servers; other++) {
       n1.acceptLast(new ServerId(other), beats);
@@ -44,32 +44,32 @@ final class ReadsTest {
     return n1;
   }
 
-  /// A follower of n2 in term 5 with the log 1,4,5, of which `committed` entries are committed.
-  private static Subject follower(RaftOptions options, long committed) {
-    Subject n1 = Subject.follower(options, 3, 5, "1,4,5");
+  /// Returns a follower of n2 in term 5 with the log 1,4,5, of which `committed` entries are
+  /// committed.
+  private static ServerUnderTest follower(RaftOptions options, long committed) {
+    ServerUnderTest n1 = ServerUnderTest.follower(options, 3, 5, "1,4,5");
     n1.receive(N2, new AppendEntries(5, new LogPosition(3, 5), List.of(), committed, 1));
     return n1;
   }
 
   /// §8: a leader exchanges heartbeats with a majority before it answers a read.
   @Test
-  void aReadWaitsUntilAMajorityConfirmsTheLeader() {
-    Subject n1 = leader(INDEX, 5);
+  void readWaitsForHeartbeatQuorum() {
+    ServerUnderTest n1 = leader(INDEX, 5);
 
     List<Effect> effects = n1.read("q");
-    assertThat(Subject.only(effects, Query.class)).isEmpty();
-    assertThat(Subject.messages(effects, N2, AppendEntries.class)).hasSize(1);
+    assertThat(ServerUnderTest.only(effects, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.messages(effects, N2, AppendEntries.class)).hasSize(1);
     assertThat(n1.acceptLast(N2, effects)).isEmpty();
     List<Effect> answer = n1.acceptLast(N3, effects);
 
     assertThat(answer).containsExactly(query(1, "q"));
   }
 
-  /// Only answers to what was sent after the read came confirm it: earlier ones say who led
-  /// earlier.
+  /// Only replies to heartbeats that were sent after the read arrived prove current leadership.
   @Test
-  void anAnswerToAnEarlierHeartbeatConfirmsNothing() {
-    Subject n1 = leader(INDEX, 3);
+  void replyToEarlierHeartbeatDoesNotConfirmRead() {
+    ServerUnderTest n1 = leader(INDEX, 3);
     List<Effect> early = n1.advance(INDEX.heartbeatNanos());
 
     List<Effect> effects = n1.read("q");
@@ -81,24 +81,24 @@ final class ReadsTest {
     assertThat(answer).containsExactly(query(1, "q"));
   }
 
-  /// Rounds begin anew in each term, and the same server may lead twice.
+  /// Round numbers restart in each term, and the same server may be elected twice.
   @Test
-  void theRefusalOfAHeartbeatOfAnEarlierTermConfirmsNothing() {
-    Subject n1 = leader(INDEX, 3);
-    long round = Subject.messages(n1.read("q"), N2, AppendEntries.class).getFirst().round();
+  void rejectionFromEarlierTermDoesNotConfirmRead() {
+    ServerUnderTest n1 = leader(INDEX, 3);
+    long round = ServerUnderTest.messages(n1.read("q"), N2, AppendEntries.class).getFirst().round();
     List<Effect> refusal =
         follower(INDEX, 3).receive(N2, new AppendEntries(4, LogPosition.ZERO, List.of(), 0, round));
 
     List<Effect> effects =
-        n1.receive(N2, Subject.messages(refusal, N2, Message.AppendRejected.class).getFirst());
+        n1.receive(
+            N2, ServerUnderTest.messages(refusal, N2, Message.AppendRejected.class).getFirst());
 
-    assertThat(Subject.only(effects, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(effects, Query.class)).isEmpty();
   }
 
-  /// The same answer twice is one answer.
   @Test
-  void theSameAnswerTwiceIsNoMajority() {
-    Subject n1 = leader(INDEX, 5);
+  void duplicateReplyIsNotMajority() {
+    ServerUnderTest n1 = leader(INDEX, 5);
     List<Effect> effects = n1.read("q");
 
     n1.acceptLast(N2, effects);
@@ -106,10 +106,10 @@ final class ReadsTest {
     assertThat(n1.acceptLast(N2, effects)).isEmpty();
   }
 
-  /// Reads that come while others are being confirmed share the next round of messages.
+  /// Reads that arrive during a confirmation round share the next round.
   @Test
-  void readsAreConfirmedTogether() {
-    Subject n1 = leader(INDEX, 3);
+  void batchesReadConfirmations() {
+    ServerUnderTest n1 = leader(INDEX, 3);
     List<Effect> first = n1.read("q1");
 
     assertThat(n1.read("q2")).isEmpty();
@@ -121,35 +121,35 @@ final class ReadsTest {
     assertThat(rest).containsExactly(query(2, "q2"), query(3, "q3"));
   }
 
-  /// A server alone needs nobody to confirm that it leads.
+  /// A single server needs no confirmation of its leadership.
   @Test
-  void aServerAloneAnswersAtOnce() {
-    Subject n1 = Subject.leader(INDEX, 1, 4, "1,4");
+  void singleServerReadsImmediately() {
+    ServerUnderTest n1 = ServerUnderTest.leader(INDEX, 1, 4, "1,4");
 
     assertThat(n1.read("q")).contains(query(1, "q"));
   }
 
-  /// Thesis §6.4: a new leader waits until an entry of its own term is committed; before, it does
-  /// not know what is.
+  /// Thesis §6.4: a new leader does not know the commit index until it commits an entry of its
+  /// term.
   @Test
-  void aNewLeaderReadsNothingBeforeItKnowsWhatIsCommitted() {
-    Subject n1 = Subject.follower(INDEX, 3, 4, "1,4");
+  void newLeaderDefersReadsUntilFirstCommit() {
+    ServerUnderTest n1 = ServerUnderTest.follower(INDEX, 3, 4, "1,4");
     List<Effect> beats = n1.win();
     n1.read("q");
 
     List<Effect> commit = n1.acceptLast(N2, beats);
     assertThat(n1.status().commitIndex()).isEqualTo(3);
-    assertThat(Subject.only(commit, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(commit, Query.class)).isEmpty();
     List<Effect> answer = n1.acceptLast(N2, commit);
 
     assertThat(answer).contains(query(1, "q"));
     assertThat(n1.executed()).containsExactly("a1", "b4");
   }
 
-  /// A read sees everything that was committed when it came.
+  /// A read reflects every entry that was committed when it arrived.
   @Test
-  void aReadComesAfterTheCommitsOfItsTime() {
-    Subject n1 = leader(INDEX, 3);
+  void readReflectsEarlierCommits() {
+    ServerUnderTest n1 = leader(INDEX, 3);
     List<Effect> entries = n1.propose("x");
     n1.acceptLast(N2, entries);
 
@@ -158,10 +158,10 @@ final class ReadsTest {
     assertThat(n1.executed()).containsExactly("a1", "b4", "x");
   }
 
-  /// Whoever is deposed never answers what it has not confirmed.
+  /// A deposed leader never serves an unconfirmed read.
   @Test
-  void aDeposedLeaderAnswersNoReads() {
-    Subject n1 = leader(INDEX, 3);
+  void deposedLeaderServesNoReads() {
+    ServerUnderTest n1 = leader(INDEX, 3);
     n1.read("q");
 
     List<Effect> effects = n1.receive(N3, new AppendEntries(9, LogPosition.ZERO, List.of(), 0, 1));
@@ -169,13 +169,12 @@ final class ReadsTest {
     assertThat(effects)
         .contains(
             new Respond(new RequestId(1), new Rejected(RejectReason.NOT_LEADER, ServerId.NONE)));
-    assertThat(Subject.only(effects, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(effects, Query.class)).isEmpty();
   }
 
-  /// No more reads wait than may.
   @Test
-  void tooManyReadsAreRefused() {
-    Subject n1 = leader(INDEX.with("waiting-requests", "2"), 3);
+  void rejectsTooManyReads() {
+    ServerUnderTest n1 = leader(INDEX.with("waiting-requests", "2"), 3);
     n1.read("q1");
     n1.read("q2");
 
@@ -183,22 +182,23 @@ final class ReadsTest {
         .containsExactly(new Respond(new RequestId(3), new Rejected(RejectReason.BUSY, N1)));
   }
 
-  /// Thesis §6.4.1: while a majority has promised not to elect another, nobody need be asked.
+  /// Thesis §6.4.1: while a majority has promised not to elect another leader, reads need no
+  /// heartbeats.
   @Test
-  void aLeaderWithALeaseAnswersAtOnce() {
-    Subject n1 = leader(LEASE, 3);
+  void leaseHolderReadsImmediately() {
+    ServerUnderTest n1 = leader(LEASE, 3);
 
     assertThat(n1.read("q")).containsExactly(query(1, "q"));
   }
 
-  /// Thesis §6.4.1: a promise is counted from when its message was sent, not from when it was
-  /// answered, and ends early enough for clocks that run differently.
+  /// Thesis §6.4.1: a lease starts when the heartbeat is sent, not when it is acknowledged, and
+  /// allows for clock drift.
   @Test
-  void aLeaseExpiresBeforeFollowersMayVote() {
-    Subject n1 = Subject.follower(LEASE, 3, 4, "1,4");
+  void leaseExpiresBeforeFollowersMayVote() {
+    ServerUnderTest n1 = ServerUnderTest.follower(LEASE, 3, 4, "1,4");
     List<Effect> beats = n1.win();
     long sent = n1.nowNanos();
-    n1.advance(50 * Subject.MILLI);
+    n1.advance(50 * ServerUnderTest.MILLI);
     n1.acceptLast(N2, beats);
 
     n1.advance(sent + LEASE_NANOS - 1 - n1.nowNanos());
@@ -207,48 +207,48 @@ final class ReadsTest {
     List<Effect> late = n1.read("q2");
 
     assertThat(early).containsExactly(query(1, "q1"));
-    assertThat(Subject.only(late, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(late, Query.class)).isEmpty();
   }
 
-  /// A lease needs a majority, too.
+  /// A lease requires a majority.
   @Test
   void oneOfFourAcknowledgmentsGrantsNoLease() {
-    Subject n1 = Subject.follower(LEASE, 5, 4, "1,4");
+    ServerUnderTest n1 = ServerUnderTest.follower(LEASE, 5, 4, "1,4");
     List<Effect> beats = n1.win();
     n1.acceptLast(N2, beats);
     n1.acceptLast(N3, beats);
-    n1.advance(LEASE_NANOS - 10 * Subject.MILLI);
+    n1.advance(LEASE_NANOS - 10 * ServerUnderTest.MILLI);
     List<Effect> next = n1.advance(LEASE.heartbeatNanos());
     if (!next.isEmpty()) {
       n1.acceptLast(N2, next);
     }
-    n1.advance(10 * Subject.MILLI);
+    n1.advance(10 * ServerUnderTest.MILLI);
 
-    assertThat(Subject.only(n1.read("q"), Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.read("q"), Query.class)).isEmpty();
   }
 
-  /// With a lease or without: a new leader does not know what is committed.
+  /// Even with a lease, a new leader does not know the commit index.
   @Test
-  void aNewLeaderWithALeaseWaitsForItsFirstCommit() {
-    Subject n1 = Subject.follower(LEASE, 3, 4, "1,4");
+  void newLeaseHolderWaitsForFirstCommit() {
+    ServerUnderTest n1 = ServerUnderTest.follower(LEASE, 3, 4, "1,4");
     n1.win();
 
-    assertThat(Subject.only(n1.read("q"), Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.read("q"), Query.class)).isEmpty();
   }
 
-  /// A leader that has asked another to stand has released its voters from their promises.
+  /// A leadership transfer releases the voters from their promises.
   @Test
-  void aLeaderThatHandsOverHasNoLease() {
-    Subject n1 = leader(LEASE, 3);
+  void transferRevokesLease() {
+    ServerUnderTest n1 = leader(LEASE, 3);
     n1.handle(new Input.TransferRequested(n1.nextRequest(), N3));
 
-    assertThat(Subject.only(n1.read("q"), Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.read("q"), Query.class)).isEmpty();
   }
 
-  /// Nor has it one again when the other did not take over: the request may still be under way.
+  /// The lease stays revoked after a failed transfer, because TimeoutNow may still be in flight.
   @Test
-  void aTransferThatFailedLeavesNoLease() {
-    Subject n1 = leader(LEASE, 3);
+  void failedTransferDoesNotRestoreLease() {
+    ServerUnderTest n1 = leader(LEASE, 3);
     n1.handle(new Input.TransferRequested(n1.nextRequest(), N3));
     for (int beat = 0; beat < 10; beat++) {
       List<Effect> beats = n1.advance(LEASE.heartbeatNanos());
@@ -257,13 +257,13 @@ final class ReadsTest {
     }
 
     assertThat(n1.role()).isEqualTo(RoleName.LEADER);
-    assertThat(Subject.only(n1.read("q"), Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.read("q"), Query.class)).isEmpty();
   }
 
-  /// A server that has forgotten what it promised before a crash keeps the promise all the same.
+  /// A restarted server honors any lease that it may have granted before the crash.
   @Test
-  void aRestartedFollowerHonorsTheLease() {
-    Subject n1 = follower(LEASE, 3);
+  void restartedFollowerHonorsLease() {
+    ServerUnderTest n1 = follower(LEASE, 3);
     RequestVote request = new RequestVote(6, new LogPosition(9, 5), Campaign.ELECTION);
 
     n1.restart();
@@ -272,64 +272,64 @@ final class ReadsTest {
     Message later = n1.reply(N3, request);
 
     assertThat(early).isEmpty();
-    assertThat(later).isEqualTo(Subject.vote(6, true));
+    assertThat(later).isEqualTo(ServerUnderTest.vote(6, true));
   }
 
-  /// reads=log: a read takes its place in the log, like a command.
+  /// reads=log: a read is appended to the log like a command.
   @Test
-  void aReadByTheLogIsAnEntry() {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void logReadAppendsEntry() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
     n1.acceptLast(N2, n1.advance(PLAIN.heartbeatNanos()));
 
     List<Effect> effects = n1.read("q");
-    assertThat(Subject.only(effects, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(effects, Query.class)).isEmpty();
     List<Effect> commit = n1.acceptLast(N2, effects);
 
     assertThat(commit).endsWith(query(1, "q"));
     assertThat(n1.terms()).isEqualTo("1,4,5");
   }
 
-  /// reads=local: everybody answers at once, whatever it has.
+  /// reads=local: any server answers immediately from its own state.
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void aLocalReadIsAnsweredByAnybody(int servers) {
-    Subject n1 = Subject.follower(INDEX.with("reads", "local"), servers, 4, "1,4");
+  void anyServerServesLocalRead(int servers) {
+    ServerUnderTest n1 = ServerUnderTest.follower(INDEX.with("reads", "local"), servers, 4, "1,4");
 
     assertThat(n1.read("q")).containsExactly(query(1, "q"));
   }
 
-  /// Thesis §6.4: a follower asks the leader for its commit index, and answers when its own state
-  /// machine is there.
+  /// Thesis §6.4: a follower requests a read index from the leader, and answers once it has applied
+  /// that index.
   @Test
-  void aFollowerAnswersOnceItIsFarEnough() {
-    Subject n1 = follower(INDEX, 1);
+  void followerReadWaitsForReadIndex() {
+    ServerUnderTest n1 = follower(INDEX, 1);
     List<Effect> question = n1.read("q");
-    long number = Subject.messages(question, N2, ReadIndex.class).getFirst().read();
+    long number = ServerUnderTest.messages(question, N2, ReadIndex.class).getFirst().read();
 
     List<Effect> early = n1.receive(N2, new ReadIndexReply(5, number, 3));
     List<Effect> commit =
         n1.receive(N2, new AppendEntries(5, new LogPosition(3, 5), List.of(), 3, 2));
 
-    assertThat(Subject.only(early, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(early, Query.class)).isEmpty();
     assertThat(commit).contains(query(1, "q"));
     assertThat(n1.executed()).containsExactly("a1", "b4", "c5");
   }
 
   @Test
-  void aFollowerThatIsFarEnoughAnswersAtOnce() {
-    Subject n1 = follower(INDEX, 3);
-    long number = Subject.messages(n1.read("q"), N2, ReadIndex.class).getFirst().read();
+  void upToDateFollowerReadsImmediately() {
+    ServerUnderTest n1 = follower(INDEX, 3);
+    long number = ServerUnderTest.messages(n1.read("q"), N2, ReadIndex.class).getFirst().read();
 
     assertThat(n1.receive(N2, new ReadIndexReply(5, number, 2))).containsExactly(query(1, "q"));
   }
 
-  /// An answer belongs to its question: those to another one, or that came before, do not count.
+  /// A read index is only valid for the request that it answers.
   @Test
-  void anAnswerToAnotherQuestionDoesNotCount() {
-    Subject n1 = follower(INDEX, 3);
-    long first = Subject.messages(n1.read("q1"), N2, ReadIndex.class).getFirst().read();
+  void ignoresReplyToOtherReadIndexRequest() {
+    ServerUnderTest n1 = follower(INDEX, 3);
+    long first = ServerUnderTest.messages(n1.read("q1"), N2, ReadIndex.class).getFirst().read();
     n1.receive(N2, new ReadIndexReply(5, first, 3));
-    long second = Subject.messages(n1.read("q2"), N2, ReadIndex.class).getFirst().read();
+    long second = ServerUnderTest.messages(n1.read("q2"), N2, ReadIndex.class).getFirst().read();
 
     List<Effect> again = n1.receive(N2, new ReadIndexReply(5, first, 3));
     List<Effect> invalid = n1.receive(N2, new ReadIndexReply(5, second + 1, 3));
@@ -341,35 +341,35 @@ final class ReadsTest {
     assertThat(earlier).isEmpty();
   }
 
-  /// Questions of before a crash are not mixed up with those of now.
+  /// Requests from before a crash are not confused with current ones.
   @Test
-  void aQuestionOfBeforeACrashIsAnotherQuestion() {
-    Subject n1 = follower(INDEX, 3);
-    n1.advance(Subject.MILLI);
-    long first = Subject.messages(n1.read("q1"), N2, ReadIndex.class).getFirst().read();
+  void ignoresReadIndexRequestedBeforeCrash() {
+    ServerUnderTest n1 = follower(INDEX, 3);
+    n1.advance(ServerUnderTest.MILLI);
+    long first = ServerUnderTest.messages(n1.read("q1"), N2, ReadIndex.class).getFirst().read();
     n1.restart();
-    n1.advance(Subject.MILLI);
+    n1.advance(ServerUnderTest.MILLI);
     n1.receive(N2, new AppendEntries(5, new LogPosition(3, 5), List.of(), 3, 2));
 
-    long second = Subject.messages(n1.read("q2"), N2, ReadIndex.class).getFirst().read();
+    long second = ServerUnderTest.messages(n1.read("q2"), N2, ReadIndex.class).getFirst().read();
 
     assertThat(second).isNotEqualTo(first);
   }
 
   @Test
-  void aFollowerReadFailsWithoutAReadIndex() {
-    Subject n1 = follower(INDEX, 3);
-    long number = Subject.messages(n1.read("q"), N2, ReadIndex.class).getFirst().read();
+  void followerReadFailsWithoutReadIndex() {
+    ServerUnderTest n1 = follower(INDEX, 3);
+    long number = ServerUnderTest.messages(n1.read("q"), N2, ReadIndex.class).getFirst().read();
 
     assertThat(n1.receive(N2, new ReadIndexReply(5, number, ReadIndexReply.REFUSED)))
         .containsExactly(new Respond(new RequestId(1), new Rejected(RejectReason.NOT_READY, N2)));
   }
 
-  /// A question that got lost is given up – by a server that never stands for election, too.
+  /// A lost request times out, even on a server that never campaigns.
   @Test
-  void anUnansweredReadTimesOut() {
-    Subject n1 =
-        Subject.of(
+  void unansweredReadTimesOut() {
+    ServerUnderTest n1 =
+        ServerUnderTest.of(
             INDEX,
             PersistentState.initial(new Configuration(List.of(N2, N3), List.of(), List.of(N1))));
     n1.receive(N2, new AppendEntries(5, LogPosition.ZERO, List.of(), 0, 1));
@@ -383,8 +383,8 @@ final class ReadsTest {
   }
 
   @Test
-  void aFollowerWithoutALeaderRejectsReads() {
-    Subject n1 = Subject.follower(INDEX, 3, 4, "1,4");
+  void followerWithoutLeaderRejectsReads() {
+    ServerUnderTest n1 = ServerUnderTest.follower(INDEX, 3, 4, "1,4");
 
     assertThat(n1.read("q"))
         .containsExactly(
@@ -393,7 +393,7 @@ final class ReadsTest {
 
   @Test
   void pendingReadsFailWhenTheLeaderIsLost() {
-    Subject n1 = follower(INDEX, 3);
+    ServerUnderTest n1 = follower(INDEX, 3);
     n1.read("q");
 
     List<Effect> effects = n1.receive(N3, new AppendEntries(9, LogPosition.ZERO, List.of(), 0, 1));
@@ -405,30 +405,29 @@ final class ReadsTest {
 
   /// A leader answers followers under the same conditions as clients.
   @Test
-  void aLeaderConfirmsItselfBeforeItAnswersAFollower() {
-    Subject n1 = leader(INDEX, 3);
+  void leaderConfirmsQuorumBeforeSendingReadIndex() {
+    ServerUnderTest n1 = leader(INDEX, 3);
 
     List<Effect> question = n1.receive(N2, new ReadIndex(5, 77));
-    assertThat(Subject.messages(question, N2, ReadIndexReply.class)).isEmpty();
+    assertThat(ServerUnderTest.messages(question, N2, ReadIndexReply.class)).isEmpty();
     List<Effect> answer = n1.acceptLast(N3, question);
 
-    assertThat(Subject.messages(answer, N2)).containsExactly(new ReadIndexReply(5, 77, 3));
+    assertThat(ServerUnderTest.messages(answer, N2)).containsExactly(new ReadIndexReply(5, 77, 3));
   }
 
-  /// A question of a later term deposes, as anything of a later term does; one of an earlier is
-  /// refused.
+  /// Like any message, a request with a later term deposes the leader. One with an earlier term is
+  /// rejected.
   @Test
-  void aQuestionOfAnEarlierTermIsRefused() {
-    Subject n1 = leader(INDEX, 3);
+  void rejectsReadIndexRequestFromEarlierTerm() {
+    ServerUnderTest n1 = leader(INDEX, 3);
 
     assertThat(n1.reply(N2, new ReadIndex(4, 77)))
         .isEqualTo(new ReadIndexReply(5, 77, ReadIndexReply.REFUSED));
   }
 
-  /// Who does not lead has nothing to say.
   @Test
-  void aFollowerDoesNotAnswerAFollower() {
-    Subject n1 = follower(INDEX, 3);
+  void followerDoesNotServeReadIndex() {
+    ServerUnderTest n1 = follower(INDEX, 3);
 
     List<Effect> effects = n1.receive(N3, new ReadIndex(5, 77));
 
@@ -437,33 +436,34 @@ final class ReadsTest {
             effect.equals(new Effect.Send(N3, new ReadIndexReply(5, 77, ReadIndexReply.REFUSED))));
   }
 
-  /// Confirmations come from the members that decide, in both halves of a change.
+  /// During joint consensus, a read needs majorities of both configurations.
   @Test
-  void aReadDuringAChangeIsConfirmedByBothClusters() {
-    Subject n1 = leader(INDEX, 3);
+  void jointConsensusReadRequiresBothMajorities() {
+    ServerUnderTest n1 = leader(INDEX, 3);
     List<ServerId> others = List.of(N1, new ServerId(4), new ServerId(5));
     n1.handle(new Input.MembershipRequested(n1.nextRequest(), others, List.of()));
     List<Effect> effects = n1.read("q");
 
     n1.acceptLast(N2, effects);
     List<Effect> old = n1.acceptLast(N3, effects);
-    AppendEntries toNew = Subject.messages(effects, new ServerId(4), AppendEntries.class).getLast();
+    AppendEntries toNew =
+        ServerUnderTest.messages(effects, new ServerId(4), AppendEntries.class).getLast();
     List<Effect> both =
         n1.receive(
             new ServerId(4),
             new Message.AppendRejected(
                 5, toNew.round(), toNew.previous().index(), new Message.Conflict(0, 1, 0)));
 
-    assertThat(Subject.only(old, Query.class)).isEmpty();
+    assertThat(ServerUnderTest.only(old, Query.class)).isEmpty();
     assertThat(both).contains(query(2, "q"));
   }
 
-  /// Even a refusal confirms that the leader leads: whoever refuses has not seen a later term.
+  /// A rejection also confirms leadership, since its sender has not seen a later term.
   @Test
-  void aRefusalConfirmsToo() {
-    Subject n1 = leader(INDEX, 3);
+  void rejectionConfirmsLeadership() {
+    ServerUnderTest n1 = leader(INDEX, 3);
     List<Effect> effects = n1.read("q");
-    AppendEntries beat = Subject.messages(effects, N2, AppendEntries.class).getLast();
+    AppendEntries beat = ServerUnderTest.messages(effects, N2, AppendEntries.class).getLast();
 
     List<Effect> answer =
         n1.receive(

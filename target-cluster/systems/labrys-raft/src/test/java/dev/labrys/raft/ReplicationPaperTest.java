@@ -1,10 +1,10 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.N4;
-import static dev.labrys.raft.Subject.N5;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.N4;
+import static dev.labrys.raft.ServerUnderTest.N5;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.raft.Effect.Apply;
@@ -56,7 +56,7 @@ final class ReplicationPaperTest {
       })
   void rejectsEntriesIfPreviousEntryDoesNotMatch(
       String log, long index, long term, long conflictTerm, long first, long last) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, log);
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, log);
     PersistentState before = n1.stored();
 
     Message reply = n1.reply(N2, append(5, new LogPosition(index, term), "5", 0));
@@ -84,7 +84,7 @@ final class ReplicationPaperTest {
         "4,4,4     | 0 | 0 | 1       | 1",
       })
   void replacesConflictingEntries(String log, long index, long term, String entries, String after) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, log);
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, log);
 
     Message reply = n1.reply(N2, append(5, new LogPosition(index, term), entries, 0));
 
@@ -100,12 +100,12 @@ final class ReplicationPaperTest {
       delimiter = '|',
       value = {"0 | 0 | 1,1", "0 | 0 | ''", "2 | 1 | 5", "1 | 1 | 1,5", "2 | 1 | ''"})
   void delayedMessageDoesNotTruncateLog(long index, long term, String entries) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5,5");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,5,5");
 
     List<Effect> effects = n1.receive(N2, append(5, new LogPosition(index, term), entries, 0));
 
     assertThat(n1.terms()).isEqualTo("1,1,5,5");
-    assertThat(Subject.only(effects, Persist.class)).isEmpty();
+    assertThat(ServerUnderTest.only(effects, Persist.class)).isEmpty();
   }
 
   /// The follower acknowledges only the prefix that the message has verified, not its whole log.
@@ -114,7 +114,7 @@ final class ReplicationPaperTest {
       delimiter = '|',
       value = {"0 | 0 | '' | 0", "1 | 1 | '' | 1", "1 | 1 | 1 | 2", "2 | 1 | 5,5 | 4"})
   void acknowledgesOnlyEntriesSent(long index, long term, String entries, long match) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,2,2,2");
 
     Message reply = n1.reply(N2, append(5, new LogPosition(index, term), entries, 0));
 
@@ -124,13 +124,13 @@ final class ReplicationPaperTest {
   /// Figure 2, persistent state: entries are on stable storage before they are acknowledged.
   @Test
   void persistsEntriesBeforeAcknowledging() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1");
     AppendEntries append = append(5, new LogPosition(2, 1), "5", 0);
 
     List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, append));
     List<Effect> after = n1.completeWrites();
 
-    assertThat(Subject.messages(before, N2)).isEmpty();
+    assertThat(ServerUnderTest.messages(before, N2)).isEmpty();
     assertThat(after)
         .startsWith(
             new Persist(new HardState(5, ServerId.NONE), List.of(Logs.entry(3, 5))),
@@ -140,7 +140,7 @@ final class ReplicationPaperTest {
   /// A duplicate that arrives while the original is being written must also wait for the write.
   @Test
   void doesNotAcknowledgeDuplicateBeforePersisting() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1");
     AppendEntries append = append(5, new LogPosition(2, 1), "5", 0);
     n1.handleWithSlowDisk(new Input.Received(N2, append));
 
@@ -148,13 +148,15 @@ final class ReplicationPaperTest {
     List<Effect> after = n1.completeWrites();
 
     assertThat(before).isEmpty();
-    assertThat(Subject.messages(after, N2)).hasSize(2).containsOnly(new AppendAccepted(5, 7, 3));
+    assertThat(ServerUnderTest.messages(after, N2))
+        .hasSize(2)
+        .containsOnly(new AppendAccepted(5, 7, 3));
   }
 
   /// §5.5: RPCs are idempotent. Entries that are already in the log are ignored.
   @Test
   void appendEntriesIsIdempotent() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1");
     AppendEntries append = append(5, new LogPosition(2, 1), "5,5", 3);
     Message first = n1.reply(N2, append);
     Status before = n1.status();
@@ -182,7 +184,7 @@ final class ReplicationPaperTest {
       })
   void commitsOnlyMatchingEntries(
       long index, long term, String entries, long leaderCommit, long commit) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,2,2,2");
 
     n1.receive(N2, append(5, new LogPosition(index, term), entries, leaderCommit));
 
@@ -193,7 +195,7 @@ final class ReplicationPaperTest {
   /// A rejected message commits nothing, since the logs may differ.
   @Test
   void rejectedMessageCommitsNothing() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,2,2,2");
 
     n1.receive(N2, append(5, new LogPosition(5, 4), "", 5));
 
@@ -203,7 +205,7 @@ final class ReplicationPaperTest {
   /// Figure 2: the commit index increases monotonically.
   @Test
   void commitIndexNeverDecreases() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,5");
     n1.receive(N2, append(5, new LogPosition(3, 5), "", 3));
 
     n1.receive(N2, append(5, new LogPosition(1, 1), "", 1));
@@ -214,11 +216,11 @@ final class ReplicationPaperTest {
   /// §5.3: a follower applies committed entries in log order, once they are persisted.
   @Test
   void appliesCommittedEntriesInOrder() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1");
 
     List<Effect> effects = n1.receive(N2, append(5, new LogPosition(2, 1), "5,5", 3));
 
-    assertThat(Subject.only(effects, Apply.class))
+    assertThat(ServerUnderTest.only(effects, Apply.class))
         .containsExactly(
             new Apply(Logs.entry(1, 1), RequestId.NONE),
             new Apply(Logs.entry(2, 1), RequestId.NONE),
@@ -231,7 +233,7 @@ final class ReplicationPaperTest {
   /// them from the leader.
   @Test
   void startsWithNothingCommitted() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,5");
     n1.receive(N2, append(5, new LogPosition(3, 5), "", 3));
 
     n1.restart();
@@ -246,7 +248,7 @@ final class ReplicationPaperTest {
   /// Truncated entries do not reappear after a restart.
   @Test
   void deletedEntriesStayDeleted() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,2,2,2");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,2,2,2");
     n1.receive(N2, append(5, new LogPosition(2, 1), "5", 0));
 
     n1.restart();
@@ -270,15 +272,15 @@ final class ReplicationPaperTest {
         "''                            | 1", // an empty disk
       })
   void convergesFromEveryLogOfFigure7(String followers, int maxRefusals) {
-    Subject leader = Subject.leader(PLAIN, 3, 7, "1,1,1,4,4,5,5,6,6,6");
+    ServerUnderTest leader = ServerUnderTest.leader(PLAIN, 3, 7, "1,1,1,4,4,5,5,6,6,6");
     List<Effect> effects = leader.propose("x");
-    Subject follower = Subject.follower(PLAIN, 3, 7, followers);
+    ServerUnderTest follower = ServerUnderTest.follower(PLAIN, 3, 7, followers);
     int refusals = -1;
 
     // The follower is n2 to the leader; the leader is n2 to the follower.
     Message reply = null;
     for (int messages = 0; messages < 20 && !(reply instanceof AppendAccepted); messages++) {
-      List<AppendEntries> sent = Subject.messages(effects, N2, AppendEntries.class);
+      List<AppendEntries> sent = ServerUnderTest.messages(effects, N2, AppendEntries.class);
       if (sent.isEmpty()) {
         effects = leader.advance(PLAIN.heartbeatNanos());
       } else {
@@ -287,7 +289,7 @@ final class ReplicationPaperTest {
         effects = leader.receive(N2, reply);
       }
     }
-    for (AppendEntries rest : Subject.messages(effects, N2, AppendEntries.class)) {
+    for (AppendEntries rest : ServerUnderTest.messages(effects, N2, AppendEntries.class)) {
       follower.receive(N2, rest);
     }
 
@@ -299,7 +301,7 @@ final class ReplicationPaperTest {
   /// sender.
   @Test
   void committedEntriesAreNotOverwritten() {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, "1,1,5");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, "1,1,5");
     n1.receive(N2, append(5, new LogPosition(3, 5), "", 3));
 
     List<Effect> effects = new ArrayList<>();
@@ -309,13 +311,14 @@ final class ReplicationPaperTest {
       assertThat(refusal).hasMessageContaining("committed");
     }
 
-    assertThat(Subject.only(effects, Persist.class)).allMatch(write -> write.entries().isEmpty());
+    assertThat(ServerUnderTest.only(effects, Persist.class))
+        .allMatch(write -> write.entries().isEmpty());
     assertThat(n1.stored().entries()).isEqualTo(Logs.ofTerms("1,1,5"));
   }
 
   @Test
   void ignoresRepliesMeantForLeader() {
-    Subject n1 = Subject.follower(PLAIN, 5, 5, "1,1,5");
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 5, 5, "1,1,5");
     Status before = n1.status();
 
     for (ServerId other : List.of(N2, N3, N4, N5)) {

@@ -41,7 +41,7 @@ final class Script {
   private final TestCluster cluster = new TestCluster();
   private RaftOptions options = RaftOptions.DEFAULTS;
 
-  /// `script`, with what really happens after each command.
+  /// Returns `script` with the actual trace after each command.
   static String rewritten(String script) {
     Script runner = new Script();
     StringBuilder text = new StringBuilder();
@@ -200,7 +200,7 @@ final class Script {
     return RaftOption.HEARTBEAT.number(text);
   }
 
-  /// A timer may go off before it is time to stand, to look after something else.
+  /// The timer may also fire for other reasons before the election timeout.
   private void campaign(TestServer server) {
     long term = server.status().term();
     for (int tries = 0; tries < 10; tries++) {
@@ -210,7 +210,7 @@ final class Script {
         return;
       }
     }
-    throw new IllegalStateException(server.id + " does not stand");
+    throw new IllegalStateException(server.id + " does not campaign");
   }
 
   private void messages(String command, List<String> words) {
@@ -247,7 +247,7 @@ final class Script {
     }
     for (int left = Integer.parseInt(which); left > 0; left--) {
       if (!cluster.deliver(link)) {
-        throw new IllegalArgumentException("nothing is on its way");
+        throw new IllegalArgumentException("no message is in flight");
       }
     }
   }

@@ -1,8 +1,8 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// §7 and Figure 13 of the paper: snapshots.
+/// Tests snapshots: §7 and Figure 13 of the paper.
 final class SnapshotPaperTest {
   private static final Configuration THREE = Configuration.ofVoters(3);
   private static final RaftOptions CHUNKED = PLAIN.with("snapshot-chunk", "4");
@@ -37,39 +37,39 @@ final class SnapshotPaperTest {
   }
 
   /// A follower of n2 in term 5 with this log, of which `committed` entries are committed.
-  private static Subject follower(String terms, long committed) {
-    Subject n1 = Subject.follower(PLAIN, 3, 5, terms);
+  private static ServerUnderTest follower(String terms, long committed) {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 5, terms);
     List<Entry> entries = Logs.ofTerms(terms);
     LogPosition last = entries.isEmpty() ? LogPosition.ZERO : entries.getLast().position();
     n1.receive(N2, new AppendEntries(5, last, List.of(), committed, 1));
     return n1;
   }
 
-  /// A leader of term 5 that has replaced the first three of its four entries by a snapshot, and
-  /// heard that n2 lacks everything. Gives what it does about that.
-  private static List<Effect> snapshotTo(Subject n1) {
+  /// Makes n1, a leader of term 5, compact three of its four entries and learn that n2 has none.
+  /// Returns the resulting effects.
+  private static List<Effect> snapshotTo(ServerUnderTest n1) {
     List<Effect> beats = n1.win();
     n1.acceptLast(N3, beats);
     n1.acceptLast(N3, n1.propose("x"));
     n1.handle(new Input.SnapshotTaken(3, Bytes.of("0123456789")));
-    AppendEntries probe = Subject.messages(beats, N2, AppendEntries.class).getLast();
+    AppendEntries probe = ServerUnderTest.messages(beats, N2, AppendEntries.class).getLast();
     return n1.receive(
         N2, new AppendRejected(5, probe.round(), probe.previous().index(), new Conflict(0, 1, 0)));
   }
 
   private static InstallSnapshot lastChunk(List<Effect> effects) {
-    return Subject.messages(effects, N2, InstallSnapshot.class).getLast();
+    return ServerUnderTest.messages(effects, N2, InstallSnapshot.class).getLast();
   }
 
   private static SnapshotReply arrived(InstallSnapshot chunk, int nextOffset) {
     return new SnapshotReply(chunk.term(), chunk.last(), nextOffset, chunk.round());
   }
 
-  /// §7: a server takes a snapshot of its own accord, of what it has committed. It replaces the log
-  /// up to there, and says where that was, and what the cluster was.
+  /// §7: each server snapshots its committed entries independently. The snapshot replaces them, and
+  /// records the last included position and the configuration.
   @Test
-  void aSnapshotReplacesTheLogUpToIt() {
-    Subject n1 = follower("1,1,4,5", 3);
+  void snapshotReplacesLogPrefix() {
+    ServerUnderTest n1 = follower("1,1,4,5", 3);
 
     List<Effect> effects = n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
 
@@ -79,19 +79,18 @@ final class SnapshotPaperTest {
     assertThat(n1.stored().entries()).hasSize(2);
   }
 
-  /// §7: a snapshot covers what is committed and applied, and nothing else.
+  /// §7: a snapshot covers only committed and applied entries.
   @Test
-  void aSnapshotOfWhatIsNotAppliedMakesNoSense() {
-    Subject n1 = follower("1,1,4,5", 3);
+  void rejectsSnapshotOfUnappliedEntries() {
+    ServerUnderTest n1 = follower("1,1,4,5", 3);
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> n1.handle(new Input.SnapshotTaken(4, Bytes.of("?"))));
   }
 
-  /// An older snapshot than the one there is adds nothing.
   @Test
-  void anOlderSnapshotIsIgnored() {
-    Subject n1 = follower("1,1,4,5", 3);
+  void ignoresOlderSnapshot() {
+    ServerUnderTest n1 = follower("1,1,4,5", 3);
     n1.handle(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
 
     List<Effect> effects = n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
@@ -100,27 +99,28 @@ final class SnapshotPaperTest {
     assertThat(n1.log().snapshot()).isEqualTo(new LogPosition(3, 4));
   }
 
-  /// §7: a snapshot is taken when the log has reached a certain size – once, until it is there.
+  /// §7: a snapshot is requested once when the log reaches a fixed size, and not again until it is
+  /// taken.
   @Test
-  void aSnapshotIsAskedForOnceTheLogIsLong() {
-    Subject n1 = Subject.leader(PLAIN.with("snapshot-entries", "3"), 1, 4, "");
-    assertThat(Subject.only(n1.propose("a"), TakeSnapshot.class)).isEmpty();
-    assertThat(Subject.only(n1.propose("b"), TakeSnapshot.class)).isEmpty();
+  void requestsSnapshotWhenLogIsLong() {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN.with("snapshot-entries", "3"), 1, 4, "");
+    assertThat(ServerUnderTest.only(n1.propose("a"), TakeSnapshot.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.propose("b"), TakeSnapshot.class)).isEmpty();
 
-    assertThat(Subject.only(n1.propose("c"), TakeSnapshot.class)).hasSize(1);
-    assertThat(Subject.only(n1.propose("d"), TakeSnapshot.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.propose("c"), TakeSnapshot.class)).hasSize(1);
+    assertThat(ServerUnderTest.only(n1.propose("d"), TakeSnapshot.class)).isEmpty();
     n1.handle(new Input.SnapshotTaken(4, Bytes.of("a,b,c,d")));
 
-    assertThat(Subject.only(n1.propose("e"), TakeSnapshot.class)).isEmpty();
-    assertThat(Subject.only(n1.propose("f"), TakeSnapshot.class)).isEmpty();
-    assertThat(Subject.only(n1.propose("g"), TakeSnapshot.class)).hasSize(1);
+    assertThat(ServerUnderTest.only(n1.propose("e"), TakeSnapshot.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.propose("f"), TakeSnapshot.class)).isEmpty();
+    assertThat(ServerUnderTest.only(n1.propose("g"), TakeSnapshot.class)).hasSize(1);
   }
 
   /// §7: the last included index and term are kept for the consistency check of the first entry
   /// after the snapshot.
   @Test
-  void theSeamBetweenSnapshotAndLogIsChecked() {
-    Subject n1 = follower("1,1,4,5", 3);
+  void checksConsistencyAtSnapshotBoundary() {
+    ServerUnderTest n1 = follower("1,1,4,5", 3);
     n1.handle(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
 
     Message right = n1.reply(N2, new AppendEntries(5, new LogPosition(3, 4), List.of(), 3, 2));
@@ -131,11 +131,11 @@ final class SnapshotPaperTest {
     assertThat(again).isEqualTo(new AppendAccepted(5, 3, 3));
   }
 
-  /// What a snapshot has replaced was committed, so it is what the leader has: entries before its
-  /// end are skipped, those after it are taken.
+  /// Compacted entries are committed, so they match the leader's. They are skipped, and the rest
+  /// are appended.
   @Test
-  void entriesThatTheSnapshotCoversAreSkipped() {
-    Subject n1 = follower("1,1,4", 3);
+  void skipsEntriesCoveredBySnapshot() {
+    ServerUnderTest n1 = follower("1,1,4", 3);
     n1.handle(new Input.SnapshotTaken(3, Bytes.of("a1,b1,c4")));
 
     Message reply =
@@ -149,11 +149,10 @@ final class SnapshotPaperTest {
     assertThat(n1.log().snapshot()).isEqualTo(new LogPosition(3, 4));
   }
 
-  /// §7: a server that starts anew resets its state machine to the snapshot, and has that much
-  /// committed.
+  /// §7: a restarted server restores its state machine and its commit index from the snapshot.
   @Test
-  void aServerStartsFromItsSnapshot() {
-    Subject n1 = follower("1,1,4,5", 3);
+  void restartsFromSnapshot() {
+    ServerUnderTest n1 = follower("1,1,4,5", 3);
     n1.handle(new Input.SnapshotTaken(2, Bytes.of("a1,b1")));
 
     List<Effect> effects = n1.restart();
@@ -167,15 +166,15 @@ final class SnapshotPaperTest {
     assertThat(n1.executed()).containsExactly("a1", "b1", "c4", "d5");
   }
 
-  /// §7: the leader sends its snapshot when it has already discarded the next log entry that a
-  /// follower needs. Figure 13: in pieces, with the offset of each.
+  /// §7: the leader sends its snapshot if it has discarded the next entry that a follower needs.
+  /// Figure 13: it is sent in chunks with offsets.
   @Test
-  void aLeaderSendsWhatItHasInTheLogNoMore() {
-    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+  void sendsSnapshotForCompactedEntries() {
+    ServerUnderTest n1 = ServerUnderTest.follower(CHUNKED, 3, 4, "1,1,4");
 
     List<Effect> effects = snapshotTo(n1);
 
-    assertThat(Subject.messages(effects, N2))
+    assertThat(ServerUnderTest.messages(effects, N2))
         .containsExactly(
             new InstallSnapshot(
                 5,
@@ -187,11 +186,11 @@ final class SnapshotPaperTest {
                 lastChunk(effects).round()));
   }
 
-  /// Figure 13: the leader goes on to the next piece when it knows that the one before has arrived,
-  /// and to the log when all have.
+  /// Figure 13: the leader sends each chunk once the previous one is acknowledged, and then resumes
+  /// replication.
   @Test
-  void aLeaderSendsChunkAfterChunkAndThenTheLog() {
-    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+  void sendsChunksInOrderAndThenEntries() {
+    ServerUnderTest n1 = ServerUnderTest.follower(CHUNKED, 3, 4, "1,1,4");
     InstallSnapshot first = lastChunk(snapshotTo(n1));
 
     InstallSnapshot second = lastChunk(n1.receive(N2, arrived(first, 4)));
@@ -202,17 +201,16 @@ final class SnapshotPaperTest {
     assertThat(second.chunk()).isEqualTo(Bytes.of("4567"));
     assertThat(third.offset()).isEqualTo(8);
     assertThat(third.chunk()).isEqualTo(Bytes.of("89"));
-    assertThat(Subject.messages(effects, N2, AppendEntries.class))
+    assertThat(ServerUnderTest.messages(effects, N2, AppendEntries.class))
         .singleElement()
         .satisfies(append -> assertThat(append.previous()).isEqualTo(new LogPosition(3, 4)))
         .satisfies(append -> assertThat(append.entries()).hasSize(1));
   }
 
-  /// A piece or its answer may get lost, so the piece is sent again; and a snapshot shows, as a
-  /// heartbeat does, that the leader is there.
+  /// A chunk or its reply may be lost, so chunks are resent. They also serve as heartbeats.
   @Test
-  void aLostChunkIsSentAgain() {
-    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+  void resendsLostChunk() {
+    ServerUnderTest n1 = ServerUnderTest.follower(CHUNKED, 3, 4, "1,1,4");
     InstallSnapshot first = lastChunk(snapshotTo(n1));
 
     InstallSnapshot again = lastChunk(n1.advance(CHUNKED.heartbeatNanos()));
@@ -221,30 +219,30 @@ final class SnapshotPaperTest {
     assertThat(again.round()).isGreaterThan(first.round());
   }
 
-  /// Where answers take longer than the time between two heartbeats, every piece has been sent
-  /// again before it is answered. The answer is an answer all the same.
+  /// If replies take longer than the heartbeat interval, every chunk is resent before it is
+  /// acknowledged. The reply must still count.
   @Test
-  void aSnapshotArrivesThoughAnswersAreSlowerThanHeartbeats() {
-    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+  void transfersSnapshotDespiteSlowReplies() {
+    ServerUnderTest n1 = ServerUnderTest.follower(CHUNKED, 3, 4, "1,1,4");
     InstallSnapshot chunk = lastChunk(snapshotTo(n1));
 
     for (int arrived = 4; arrived <= 8; arrived += 4) {
       n1.advance(CHUNKED.heartbeatNanos());
       List<Effect> effects = n1.receive(N2, arrived(chunk, arrived));
-      assertThat(Subject.messages(effects, N2)).hasSize(1);
+      assertThat(ServerUnderTest.messages(effects, N2)).hasSize(1);
       chunk = lastChunk(effects);
       assertThat(chunk.offset()).isEqualTo(arrived);
     }
     n1.advance(CHUNKED.heartbeatNanos());
     List<Effect> effects = n1.receive(N2, arrived(chunk, 10));
 
-    assertThat(Subject.messages(effects, N2, AppendEntries.class)).hasSize(1);
+    assertThat(ServerUnderTest.messages(effects, N2, AppendEntries.class)).hasSize(1);
   }
 
-  /// An answer that comes twice, or that another has overtaken, sends nothing twice.
+  /// A duplicate or stale reply does not cause a chunk to be sent twice.
   @Test
-  void anAnswerThatWasOvertakenSendsNothing() {
-    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+  void staleReplySendsNothing() {
+    ServerUnderTest n1 = ServerUnderTest.follower(CHUNKED, 3, 4, "1,1,4");
     InstallSnapshot first = lastChunk(snapshotTo(n1));
     InstallSnapshot again = lastChunk(n1.advance(CHUNKED.heartbeatNanos()));
     n1.receive(N2, arrived(first, 4));
@@ -256,10 +254,10 @@ final class SnapshotPaperTest {
     assertThat(twice).isEmpty();
   }
 
-  /// A follower that crashed has lost what had arrived, and says so.
+  /// A follower that crashed has lost its chunks, and reports its offset.
   @Test
-  void aTransferResumesAtTheFollowersOffset() {
-    Subject n1 = Subject.follower(CHUNKED, 3, 4, "1,1,4");
+  void resumesTransferAtFollowerOffset() {
+    ServerUnderTest n1 = ServerUnderTest.follower(CHUNKED, 3, 4, "1,1,4");
     InstallSnapshot first = lastChunk(snapshotTo(n1));
     InstallSnapshot second = lastChunk(n1.receive(N2, arrived(first, 4)));
 
@@ -268,10 +266,10 @@ final class SnapshotPaperTest {
     assertThat(next.offset()).isZero();
   }
 
-  /// What is known to be at the follower once the snapshot is there counts like any copy.
+  /// An installed snapshot counts as a replica of its entries.
   @Test
-  void aFollowerWithTheSnapshotHasItsEntries() {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,1,4");
+  void resumesCommittingAfterSnapshot() {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,1,4");
     InstallSnapshot whole = lastChunk(snapshotTo(n1));
     List<Effect> effects = n1.receive(N2, arrived(whole, 10));
 
@@ -282,12 +280,12 @@ final class SnapshotPaperTest {
     assertThat(n1.status().commitIndex()).isEqualTo(5);
   }
 
-  /// Figure 13, 2 to 4: a first piece starts a new snapshot, each is written at its offset, and
-  /// answered while more is to come. 5 and 8: the last one is stored, and the state machine reset –
-  /// in this order.
+  /// Figure 13, 2 to 4: the first chunk starts a new snapshot, and each one is written at its
+  /// offset and acknowledged. 5 and 8: after the last one, the snapshot is persisted and then the
+  /// state machine is reset.
   @Test
-  void aFollowerPutsTheChunksTogether() {
-    Subject n1 = follower("1", 1);
+  void followerAssemblesChunks() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
     Message one = n1.reply(N2, chunk(last, 0, "ab", 5));
@@ -306,10 +304,9 @@ final class SnapshotPaperTest {
     assertThat(n1.status().lastApplied()).isEqualTo(7);
   }
 
-  /// A snapshot may be of nothing: an empty state is a state.
   @Test
-  void anEmptySnapshotIsASnapshot() {
-    Subject n1 = follower("1", 1);
+  void installsEmptySnapshot() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
     Message reply = n1.reply(N2, chunk(last, 0, "", 0));
@@ -318,10 +315,10 @@ final class SnapshotPaperTest {
     assertThat(n1.log().snapshot()).isEqualTo(last);
   }
 
-  /// Pieces may come twice or out of order; each is taken once, in its place.
+  /// Each chunk is accepted once, at its offset.
   @Test
-  void chunksThatComeTwiceOrTooEarlyAreNotMixedUp() {
-    Subject n1 = follower("1", 1);
+  void toleratesDuplicateAndReorderedChunks() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
     assertThat(n1.reply(N2, chunk(last, 2, "cd", 5))).isEqualTo(new SnapshotReply(5, last, 0, 7));
@@ -334,10 +331,10 @@ final class SnapshotPaperTest {
     assertThat(n1.stored().snapshot().state()).isEqualTo(Bytes.of("abcde"));
   }
 
-  /// Figure 13, 5: a partial snapshot is discarded for another one.
+  /// Figure 13, 5: a different snapshot discards a partial one.
   @Test
-  void chunksOfAnotherSnapshotStartAnew() {
-    Subject n1 = follower("1", 1);
+  void newSnapshotDiscardsPartialOne() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition newer = new LogPosition(9, 5);
     n1.receive(N2, chunk(new LogPosition(7, 4), 0, "ab", 4));
 
@@ -347,12 +344,12 @@ final class SnapshotPaperTest {
     assertThat(n1.stored().snapshot()).isEqualTo(snapshot(newer, "wxyz"));
   }
 
-  /// §7, Figure 13, 7: the snapshot usually has what the follower has not, and the follower
-  /// discards its entire log. So it does if it has another entry there.
+  /// §7, Figure 13, 7: the follower discards its entire log if it lacks the snapshot's last entry,
+  /// or has a conflicting one.
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "1,1,2,2", "1,1,2,2,2,2", "3,3,3"})
-  void aLogThatDoesNotHaveTheSnapshotsLastEntryIsDiscarded(String terms) {
-    Subject n1 = follower(terms, 0);
+  void discardsLogWithoutLastIncludedEntry(String terms) {
+    ServerUnderTest n1 = follower(terms, 0);
     LogPosition last = new LogPosition(4, 4);
 
     n1.receive(N2, chunk(last, 0, "abcd", 4));
@@ -363,11 +360,11 @@ final class SnapshotPaperTest {
     assertThat(n1.executed()).containsExactly("abcd");
   }
 
-  /// §7, Figure 13, 6: if the snapshot describes a prefix of the log, what follows is still valid
-  /// and must be retained – else something that was acknowledged might be lost.
+  /// §7, Figure 13, 6: if the snapshot describes a prefix of the log, the entries after it must be
+  /// retained. Otherwise, acknowledged entries could be lost.
   @Test
   void entriesAfterTheSnapshotAreRetained() {
-    Subject n1 = follower("1,1,4,4,5,5", 0);
+    ServerUnderTest n1 = follower("1,1,4,4,5,5", 0);
     LogPosition last = new LogPosition(4, 4);
 
     n1.receive(N2, chunk(last, 0, "abcd", 4));
@@ -379,11 +376,10 @@ final class SnapshotPaperTest {
     assertThat(n1.status().commitIndex()).isEqualTo(4);
   }
 
-  /// A snapshot of what the state machine has already – late, or sent by mistake – must not set it
-  /// back.
+  /// A delayed or redundant snapshot must not roll back the state machine.
   @Test
-  void aSnapshotOfWhatIsAppliedChangesNothing() {
-    Subject n1 = follower("1,1,4,4,5,5", 5);
+  void ignoresSnapshotOfAppliedEntries() {
+    ServerUnderTest n1 = follower("1,1,4,4,5,5", 5);
     List<String> before = n1.executed();
 
     List<Effect> effects = n1.receive(N2, chunk(new LogPosition(4, 4), 0, "ab", 4));
@@ -394,10 +390,10 @@ final class SnapshotPaperTest {
     assertThat(n1.terms()).isEqualTo("1,1,4,4,5,5");
   }
 
-  /// The same last piece again is answered again: its first answer may be lost.
+  /// A duplicate of the last chunk is acknowledged again, since the first reply may have been lost.
   @Test
-  void theLastChunkAgainIsAnsweredAgain() {
-    Subject n1 = follower("1", 1);
+  void acknowledgesDuplicateLastChunk() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
     n1.receive(N2, chunk(last, 0, "ab", 2));
 
@@ -405,10 +401,9 @@ final class SnapshotPaperTest {
         .containsExactly(new Effect.Send(N2, new SnapshotReply(5, last, 2, 7)));
   }
 
-  /// A snapshot, too, is stored before its arrival is confirmed.
   @Test
-  void aSnapshotIsStoredBeforeItsArrivalIsConfirmed() {
-    Subject n1 = follower("1", 1);
+  void persistsSnapshotBeforeAcknowledging() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
 
     List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, chunk(last, 0, "ab", 2)));
@@ -418,10 +413,10 @@ final class SnapshotPaperTest {
     assertThat(n1.log().last()).isEqualTo(new LogPosition(1, 1));
   }
 
-  /// §7: a snapshot has the configuration as of its last entry – not one that is not committed.
+  /// §7: a snapshot includes the configuration as of its last entry, not a later, uncommitted one.
   @Test
-  void aSnapshotHasTheConfigurationAsOfItsEnd() {
-    Subject n1 = follower("1,1", 2);
+  void snapshotHasConfigurationAsOfLastEntry() {
+    ServerUnderTest n1 = follower("1,1", 2);
     Configuration joint =
         new Configuration(Configuration.ofVoters(2).voters(), THREE.voters(), List.of());
     Entry change = new Entry(3, 5, new Content.Membership(joint));
@@ -437,8 +432,8 @@ final class SnapshotPaperTest {
 
   /// Figure 13, 8: the configuration is loaded from the snapshot.
   @Test
-  void aFollowerTakesOverTheConfigurationOfASnapshot() {
-    Subject n1 = follower("1", 1);
+  void followerLoadsConfigurationFromSnapshot() {
+    ServerUnderTest n1 = follower("1", 1);
     Configuration five = Configuration.ofVoters(5);
 
     n1.receive(N2, new InstallSnapshot(5, new LogPosition(7, 4), five, 0, Bytes.of("ab"), 2, 7));
@@ -447,10 +442,10 @@ final class SnapshotPaperTest {
     assertThat(n1.stored().snapshot().configuration()).isEqualTo(five);
   }
 
-  /// A configuration in what a snapshot discards is discarded with it.
+  /// A configuration entry is discarded along with the log that a snapshot replaces.
   @Test
-  void aConfigurationThatIsDiscardedIsForgotten() {
-    Subject n1 = follower("1", 1);
+  void forgetsDiscardedConfiguration() {
+    ServerUnderTest n1 = follower("1", 1);
     Configuration two = Configuration.ofVoters(2);
     Entry change = new Entry(2, 3, new Content.Membership(two));
     n1.receive(N2, new AppendEntries(5, new LogPosition(1, 1), List.of(change), 1, 2));
@@ -460,10 +455,9 @@ final class SnapshotPaperTest {
     assertThat(n1.status().configuration()).isEqualTo(THREE);
   }
 
-  /// After a snapshot, the next entries continue it.
   @Test
-  void theLogContinuesAfterASnapshot() {
-    Subject n1 = follower("1", 1);
+  void appendsEntriesAfterSnapshot() {
+    ServerUnderTest n1 = follower("1", 1);
     LogPosition last = new LogPosition(7, 4);
     n1.receive(N2, chunk(last, 0, "ab", 2));
 

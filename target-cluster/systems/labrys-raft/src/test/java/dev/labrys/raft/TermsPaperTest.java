@@ -1,9 +1,9 @@
 package dev.labrys.raft;
 
-import static dev.labrys.raft.Subject.N1;
-import static dev.labrys.raft.Subject.N2;
-import static dev.labrys.raft.Subject.N3;
-import static dev.labrys.raft.Subject.PLAIN;
+import static dev.labrys.raft.ServerUnderTest.N1;
+import static dev.labrys.raft.ServerUnderTest.N2;
+import static dev.labrys.raft.ServerUnderTest.N3;
+import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.keyvalue.wire.Bytes;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// §5.1 of the paper: terms, and what servers do about each other's.
+/// Tests the handling of terms: §5.1 of the paper.
 final class TermsPaperTest {
 
   /// One message of each kind in `term`.
@@ -50,7 +50,7 @@ final class TermsPaperTest {
     return every(7).stream();
   }
 
-  /// Every message of an earlier term, but the answers.
+  /// Returns every kind of request, with an earlier term.
   private static Stream<Message> earlierRequests() {
     return every(2).stream().filter(message -> !isReply(message));
   }
@@ -67,11 +67,11 @@ final class TermsPaperTest {
     return every(2).stream().filter(TermsPaperTest::isReply);
   }
 
-  /// §5.1: of two servers, the one in the earlier term enters the later one.
+  /// §5.1: a server that sees a later term updates its own.
   @ParameterizedTest
   @MethodSource("laterMessages")
-  void aFollowerEntersALaterTerm(Message message) {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  void followerAdoptsLaterTerm(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
 
     n1.receive(N2, message);
 
@@ -80,11 +80,11 @@ final class TermsPaperTest {
     assertThat(n1.stored().state().term()).isEqualTo(7);
   }
 
-  /// §5.1: a candidate that learns of a later term is a follower at once.
+  /// §5.1: a candidate that discovers a later term immediately reverts to follower.
   @ParameterizedTest
   @MethodSource("laterMessages")
-  void aCandidateRevertsToFollowerInALaterTerm(Message message) {
-    Subject n1 = Subject.candidate(PLAIN, 3, 4, "1,4");
+  void candidateRevertsToFollowerInLaterTerm(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.candidate(PLAIN, 3, 4, "1,4");
 
     n1.receive(N2, message);
 
@@ -92,11 +92,11 @@ final class TermsPaperTest {
     assertThat(n1.term()).isEqualTo(7);
   }
 
-  /// §5.1: a leader that learns of a later term is a follower at once.
+  /// §5.1: a leader that discovers a later term immediately reverts to follower.
   @ParameterizedTest
   @MethodSource("laterMessages")
-  void aLeaderRevertsToFollowerInALaterTerm(Message message) {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void leaderRevertsToFollowerInLaterTerm(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
 
     n1.receive(N2, message);
 
@@ -104,12 +104,12 @@ final class TermsPaperTest {
     assertThat(n1.term()).isEqualTo(7);
   }
 
-  /// §5.1: a request of an earlier term is rejected. If it is answered, then with the current term
-  /// (Figure 2), so that the sender learns of it.
+  /// §5.1: a request with a stale term is rejected. Any reply carries the current term (Figure 2),
+  /// so that the sender can update itself.
   @ParameterizedTest
   @MethodSource("earlierRequests")
-  void aRequestOfAnEarlierTermIsRejected(Message message) {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  void rejectsRequestWithStaleTerm(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
     Status before = n1.status();
     PersistentState storedBefore = n1.stored();
     long timer = n1.timerInNanos();
@@ -119,17 +119,17 @@ final class TermsPaperTest {
     assertThat(n1.status()).isEqualTo(before);
     assertThat(n1.stored()).isEqualTo(storedBefore);
     assertThat(n1.timerInNanos()).isEqualTo(timer);
-    assertThat(Subject.messages(effects, N2)).allMatch(reply -> reply.term() == 4);
-    assertThat(Subject.messages(effects, N2))
+    assertThat(ServerUnderTest.messages(effects, N2)).allMatch(reply -> reply.term() == 4);
+    assertThat(ServerUnderTest.messages(effects, N2))
         .doesNotHaveAnyElementsOfTypes(AppendAccepted.class)
         .noneMatch(reply -> reply instanceof VoteReply vote && vote.isGranted());
   }
 
-  /// Figure 2, RequestVote 1 and AppendEntries 1; Figure 13, 1: who asks in an earlier term is
-  /// refused at once.
+  /// Figure 2, RequestVote 1 and AppendEntries 1; Figure 13, 1: reply immediately if the term is
+  /// stale.
   @Test
-  void aCandidateOrLeaderOfAnEarlierTermIsAnsweredWithTheCurrentTerm() {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  void repliesToStaleRequestWithCurrentTerm() {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
 
     assertThat(n1.reply(N2, every(2).get(0)))
         .isEqualTo(new VoteReply(4, 2, Campaign.ELECTION, false));
@@ -137,11 +137,10 @@ final class TermsPaperTest {
     assertThat(n1.reply(N2, every(2).get(5)).term()).isEqualTo(4);
   }
 
-  /// A reply of an earlier term answers a question that nobody asks any more.
   @ParameterizedTest
   @MethodSource("earlierReplies")
-  void aLeaderIgnoresRepliesOfAnEarlierTerm(Message message) {
-    Subject n1 = Subject.leader(PLAIN, 3, 4, "1,4");
+  void leaderIgnoresRepliesWithStaleTerm(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.leader(PLAIN, 3, 4, "1,4");
     n1.propose("x");
     Status before = n1.status();
 
@@ -151,11 +150,10 @@ final class TermsPaperTest {
     assertThat(n1.status()).isEqualTo(before);
   }
 
-  /// A reply of an earlier term answers a question that nobody asks any more.
   @ParameterizedTest
   @MethodSource("earlierReplies")
-  void aCandidateIgnoresRepliesOfAnEarlierTerm(Message message) {
-    Subject n1 = Subject.candidate(PLAIN, 3, 4, "1,4");
+  void candidateIgnoresRepliesWithStaleTerm(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.candidate(PLAIN, 3, 4, "1,4");
     Status before = n1.status();
 
     List<Effect> effects = n1.receive(N2, message);
@@ -164,24 +162,24 @@ final class TermsPaperTest {
     assertThat(n1.status()).isEqualTo(before);
   }
 
-  /// Figure 2, persistent state: a term is on stable storage before anything is answered in it.
+  /// Figure 2, persistent state: the term is on stable storage before the server replies.
   @ParameterizedTest
   @MethodSource("laterMessages")
-  void aLaterTermIsStoredBeforeAnyMessageIsSent(Message message) {
-    Subject n1 = Subject.follower(PLAIN, 3, 4, "1,4");
+  void persistsTermBeforeSendingMessages(Message message) {
+    ServerUnderTest n1 = ServerUnderTest.follower(PLAIN, 3, 4, "1,4");
 
     List<Effect> before = n1.handleWithSlowDisk(new Input.Received(N2, message));
     List<Effect> after = n1.completeWrites();
 
-    assertThat(Subject.messages(before, N2)).isEmpty();
+    assertThat(ServerUnderTest.messages(before, N2)).isEmpty();
     assertThat(after.getFirst()).isInstanceOf(Persist.class);
     assertThat(((Persist) after.getFirst()).state().term()).isEqualTo(7);
   }
 
-  /// Figure 2: a vote belongs to its term. In a later one, the server has voted for nobody yet.
+  /// Figure 2: a vote applies to one term.
   @Test
-  void aLaterTermHasAVoteOfItsOwn() {
-    Subject n1 = Subject.candidate(PLAIN, 3, 4, "1,4");
+  void resetsVoteInLaterTerm() {
+    ServerUnderTest n1 = ServerUnderTest.candidate(PLAIN, 3, 4, "1,4");
     assertThat(n1.status().votedFor()).isEqualTo(N1);
 
     n1.receive(N3, new AppendEntries(6, LogPosition.ZERO, List.of(), 0, 1));
@@ -189,10 +187,10 @@ final class TermsPaperTest {
     assertThat(n1.stored().state()).isEqualTo(new HardState(6, ServerId.NONE));
   }
 
-  /// §5.1: terms only grow. They do so across restarts.
+  /// §5.1: terms increase monotonically, even across restarts.
   @Test
-  void aTermOutlivesACrash() {
-    Subject n1 = Subject.candidate(PLAIN, 3, 4, "1,4");
+  void termSurvivesCrash() {
+    ServerUnderTest n1 = ServerUnderTest.candidate(PLAIN, 3, 4, "1,4");
 
     n1.restart();
 

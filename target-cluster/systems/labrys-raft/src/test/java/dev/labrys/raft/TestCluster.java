@@ -10,8 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// A few servers and the messages between them, which move when they are told to: a script decides
-/// on every delivery, every timer and every write. Writes down what happens.
+/// A cluster in which a script controls every delivery, timer and write. It records a trace.
 final class TestCluster implements TestServer.World {
   private static final Seed SEED = new Seed(1);
   private static final int MANY_STEPS = 20_000;
@@ -22,7 +21,7 @@ final class TestCluster implements TestServer.World {
   private final SortedSet<ServerId> slowDisks = new TreeSet<>();
   private final StringBuilder trace = new StringBuilder();
 
-  /// A message on its way.
+  /// A message in flight.
   record InFlight(ServerId from, ServerId to, Message message) {
     boolean isOn(ServerId start, ServerId end) {
       return from.equals(start) && to.equals(end);
@@ -34,7 +33,7 @@ final class TestCluster implements TestServer.World {
     }
   }
 
-  /// What has been written down since it was last taken.
+  /// Returns the trace since the last call.
   String takeTrace() {
     String taken = trace.toString();
     trace.setLength(0);
@@ -125,8 +124,8 @@ final class TestCluster implements TestServer.World {
     settle(server);
   }
 
-  /// Lets the next write of a server with a slow disk be done, and all after it that needs no
-  /// other.
+  /// Completes the next write of a server with a slow disk, and performs the effects up to the
+  /// following write.
   void sync(TestServer server) {
     if (server.pendingEffects().isEmpty()) {
       throw new IllegalStateException(server.id + " has nothing to write");
@@ -151,7 +150,7 @@ final class TestCluster implements TestServer.World {
     }
   }
 
-  /// Delivers the oldest message that `chosen` accepts, or else says that there is none.
+  /// Delivers the oldest message that matches `chosen`, and returns whether there was one.
   boolean deliver(Predicate<InFlight> chosen) {
     for (int place = 0; place < flights.size(); place++) {
       if (chosen.test(flights.get(place))) {
@@ -194,18 +193,18 @@ final class TestCluster implements TestServer.World {
     flights.removeIf(chosen);
   }
 
-  /// Delivers all that is on its way among those that `chosen` accepts, until nothing is.
+  /// Delivers messages that match `chosen` until none are in flight.
   void stabilize(Predicate<InFlight> chosen) {
     int steps = 0;
     while (deliver(chosen)) {
       steps++;
       if (steps > MANY_STEPS) {
-        throw new IllegalStateException("it does not come to rest:\n" + trace);
+        throw new IllegalStateException("the cluster does not quiesce:\n" + trace);
       }
     }
   }
 
-  /// Lets time pass for all at once; messages arrive as soon as they are sent.
+  /// Advances all clocks together, and delivers messages immediately.
   void run(long nanos) {
     stabilize(_ -> true);
     long left = nanos;
@@ -234,7 +233,7 @@ final class TestCluster implements TestServer.World {
     return next;
   }
 
-  /// Lets time pass for one server, whose messages stay on their way.
+  /// Advances the clock of one server. Its messages stay in flight.
   void advance(TestServer server, long nanos) {
     long end = server.nowNanos() + nanos;
     while (server.timerAtNanos() <= end) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A server with the simplest shell that keeps the contract of [Effect]: a disk, a queue of what is
-/// to be done, a list of commands for a state machine, and a clock that is moved by hand.
+/// A minimal server that honors the contract of [Effect]: a disk, a queue of effects, a list of
+/// commands as the state machine, and a manual clock.
 final class TestServer {
   final ServerId id;
   private final RaftOptions options;
@@ -29,7 +29,7 @@ final class TestServer {
   private long lastRequest;
   private @Nullable Replica replica;
 
-  /// Who is told of what the server does.
+  /// Observes the steps and effects of a server.
   interface World {
     void stepped(TestServer server, Input input, List<Effect> effects, Status before);
 
@@ -79,7 +79,7 @@ final class TestServer {
     return List.copyOf(executed);
   }
 
-  /// The last entry of which the state machine knows.
+  /// Returns the index of the last applied entry.
   long appliedIndex() {
     return appliedIndex;
   }
@@ -101,7 +101,7 @@ final class TestServer {
     flushBatch();
   }
 
-  /// Forgets all but what the disk holds.
+  /// Discards all volatile state.
   void crash() {
     replica = null;
     pendingEffects.clear();
@@ -121,7 +121,7 @@ final class TestServer {
     return new RequestId(lastRequest);
   }
 
-  /// Moves the clock to when the timer was set to, and fires it.
+  /// Advances the clock to the timer's deadline, and fires it.
   void fireTimer() {
     if (timerAtNanos == Long.MAX_VALUE) {
       throw new IllegalStateException(id + " waits for nothing");
@@ -131,12 +131,12 @@ final class TestServer {
     step(new Input.TimerFired());
   }
 
-  /// What a state machine says of itself now.
+  /// Returns a snapshot of the state machine.
   Input.SnapshotTaken takeSnapshot() {
     return new Input.SnapshotTaken(appliedIndex, Bytes.of(String.join(",", executed)));
   }
 
-  /// From now on, is told things when so many have gathered, all at once.
+  /// Delivers inputs in batches of `max` from now on.
   void setBatchSize(int max) {
     gathering = max;
   }
@@ -148,7 +148,7 @@ final class TestServer {
     }
   }
 
-  /// Tells what has gathered.
+  /// Delivers the pending batch.
   void flushBatch() {
     if (!held.isEmpty()) {
       Input input = held.size() == 1 ? held.getFirst() : new Input.Batch(held);
@@ -169,7 +169,7 @@ final class TestServer {
     }
   }
 
-  /// What is to be done, in order.
+  /// Returns the pending effects, in order.
   List<Effect> pendingEffects() {
     return List.copyOf(pendingEffects);
   }
@@ -178,14 +178,14 @@ final class TestServer {
     return !unconfirmed.isEmpty();
   }
 
-  /// Does all that can be done without the disk being asked.
+  /// Performs the effects before the next write.
   void performUpToWrite() {
     while (!pendingEffects.isEmpty() && !isWrite(pendingEffects.getFirst())) {
       performNext();
     }
   }
 
-  /// Does all, writes included, and tells the server what is stored.
+  /// Performs all effects, including writes, and confirms the writes to the replica.
   void performAll() {
     while (!pendingEffects.isEmpty() || hasUnconfirmed()) {
       while (!pendingEffects.isEmpty()) {

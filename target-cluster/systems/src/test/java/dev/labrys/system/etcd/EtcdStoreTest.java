@@ -64,15 +64,15 @@ final class EtcdStoreTest {
   }
 
   @Test
-  void anUnsentRequestFails() throws IOException {
-    int nobodys = FreePorts.take(1).getFirst();
-    try (KeyValueClient client = client(new Address("127.0.0.1", nobodys))) {
+  void unsentRequestFails() throws IOException {
+    int unusedPort = FreePorts.take(1).getFirst();
+    try (KeyValueClient client = client(new Address("127.0.0.1", unusedPort))) {
       assertThat(client.invoke(WRITE, TIMEOUT)).isEqualTo(Reply.failed("not-connected"));
     }
   }
 
   @Test
-  void anUnansweredRequestIsUnknownUnlessItIsARead() throws IOException {
+  void unansweredRequestIsUnknownUnlessItIsARead() throws IOException {
     assertThat(invokeWithResponse("", WRITE)).isEqualTo(Reply.unknown("connection-lost"));
     assertThat(invokeWithResponse("", READ)).isEqualTo(Reply.failed("connection-lost"));
   }
@@ -85,7 +85,7 @@ final class EtcdStoreTest {
   }
 
   @Test
-  void anErrorIsUnknownUnlessItIsDefinite() throws IOException {
+  void errorIsUnknownUnlessItIsDefinite() throws IOException {
     String late = "{\"error\":\"etcdserver: request timed out\",\"code\":14}";
     assertThat(invokeWithResponse(answer(503, late), WRITE))
         .isEqualTo(Reply.unknown("etcdserver: request timed out"));
@@ -99,7 +99,7 @@ final class EtcdStoreTest {
   }
 
   @Test
-  void aDeniedWriteFailsOnlyIfEtcdItselfDeniedIt() throws IOException {
+  void deniedWriteFailsOnlyIfEtcdItselfDeniedIt() throws IOException {
     assertThat(invokeWithResponse(answer(403, "{\"code\":7}"), WRITE).outcome())
         .isEqualTo(Outcome.failed());
     assertThat(invokeWithResponse(answer(403, "Forbidden"), WRITE).outcome())

@@ -64,7 +64,7 @@ final class EtcdWatchTest {
   }
 
   @Test
-  void aWatchDeliversPutsAndDeletesInOrder() throws IOException {
+  void watchDeliversPutsAndDeletesInOrder() throws IOException {
     assertThat(appended(List.of("compact=false"), 3, 2, 50, 1, 4).items())
         .isEqualTo(Stream.of(3, 2, 50, 1, 4).map(Value::of).toList());
   }

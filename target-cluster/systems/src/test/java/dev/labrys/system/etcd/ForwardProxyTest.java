@@ -35,7 +35,7 @@ final class ForwardProxyTest {
   }
 
   @Test
-  void aSilentPeerIsDisconnectedAfterTheClientCloses() throws IOException {
+  void silentPeerIsDisconnectedAfterTheClientCloses() throws IOException {
     try (ServerSocket peer = new ServerSocket(0, 0, LOOPBACK);
         ForwardProxy proxy = to(peer, Duration.ofMillis(1))) {
       Socket server = new Socket(LOOPBACK, proxy.address().port());
@@ -56,7 +56,7 @@ final class ForwardProxyTest {
   }
 
   @Test
-  void aSlowResponseIsDeliveredWhileTheClientWaits() throws IOException {
+  void slowResponseIsDeliveredWhileTheClientWaits() throws IOException {
     try (ServerSocket peer = new ServerSocket(0, 0, LOOPBACK);
         ForwardProxy proxy = to(peer, Duration.ofMillis(1));
         Socket server = new Socket(LOOPBACK, proxy.address().port())) {

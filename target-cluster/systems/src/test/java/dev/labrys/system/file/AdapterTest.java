@@ -54,7 +54,7 @@ final class AdapterTest {
         client.getOutputStream().write(ANSWER.getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException gone) {
-      // It only looked whether the port is open.
+      // This was only a probe of the port.
     }
   }
 
@@ -68,7 +68,7 @@ final class AdapterTest {
   }
 
   @Test
-  void anAdapterServesUntilItIsClosed() throws IOException {
+  void adapterServesUntilItIsClosed() throws IOException {
     Adapter adapter = Adapter.start(AdapterTest::command, Credentials.NONE);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     try (LineConnection client = LineConnection.open("n1", adapter.address(), deadline)) {
@@ -82,7 +82,7 @@ final class AdapterTest {
   }
 
   @Test
-  void theAdapterReportsTheStatusOfItsNode(@TempDir Path folder) throws IOException {
+  void adapterReportsTheStatusOfItsNode(@TempDir Path folder) throws IOException {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path file = folder.resolve("mystore.yaml");
     Files.writeString(
@@ -109,9 +109,9 @@ final class AdapterTest {
     }
   }
 
-  /// As `timeout` and service managers do, which ask all processes of a runner to end.
+  /// `timeout` and service managers send SIGTERM to all processes of a runner.
   @Test
-  void anAdapterDoesNotOutliveAShellThatIsAskedToEnd() throws IOException {
+  void adapterDoesNotOutliveTerminatedShell() throws IOException {
     List<ProcessHandle> others = ProcessHandle.current().descendants().toList();
     Adapter adapter = Adapter.start(AdapterTest::command, Credentials.NONE);
     List<ProcessHandle> processes =
@@ -130,7 +130,7 @@ final class AdapterTest {
   }
 
   @Test
-  void anAdapterThatEndsIsReportedWithItsLastWords() {
+  void reportsExitedAdapterWithLastOutput() {
     List<String> failing = List.of("sh", "-c", "echo there is no module etcd3; exit 3");
 
     assertThatThrownBy(() -> Adapter.start(listen -> failing, Credentials.NONE))
@@ -139,7 +139,7 @@ final class AdapterTest {
   }
 
   @Test
-  void anAdapterGetsCredentialsInItsEnvironment(@TempDir Path folder) throws IOException {
+  void adapterGetsCredentialsInItsEnvironment(@TempDir Path folder) throws IOException {
     Path password = Files.writeString(folder.resolve("password"), "hunter2\n");
     Optional<Path> ca = Optional.of(Path.of("/ca.pem"));
     Credentials credentials =

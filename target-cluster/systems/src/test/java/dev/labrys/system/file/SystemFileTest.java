@@ -57,12 +57,12 @@ final class SystemFileTest {
   private static Launch launch(SystemUnderTest system, String... settings) throws IOException {
     Program program = system.program(settings(settings));
     try (Closeable _ = (Closeable) program) {
-      return program.launch(new Second());
+      return program.launch(new SecondNode());
     }
   }
 
   @Test
-  void allPlaceholdersOfTheStartCommandAreFilled() throws IOException {
+  void fillsAllPlaceholdersOfStartCommand() throws IOException {
     SystemUnderTest system = system(STORE);
 
     Launch launch = launch(system, "reads=local");
@@ -84,7 +84,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void aNodeKnownByACommonAddressHasASecondPort() throws IOException {
+  void nodeWithCommonAddressHasSecondPort() throws IOException {
     String text = STORE.replace("{number}@{dial}", "{id}:{peer2-port}") + "addresses: common\n";
 
     Launch launch = launch(system(text));
@@ -93,7 +93,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void theLibrariesOfANodeAreItsVersion() throws IOException {
+  void reportsLibrariesAsVersion() throws IOException {
     String text = STORE + "maven: ['org.example:store:{reads}']\n";
 
     assertThat(system(text.replace("{here}", "{classpath}")).version(settings("reads=2")))
@@ -102,7 +102,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void aStatusMayHaveFieldsInAnyOrder() {
+  void acceptsStatusFieldsInAnyOrder() {
     NodeStatus status =
         LineStatus.parse("follower 3 17 last=18 hash=9f applied=16 x=y last-term=2").orElseThrow();
 
@@ -113,13 +113,13 @@ final class SystemFileTest {
   }
 
   @Test
-  void aSystemCanRequireIpAddresses() throws IOException {
+  void systemCanRequireIpAddresses() throws IOException {
     assertThat(system(STORE).needsIpAddresses()).isFalse();
     assertThat(system(STORE + "addresses: ip\n").needsIpAddresses()).isTrue();
   }
 
   @Test
-  void aSettingThatDoesNotExistIsRefusedWithThoseThatDo() throws IOException {
+  void rejectsUnknownSettingAndListsValidOnes() throws IOException {
     SystemUnderTest system = system(STORE);
 
     assertThatThrownBy(() -> system.program(settings("read=local")))
@@ -130,7 +130,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void aSettingWithoutDefaultHasToBeGiven() throws IOException {
+  void requiresSettingWithoutDefault() throws IOException {
     SystemUnderTest system = system(STORE.replace("reads: quorum", "reads:"));
 
     assertThatThrownBy(() -> system.program(settings()))
@@ -139,7 +139,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void aFileChoosesTheUsualRun() throws IOException {
+  void fileSetsRunDefaults() throws IOException {
     SystemUnderTest defaults = system(STORE);
 
     assertThat(defaults.defaultWorkload()).isEqualTo("mixed");
@@ -154,7 +154,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void aFileDeclaresWhatItDoesNotTolerate() throws IOException {
+  void fileDeclaresUntoleratedFaults() throws IOException {
     assertThat(system(STORE).notTolerated()).isEmpty();
     assertThat(system(STORE + "does-not-tolerate: [clock, power-loss]\n").notTolerated())
         .containsExactlyInAnyOrder(Hazard.CLOCK, Hazard.POWER_LOSS);
@@ -163,7 +163,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void anImageMountsOnlyThePathsThatTheNodeUses() throws IOException {
+  void imageMountsOnlyThePathsThatTheNodeUses() throws IOException {
     SystemSettings containers = SystemSettings.of(Deployment.CONTAINERS);
     String text = STORE + "image: store:1\nadapter: '{java-home}/bin/java'\n";
 
@@ -176,7 +176,7 @@ final class SystemFileTest {
   }
 
   @Test
-  void anImageIsANameOrADockerfile() throws IOException {
+  void imageIsNameOrDockerfile() throws IOException {
     SystemSettings containers = SystemSettings.of(Deployment.CONTAINERS);
 
     assertThat(system(STORE).image(containers)).isEqualTo(new ImageRecipe.Host());
@@ -201,14 +201,14 @@ final class SystemFileTest {
         "reads: quorum            | id: quorum             | line 6: setting name 'id' is",
         "name: mystore            | ready: up              | line 1: the field 'name' is missing",
       })
-  void anErrorNamesTheLine(String right, String wrong, String complaint) {
+  void errorNamesTheLine(String right, String wrong, String expectedError) {
     assertThatThrownBy(() -> system(STORE.replace(right, wrong)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("mystore.yaml: " + complaint);
+        .hasMessageContaining("mystore.yaml: " + expectedError);
   }
 
   /// The second of three nodes.
-  private record Second() implements NodeSetup {
+  private record SecondNode() implements NodeSetup {
     @Override
     public NodeId node() {
       return NodeId.numbered(2);
@@ -246,15 +246,15 @@ final class SystemFileTest {
   }
 
   @Test
-  void aFieldOfARunWithAKnownVerdictIsNotIgnoredIfItIsMisspelt() {
+  void rejectsMisspelledFieldOfRunWithKnownVerdict() {
     assertThatThrownBy(() -> system(STORE + "verify:\n  - {expect: valid, fault: kill}\n"))
         .hasMessageContaining(
             "line 10: unknown field 'fault'; expected one of expect, faults, set");
   }
 
-  /// JSON is YAML.
+  /// Uses the YAML parser, since JSON is a subset of YAML.
   @Test
-  void theSchemaHasTheSameFields() throws IOException {
+  void schemaHasTheSameFields() throws IOException {
     Yaml schema = YamlReader.read(Files.readString(Path.of("../../docs/system.schema.json")));
 
     assertThat(schema)

@@ -19,7 +19,7 @@ final class KillableContainerRunner {
     System.out.println(cluster.run());
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 

@@ -22,7 +22,7 @@ final class KillableRunner {
     System.out.println("RUNNING");
     System.out.flush();
     if (System.in.read() >= 0) {
-      throw new IOException("nobody was to say anything");
+      throw new IOException("unexpected input");
     }
   }
 }

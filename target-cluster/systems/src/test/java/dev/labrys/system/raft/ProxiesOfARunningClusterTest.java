@@ -103,7 +103,7 @@ final class ProxiesOfARunningClusterTest {
         assertThat(server.toxiproxy().request("GET", "/proxies", "").body())
             .contains("\"latency\":5")
             .doesNotContain("\"enabled\":false");
-        RaftNodes.until("the old leader has heard of it", () -> raft.committed(old) > 0);
+        RaftNodes.until("the old leader learns of the commit", () -> raft.committed(old) > 0);
         assertThat(raft.read(old)).isEqualTo(RaftNodes.found(1));
       }
 

@@ -18,9 +18,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Our own servers as tests ask them: one node, and no other, whoever leads.
+/// A test client for labrys-raft that addresses a single node and follows no redirects.
 ///
-/// @param ports where each node hears clients
+/// @param ports the client address of each node
 record RaftNodes(Function<NodeId, Address> ports) {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
@@ -38,7 +38,7 @@ record RaftNodes(Function<NodeId, Address> ports) {
     return RaftProgram.ofThisJvm("test", options);
   }
 
-  /// The one of `nodes` that says it leads, as soon as there is one.
+  /// Waits until one of `nodes` claims to be the leader, and returns it.
   NodeId leader(List<NodeId> nodes) {
     return found(
         "one of %s leads".formatted(nodes),
@@ -48,7 +48,7 @@ record RaftNodes(Function<NodeId, Address> ports) {
                 .findFirst());
   }
 
-  /// Writes `value` to the register x, through whichever of `nodes` does it.
+  /// Writes `value` to the register x, through any of `nodes` that accepts it.
   void write(List<NodeId> nodes, int value) {
     write(nodes, "x", Integer.toString(value));
   }
@@ -59,14 +59,14 @@ record RaftNodes(Function<NodeId, Address> ports) {
         () -> nodes.stream().anyMatch(node -> isWritten(node, key, value, REQUEST_TIMEOUT)));
   }
 
-  /// Asks `node` to write to the register x, once.
+  /// Makes one attempt to write to the register x through `node`.
   ///
-  /// @return whether it was done
+  /// @return whether the write succeeded
   boolean isWritten(NodeId node, String value) {
     return isWritten(node, "x", value, REQUEST_TIMEOUT);
   }
 
-  /// Asks `node` for a write that it may be unable to do, and does not wait for long.
+  /// Attempts a write that may not succeed, with a short timeout.
   void writeBriefly(NodeId node, String value) {
     isWritten(node, "x", value, BRIEF_TIMEOUT);
   }
@@ -85,7 +85,7 @@ record RaftNodes(Function<NodeId, Address> ports) {
     return Integer.toString(value);
   }
 
-  /// Lets the cluster be these nodes.
+  /// Changes the membership to `voters`.
   void change(List<NodeId> from, List<NodeId> voters) {
     String request = "members " + String.join(",", voters.stream().map(NodeId::name).toList());
     until(
@@ -100,7 +100,7 @@ record RaftNodes(Function<NodeId, Address> ports) {
     return status(node).map(status -> status.log().committed()).orElse(-1L);
   }
 
-  /// The last entry that a snapshot has replaced at `node`; -1 if it does not answer.
+  /// Returns the last index of the snapshot of `node`; -1 if it does not answer.
   long snapshot(NodeId node) {
     return status(node).map(status -> status.log().snapshot()).orElse(-1L);
   }
@@ -137,7 +137,7 @@ record RaftNodes(Function<NodeId, Address> ports) {
     found(what, () -> condition.getAsBoolean() ? Optional.of(what) : Optional.empty());
   }
 
-  /// Repeats `look` until it finds something, and returns that.
+  /// Polls `look` until it returns a value.
   static <T> T found(String what, Supplier<Optional<T>> look) {
     AtomicReference<T> found = new AtomicReference<>();
     if (!Await.untilUninterruptibly(

@@ -24,7 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/// The order in which effects are performed, and what the disk has to do with it.
+/// Tests the order of effects, and their dependence on the disk.
 final class EffectExecutorTest {
   private static final ServerId SELF = new ServerId(1);
   private static final ServerId PEER = new ServerId(2);
@@ -32,8 +32,8 @@ final class EffectExecutorTest {
 
   private static final FaultyFiles.Fault FULL = new FaultyFiles.Fault(FaultyFiles.Kind.FULL, 0);
 
-  /// So slow that nothing is forced in time, unless it is over; a test that fails ends
-  /// nevertheless.
+  /// Delays syncs for longer than any test waits, but not forever, so that a failing test still
+  /// ends.
   private static final FaultyFiles.Fault SLOW =
       new FaultyFiles.Fault(FaultyFiles.Kind.HEALTHY, Await.TIMEOUT);
 
@@ -43,7 +43,7 @@ final class EffectExecutorTest {
   private final BlockingQueue<Throwable> broken = new LinkedBlockingQueue<>();
 
   @Test
-  void effectsComeBackInTheirOrder() throws Exception {
+  void returnsResultsInOrder() throws Exception {
     try (Storage storage = open();
         EffectExecutor executor = executor(storage)) {
       executor.perform(
@@ -59,7 +59,7 @@ final class EffectExecutorTest {
   }
 
   @Test
-  void allThatHasGatheredIsForcedOnce() throws Exception {
+  void syncsOncePerBatch() throws Exception {
     try (Storage storage = open()) {
       try (EffectExecutor first = executor(storage)) {
         first.perform(effects(append(1)));
@@ -101,7 +101,7 @@ final class EffectExecutorTest {
   }
 
   @Test
-  void nothingHappensAfterAWriteThatFailed() throws Exception {
+  void stopsAfterFailedWrite() throws Exception {
     try (Storage storage = open();
         EffectExecutor executor = executor(storage)) {
       files.setFault(FULL);
@@ -129,7 +129,7 @@ final class EffectExecutorTest {
   }
 
   @Test
-  void aSnapshotIsOfTheLastEntryApplied() throws Exception {
+  void snapshotCoversLastAppliedEntry() throws Exception {
     try (Storage storage = open();
         EffectExecutor executor = executor(storage)) {
       Entry third = new Entry(3, 1, new Content.Noop());
@@ -171,7 +171,7 @@ final class EffectExecutorTest {
   private EffectResult next() throws InterruptedException {
     EffectResult next = done.poll(Await.TIMEOUT, TimeUnit.NANOSECONDS);
     if (next == null) {
-      throw new AssertionError("nothing more was performed; broken: " + broken);
+      throw new AssertionError("no further effect was performed; failure: " + broken);
     }
     return next;
   }

@@ -4,11 +4,11 @@ import dev.labrys.keyvalue.wire.Bytes;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/// A file's bytes: as they can be read, and as they would survive the loss of power.
+/// The contents of a file, both as visible and as durable.
 final class MemoryFile {
 
-  /// What a disk writes as a whole, or not at all. Real ones have larger ones; with these, little
-  /// data is torn in as many ways as much is there.
+  /// The unit of atomic writes. It is smaller than on real disks, so that small files can tear in
+  /// many ways.
   private static final int SECTOR_BYTES = 64;
 
   private byte[] forced;
@@ -55,9 +55,8 @@ final class MemoryFile {
     forced = contents();
   }
 
-  /// Some of what was not forced is lost. Either there is a place up to which all is there and from
-  /// which nothing, or each sector decides for itself; and the size may be that of before, the new
-  /// one, or one in between.
+  /// Loses some unsynced data: either everything after a random offset, or a random subset of the
+  /// sectors. The size becomes the old one, the new one, or one in between.
   void losePower(RandomGenerator random) {
     byte[] after =
         switch (random.nextInt(4)) {
@@ -71,7 +70,7 @@ final class MemoryFile {
     size = after.length;
   }
 
-  /// @param cut up to where the new bytes are there; negative if each sector decides
+  /// @param cut the offset up to which new bytes survive; negative to decide per sector
   private byte[] mixed(RandomGenerator random, int cut) {
     byte[] mixed = new byte[mixedSize(random, cut)];
     for (int start = 0; start < mixed.length; start += SECTOR_BYTES) {

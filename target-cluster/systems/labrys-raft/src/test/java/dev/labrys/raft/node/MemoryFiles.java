@@ -12,24 +12,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// A file system in memory that fails as real ones do.
+/// An in-memory file system with realistic failures.
 ///
-/// It knows what was forced and what was not. A loss of power takes away some of the latter: of the
-/// bytes, in pieces; of the names, one by one.
+/// It tracks what has been synced. A power loss discards some of the unsynced data and directory
+/// changes.
 final class MemoryFiles implements FileLayer {
 
-  /// What stays of a file if the power is lost, and what is in it.
+  /// The directory entries that survive a power loss.
   private final Map<Path, MemoryFile> forcedNames = new TreeMap<>();
 
   private final Map<Path, MemoryFile> names = new TreeMap<>();
 
-  /// What has happened to names and was not forced.
+  /// The directory changes that have not been synced.
   private final List<Renaming> unsyncedBytes = new ArrayList<>();
 
   private final RandomGenerator random;
   private boolean isLocked;
 
-  /// Grows with each start, so that nobody uses what was opened before.
+  /// Incremented on each start, to invalidate handles from before.
   private int life;
 
   private long operations;
@@ -37,11 +37,11 @@ final class MemoryFiles implements FileLayer {
   private long crashAt = Long.MAX_VALUE;
   private long failForceAt = Long.MAX_VALUE;
   private long capacity = Long.MAX_VALUE;
-  private IgnoredSyncs neglect = IgnoredSyncs.NOTHING;
+  private IgnoredSyncs ignoredSyncs = IgnoredSyncs.NOTHING;
 
-  /// A change to names.
+  /// A directory change.
   ///
-  /// @param removed the names that are no more
+  /// @param removed the names that it removes
   private record Renaming(List<Path> removed, Map<Path, MemoryFile> added) {
     void applyTo(Map<Path, MemoryFile> names) {
       removed.forEach(names::remove);
@@ -49,57 +49,57 @@ final class MemoryFiles implements FileLayer {
     }
   }
 
-  /// What a bad disk does not do, though it says so.
+  /// The syncs that a faulty disk acknowledges without performing them.
   enum IgnoredSyncs {
     NOTHING,
     FORCED_FILES,
     FORCED_FOLDERS
   }
 
-  /// @param random decides what a loss of power leaves
+  /// @param random decides what survives a power loss
   MemoryFiles(RandomGenerator random) {
     this.random = random;
   }
 
-  /// How many things have been done that change something.
+  /// Returns the number of mutating operations.
   long operations() {
     return operations;
   }
 
-  /// How often something has been forced.
+  /// Returns the number of syncs.
   long forces() {
     return forces;
   }
 
-  /// Lets the process end when it has done so much more.
+  /// Crashes the process after the given number of further operations.
   void crashAfter(long moreOperations) {
     crashAt = operations + moreOperations;
   }
 
-  /// Lets an attempt to force something fail, after so many that don't.
+  /// Fails a sync after the given number of successful ones.
   void failForceAfter(long moreForces) {
     failForceAt = forces + moreForces;
   }
 
-  /// Lets the disk have room for that many bytes.
+  /// Limits the capacity of the disk.
   void limitTo(long bytes) {
     capacity = bytes;
   }
 
-  /// Whether the process ended where it was told to.
+  /// Returns whether the scheduled crash has happened.
   boolean isCrashed() {
     return operations >= crashAt;
   }
 
-  void neglect(IgnoredSyncs newNeglect) {
-    neglect = newNeglect;
+  void ignoredSyncs(IgnoredSyncs ignored) {
+    ignoredSyncs = ignored;
   }
 
   long used() {
     return names.values().stream().mapToLong(MemoryFile::size).sum();
   }
 
-  /// The process ends, and another one is to come. What was handed over is there.
+  /// Kills the process. Completed writes survive.
   void kill() {
     life++;
     isLocked = false;
@@ -108,12 +108,12 @@ final class MemoryFiles implements FileLayer {
     capacity = Long.MAX_VALUE;
   }
 
-  /// All processes end, and with them what was not forced – or not all of it.
+  /// Kills the process, and loses some of the unsynced data.
   void losePower() {
     kill();
-    int manner = random.nextInt(4);
+    int mode = random.nextInt(4);
     for (Renaming renaming : unsyncedBytes) {
-      if (manner == 0 || (manner > 1 && random.nextBoolean())) {
+      if (mode == 0 || (mode > 1 && random.nextBoolean())) {
         renaming.applyTo(forcedNames);
       }
     }
@@ -123,14 +123,14 @@ final class MemoryFiles implements FileLayer {
     names.values().forEach(file -> file.losePower(random));
   }
 
-  /// A copy of what is there, as if it had been forced.
+  /// Returns a copy of all files, including unsynced data.
   Map<Path, byte[]> contents() {
     Map<Path, byte[]> contents = new TreeMap<>();
     names.forEach((path, file) -> contents.put(path, file.contents()));
     return contents;
   }
 
-  /// What of a folder the loss of power can't take, by name.
+  /// Returns the durable contents of a folder, by file name.
   Map<String, Bytes> forced(Path folder) {
     Map<String, Bytes> forced = new TreeMap<>();
     forcedNames.forEach((path, file) -> {
@@ -141,7 +141,7 @@ final class MemoryFiles implements FileLayer {
     return forced;
   }
 
-  /// A file system that has these files.
+  /// Returns a file system with these files.
   static MemoryFiles of(Map<Path, byte[]> contents, RandomGenerator random) {
     MemoryFiles files = new MemoryFiles(random);
     contents.forEach((path, bytes) -> files.names.put(path, new MemoryFile(bytes)));
@@ -207,7 +207,7 @@ final class MemoryFiles implements FileLayer {
   public void forceFolder(Path folder) throws IOException {
     operate();
     force();
-    if (neglect != IgnoredSyncs.FORCED_FOLDERS) {
+    if (ignoredSyncs != IgnoredSyncs.FORCED_FOLDERS) {
       unsyncedBytes.forEach(renaming -> renaming.applyTo(forcedNames));
       unsyncedBytes.clear();
     }
@@ -215,8 +215,9 @@ final class MemoryFiles implements FileLayer {
 
   private void force() throws IOException {
     if (forces++ == failForceAt) {
-      // As an operating system does that drops what it could not write: it succeeds from now on.
-      neglect = IgnoredSyncs.FORCED_FILES;
+      // Like a kernel that drops the dirty pages after a failed sync, and reports success from then
+      // on.
+      ignoredSyncs = IgnoredSyncs.FORCED_FILES;
       throw new IOException("Input/output error");
     }
   }
@@ -250,7 +251,7 @@ final class MemoryFiles implements FileLayer {
 
     private void use() {
       if (isClosed || opened != life) {
-        throw new IllegalStateException("the file is not open any more");
+        throw new IllegalStateException("the file is closed");
       }
     }
 
@@ -296,7 +297,7 @@ final class MemoryFiles implements FileLayer {
       use();
       operate();
       MemoryFiles.this.force();
-      if (neglect != IgnoredSyncs.FORCED_FILES) {
+      if (ignoredSyncs != IgnoredSyncs.FORCED_FILES) {
         file.force();
       }
     }

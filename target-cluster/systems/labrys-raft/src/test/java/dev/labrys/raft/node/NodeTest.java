@@ -37,7 +37,7 @@ final class NodeTest {
   }
 
   @Test
-  void aClientThatWantsNoRedirectIsRefused() {
+  void followerRejectsClientWithoutRedirects() {
     try (TestNodes nodes = TestNodes.started(folder, 3)) {
       assertThatThrownBy(() -> TestNodes.send(nodes.follower(), "put x 1"))
           .isInstanceOf(LineConnection.NotLeaderException.class);
@@ -63,7 +63,7 @@ final class NodeTest {
   }
 
   @Test
-  void aNodeThatMissedTooMuchIsGivenASnapshot() {
+  void laggingNodeReceivesSnapshot() {
     try (TestNodes nodes = TestNodes.started(folder, 3, "snapshot-entries=20")) {
       ServerId away = nodes.follower().options().node();
       nodes.end(away);
@@ -71,7 +71,7 @@ final class NodeTest {
         nodes.put("k" + i, i);
       }
       Node leader = nodes.leader();
-      Await.until("the log was replaced", () -> TestNodes.status(leader).log().snapshot() > 20);
+      Await.until("the log is compacted", () -> TestNodes.status(leader).log().snapshot() > 20);
 
       Node back = nodes.start(away, Configuration.ofVoters(3));
 
@@ -82,7 +82,7 @@ final class NodeTest {
   }
 
   @Test
-  void aNodeJoinsAndAnotherLeavesAndLeadershipIsHandedOver() throws IOException {
+  void changesMembershipAndTransfersLeadership() throws IOException {
     try (TestNodes nodes = TestNodes.started(folder, 3)) {
       nodes.put("x", 7);
       Node old = nodes.leader();
@@ -108,7 +108,7 @@ final class NodeTest {
   }
 
   @Test
-  void aNodeWhoseTimersStallIsReplacedAndLogsThatTheyWereLate() throws IOException {
+  void replacesLeaderWithStalledTimersAndLogsDelay() throws IOException {
     try (TestNodes nodes = TestNodes.started(folder, 3, "check-quorum=false")) {
       Node old = nodes.leader();
       long term = TestNodes.status(old).term();
@@ -117,12 +117,12 @@ final class NodeTest {
       Await.until("another term", () -> TestNodes.status(nodes.leader()).term() > term);
 
       TestNodes.send(nodes.leader(), "stall-timers 200000000");
-      Await.until("it says so", () -> nodes.logged().contains("late-timer"));
+      Await.until("the log message", () -> nodes.logged().contains("late-timer"));
     }
   }
 
   @Test
-  void aNodeWhoseDiskFailsAcknowledgesNothingAndLogsWhy() throws IOException {
+  void acknowledgesNothingAfterDiskFailureAndLogsCause() throws IOException {
     try (TestNodes nodes = new TestNodes(folder)) {
       ServerId id = new ServerId(1);
       Node node = nodes.start(id, Configuration.ofVoters(1));

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The ways between nodes when networks fail without a word.
+/// Tests peer connections under silent network failures.
 ///
-/// In a cluster of two nothing is committed unless messages go from n1 to n2, whoever leads: they
-/// are entries, or what says that entries were stored.
+/// In a cluster of two, every commit needs a message from n1 to n2, whichever is the leader: either
+/// entries or their acknowledgment.
 final class PeerLinkTest {
   private static final ServerId N1 = new ServerId(1);
   private static final ServerId N2 = new ServerId(2);
@@ -25,7 +25,7 @@ final class PeerLinkTest {
 
       relay.hold(Relay.Direction.BACK);
       int before = relay.connections();
-      Await.until("n1 is in doubt", () -> relay.connections() > before);
+      Await.until("n1 reconnects", () -> relay.connections() > before);
       nodes.put("x", 1);
 
       relay.swallow();

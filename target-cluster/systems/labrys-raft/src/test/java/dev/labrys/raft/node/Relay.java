@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 
 /// A TCP relay that can silently hold data in each direction, like a real network.
 final class Relay implements AutoCloseable {
-  private final ServerSocket entrance;
+  private final ServerSocket listener;
   private final InetSocketAddress target;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Socket> sockets = new ArrayList<>();
@@ -36,12 +36,12 @@ final class Relay implements AutoCloseable {
 
   Relay(HostPort target) throws IOException {
     this.target = target.resolve();
-    this.entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
 
   HostPort address() {
-    return new HostPort("127.0.0.1", entrance.getLocalPort());
+    return new HostPort("127.0.0.1", listener.getLocalPort());
   }
 
   /// Returns the number of connections opened so far.
@@ -66,7 +66,7 @@ final class Relay implements AutoCloseable {
   private void accept() {
     try {
       while (true) {
-        Socket near = entrance.accept();
+        Socket near = listener.accept();
         Socket far = new Socket();
         far.connect(target);
         int number = note(near, far);
@@ -116,7 +116,7 @@ final class Relay implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    entrance.close();
+    listener.close();
     closeAll();
     threads.shutdownNow();
     threads.close();

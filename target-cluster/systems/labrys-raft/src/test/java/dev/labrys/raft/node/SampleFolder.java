@@ -22,10 +22,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// The files of a server, small enough to be damaged in all ways.
+/// The files of a server, small enough to corrupt exhaustively.
 ///
-/// Entries 1 to 12, in pairs that were each made to last; and a snapshot of the first three. The
-/// last pair was written by a second process.
+/// They contain entries 1 to 12, synced in pairs, and a snapshot of the first three. A second
+/// process wrote the last pair.
 final class SampleFolder {
   static final Path LOG = file("log");
   static final Identity IDENTITY = new Identity("sample", new ServerId(3));
@@ -91,12 +91,12 @@ final class SampleFolder {
     return open(disk(files, 1)).repairs();
   }
 
-  /// The bytes of a file, which must be there.
+  /// Returns the contents of a file, which must exist.
   static byte[] bytes(Map<Path, byte[]> files, Path path) {
     return Objects.requireNonNull(files.get(path), path + " is missing");
   }
 
-  /// The files with one of them changed.
+  /// Returns the files with one of them modified.
   static Map<Path, byte[]> with(Map<Path, byte[]> files, Path path, Consumer<byte[]> change) {
     byte[] bytes = bytes(files, path).clone();
     change.accept(bytes);
@@ -115,7 +115,7 @@ final class SampleFolder {
     return fewer;
   }
 
-  /// Where the records of the log begin, and where the last one ends.
+  /// Returns the start offset of each log record, and the end of the last one.
   static List<Integer> offsets(Map<Path, byte[]> files) throws IOException {
     StorageFolder folder = new StorageFolder(StorageTrial.FOLDER, disk(files, 1), Fsync.ALWAYS);
     List<Integer> offsets = new ArrayList<>(List.of(0));

@@ -90,7 +90,7 @@ final class StorageCrashPointTest {
       files.failForceAfter(force);
       assertFails(trial, "Input/output error");
       files.losePower();
-      files.neglect(MemoryFiles.IgnoredSyncs.NOTHING);
+      files.ignoredSyncs(MemoryFiles.IgnoredSyncs.NOTHING);
       assertGoesOn(files, trial);
     }
   }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Files that don't belong together or to this server, and what is written to those that do.
+/// Tests mismatched and foreign files, and how valid files are updated.
 final class StorageFilesTest {
   private static final Configuration CLUSTER = Configuration.ofVoters(3);
 
@@ -40,7 +40,7 @@ final class StorageFilesTest {
   StorageFilesTest() throws IOException, StorageException {}
 
   @Test
-  void aNewFolderHoldsANewServer() throws Exception {
+  void initializesEmptyFolder() throws Exception {
     Storage storage = SampleFolder.open(SampleFolder.disk(Map.of(), 1));
 
     assertThat(storage.stored()).isEqualTo(PersistentState.initial(CLUSTER));
@@ -54,7 +54,7 @@ final class StorageFilesTest {
     "state, is missing",
     "snapshot, is missing"
   })
-  void aMissingFileIsNotMadeAnew(String name, String problem) {
+  void doesNotRecreateMissingFile(String name, String problem) {
     Map<Path, byte[]> files = without(sample, file(name));
 
     assertRefused(files, "%s: %s".formatted(file(name), problem));
@@ -62,14 +62,14 @@ final class StorageFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"state", "snapshot"})
-  void anythingUsedIsKeptWhereTheIdentityIsMissing(String name) {
+  void rejectsDataWithoutIdentityFile(String name) {
     Map<Path, byte[]> files = Map.of(file(name), bytes(sample, file(name)));
 
     assertRefused(files, "identity: is missing, but the folder contains data");
   }
 
   @Test
-  void aLogThatStartsAnewNeedsTheSnapshotItFollows() throws Exception {
+  void rejectsLogThatDoesNotFollowSnapshot() throws Exception {
     MemoryFiles disk = SampleFolder.disk(sample, 1);
     SampleFolder.open(disk).write(new SaveSnapshot(snapshot(13)));
 
@@ -79,13 +79,13 @@ final class StorageFilesTest {
   }
 
   @Test
-  void anotherFilesBytesAreDamage() {
+  void rejectsContentsOfOtherFile() {
     assertRefused(
         with(sample, LOG, bytes(sample, file("state"))), LOG + " is corrupt at offset 0: ");
   }
 
   @Test
-  void aStateOfBeforeTheLogIsRefused() throws Exception {
+  void rejectsStateOlderThanLog() throws Exception {
     Map<Path, byte[]> young = new TreeMap<>(SampleFolder.disk(Map.of(), 1).contents());
     MemoryFiles disk = SampleFolder.disk(young, 1);
     SampleFolder.open(disk).close();
@@ -97,7 +97,7 @@ final class StorageFilesTest {
 
   @ParameterizedTest
   @CsvSource({"other, 3", "sample, 1"})
-  void theFolderOfAnotherServerIsRefused(String cluster, int server) {
+  void rejectsFolderOfOtherServer(String cluster, int server) {
     StorageFolder folder =
         new StorageFolder(StorageTrial.FOLDER, SampleFolder.disk(sample, 1), Fsync.ALWAYS);
     Identity other = new Identity(cluster, new ServerId(server));
@@ -124,7 +124,7 @@ final class StorageFilesTest {
   }
 
   @Test
-  void filesOfOthersAreLeftAlone() throws Exception {
+  void ignoresUnrelatedFiles() throws Exception {
     Map<Path, byte[]> files = with(sample, file("lost+found"), new byte[] {7, 0, 0});
 
     MemoryFiles disk = SampleFolder.disk(files, 1);
@@ -134,7 +134,7 @@ final class StorageFilesTest {
   }
 
   @Test
-  void theLogShrinksWhenASnapshotReplacesIt() throws Exception {
+  void snapshotShrinksLog() throws Exception {
     MemoryFiles disk = SampleFolder.disk(sample, 1);
     Storage storage = SampleFolder.open(disk);
 
@@ -147,7 +147,7 @@ final class StorageFilesTest {
   }
 
   @Test
-  void theLogGoesWhenItDoesNotContinueASnapshot() throws Exception {
+  void discardsLogThatConflictsWithSnapshot() throws Exception {
     MemoryFiles disk = SampleFolder.disk(sample, 1);
     Storage storage = SampleFolder.open(disk);
 
@@ -161,7 +161,7 @@ final class StorageFilesTest {
   }
 
   @Test
-  void syncingForcesWhatChangedAndNothingElse() throws Exception {
+  void syncsOnlyChangedFiles() throws Exception {
     MemoryFiles disk = SampleFolder.disk(sample, 1);
     StorageFolder folder = new StorageFolder(StorageTrial.FOLDER, disk, Fsync.ALWAYS);
     Storage storage = Storage.open(folder, SampleFolder.IDENTITY, CLUSTER);
@@ -202,7 +202,7 @@ final class StorageFilesTest {
   }
 
   @Test
-  void theRecoveredStateIsReleasedAfterAWrite() throws Exception {
+  void releasesRecoveredStateAfterWrite() throws Exception {
     Storage storage = SampleFolder.open(SampleFolder.disk(sample, 1));
 
     storage.write(new Persist(STATE, List.of(entry(13, 0))));

@@ -32,11 +32,11 @@ final class StorageModelTest {
   @EnumSource(
       value = MemoryFiles.IgnoredSyncs.class,
       names = {"FORCED_FILES", "FORCED_FOLDERS"})
-  void detectsDiskThatIgnoresSyncs(MemoryFiles.IgnoredSyncs neglect) {
+  void detectsDiskThatIgnoresSyncs(MemoryFiles.IgnoredSyncs ignoredSyncs) {
     assertThatThrownBy(
             () -> {
               for (long run = 1; run <= RUNS; run++) {
-                run(run, Fsync.ALWAYS, neglect);
+                run(run, Fsync.ALWAYS, ignoredSyncs);
               }
             })
         .isInstanceOf(AssertionError.class);
@@ -53,9 +53,9 @@ final class StorageModelTest {
         .isInstanceOf(AssertionError.class);
   }
 
-  private static void run(long seed, Fsync fsync, MemoryFiles.IgnoredSyncs neglect) {
+  private static void run(long seed, Fsync fsync, MemoryFiles.IgnoredSyncs ignoredSyncs) {
     MemoryFiles files = new MemoryFiles(new Seed(seed).stream("disk"));
-    files.neglect(neglect);
+    files.ignoredSyncs(ignoredSyncs);
     StorageTrial trial = new StorageTrial(files, fsync);
     RandomGenerator random = new Seed(seed).stream("life");
     StorageScript script = new StorageScript(new Seed(seed).stream("script"));

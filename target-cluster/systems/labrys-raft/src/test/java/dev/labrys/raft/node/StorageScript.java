@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Writes as a server makes them, drawn at random: what came before decides what may come next.
+/// Generates random but valid sequences of a server's writes.
 final class StorageScript {
   private static final int MAX_ENTRIES = 6;
 
@@ -26,7 +26,7 @@ final class StorageScript {
     this.random = random;
   }
 
-  /// The next write of a server that has stored that.
+  /// Returns the next write for a server with the given state.
   Effect next(PersistentState stored) {
     return switch (random.nextInt(20)) {
       case 0 -> new Persist(voted(stored.state(), 0), List.of());
@@ -47,7 +47,7 @@ final class StorageScript {
     return StoredOracle.last(stored).index();
   }
 
-  /// Where an entry may be written.
+  /// Returns an index at which an entry may be written.
   private long anyIndex(PersistentState stored) {
     long base = stored.snapshot().last().index();
     return base + 1 + random.nextLong(lastIndex(stored) - base + 1);
@@ -69,7 +69,7 @@ final class StorageScript {
       case 1 -> new Content.Membership(configuration());
       case 2, 3, 4 -> new Content.Command(bytes(random.nextInt(3_000)));
       case 5, 6, 7, 8 -> new Content.Command(bytes(random.nextInt(60)));
-      // Most are of one size, so that new records end where old ones ended.
+      // Most entries have the same size, so that new records align with old ones.
       default -> new Content.Command(bytes(20));
     };
   }
@@ -85,7 +85,7 @@ final class StorageScript {
     return Bytes.copyOf(bytes);
   }
 
-  /// Of the server's own log.
+  /// Returns a snapshot of the server's own log.
   private Effect takeSnapshot(PersistentState stored) {
     if (stored.entries().isEmpty()) {
       return persist(lastIndex(stored) + 1, stored.state());
@@ -94,7 +94,8 @@ final class StorageScript {
     return new SaveSnapshot(snapshot(last.position()));
   }
 
-  /// From a leader: the log lacks the entry it ends with, as it ends before or has another one.
+  /// Returns a snapshot from a leader, whose last entry is missing from the log or conflicts with
+  /// it.
   private Effect installSnapshot(PersistentState stored) {
     long term = stored.state().term();
     if (term == 0) {

@@ -21,7 +21,7 @@ final class DeterminismTest {
   private static final Action WRITE = new Action("register", "write", Value.of("x"), Value.of(1));
 
   @Test
-  void theSeedDeterminesEveryEvent() throws IOException {
+  void seedDeterminesEveryEvent() throws IOException {
     List<Trace.Line> trace = trace(1);
     assertThat(trace).hasSizeGreaterThan(1_000).isEqualTo(trace(1));
     assertThat(trace).isNotEqualTo(trace(2));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whoever changes what is pinned down here can't read the logs and snapshots of before.
+/// Pins the encoding. Changing it makes existing logs and snapshots unreadable.
 final class CodecTest {
   private static final int RUNS = 5_000;
 
@@ -57,7 +57,7 @@ final class CodecTest {
 
   @ParameterizedTest
   @MethodSource("everyStep")
-  void theFormatOfStepsStays(Step step, String hex) throws WireFormatException {
+  void stepFormatIsStable(Step step, String hex) throws WireFormatException {
     assertThat(step.toBytes()).isEqualTo(bytes(hex));
     assertThat(Step.of(bytes(hex))).isEqualTo(step);
   }
@@ -79,7 +79,7 @@ final class CodecTest {
 
   @ParameterizedTest
   @MethodSource("everyAnswer")
-  void theFormatOfAnswersStays(StepResult answer, String hex) throws WireFormatException {
+  void answerFormatIsStable(StepResult answer, String hex) throws WireFormatException {
     assertThat(answer.toBytes()).isEqualTo(bytes(hex));
     assertThat(StepResult.of(bytes(hex))).isEqualTo(answer);
   }
@@ -94,8 +94,7 @@ final class CodecTest {
 
   @ParameterizedTest
   @MethodSource("everySessionCommand")
-  void theFormatOfSessionCommandsStays(SessionCommand command, String hex)
-      throws WireFormatException {
+  void sessionCommandFormatIsStable(SessionCommand command, String hex) throws WireFormatException {
     assertThat(command.toBytes()).isEqualTo(bytes(hex));
     assertThat(SessionCommand.of(bytes(hex))).isEqualTo(command);
   }
@@ -113,14 +112,13 @@ final class CodecTest {
 
   @ParameterizedTest
   @MethodSource("everySessionAnswer")
-  void theFormatOfSessionAnswersStays(SessionResponse answer, String hex)
-      throws WireFormatException {
+  void sessionAnswerFormatIsStable(SessionResponse answer, String hex) throws WireFormatException {
     assertThat(answer.toBytes()).isEqualTo(bytes(hex));
     assertThat(SessionResponse.of(bytes(hex))).isEqualTo(answer);
   }
 
   @Test
-  void theFormatOfSnapshotsStays() {
+  void snapshotFormatIsStable() {
     Store store = new Store();
     Sessions sessions = new Sessions(store);
     sessions.apply(1, new SessionCommand.Open().toBytes());
@@ -145,7 +143,7 @@ final class CodecTest {
   }
 
   @Test
-  void everyStepAndAnswerComesBack() throws WireFormatException {
+  void roundTripsEveryStepAndAnswer() throws WireFormatException {
     StepSamples samples = new StepSamples(new Seed(1).stream("steps"));
 
     for (int run = 0; run < RUNS; run++) {

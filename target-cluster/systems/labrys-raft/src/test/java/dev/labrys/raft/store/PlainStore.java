@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The store in the plainest way: what the commands say, on the collections of Java.
+/// A naive reference implementation of the store, on JDK collections.
 final class PlainStore {
   private final Map<String, Datum> registers = new HashMap<>();
   private final Map<String, List<Datum>> lists = new HashMap<>();
@@ -51,7 +51,7 @@ final class PlainStore {
         yield new StepResult.Done();
       }
       case Command.Dequeue(String name) -> dequeue(in(queues, name));
-      case Command.Acquire wish -> acquire(wish);
+      case Command.Acquire request -> acquire(request);
       case Command.Release(String name, String owner) ->
           new StepResult.Bool(in(holders, name).remove(owner));
       case Command.All(List<Step> steps) ->
@@ -108,13 +108,13 @@ final class PlainStore {
     return new StepResult.Found(queue.removeFirst());
   }
 
-  private StepResult acquire(Command.Acquire wish) {
-    List<String> held = in(holders, wish.lock());
+  private StepResult acquire(Command.Acquire request) {
+    List<String> held = in(holders, request.lock());
     if (!held.isEmpty()) {
       return new StepResult.Found(Datum.nothing());
     }
-    tokens.merge(wish.lock(), 1L, Long::sum);
-    held.add(wish.owner());
-    return number(tokens.getOrDefault(wish.lock(), 0L));
+    tokens.merge(request.lock(), 1L, Long::sum);
+    held.add(request.owner());
+    return number(tokens.getOrDefault(request.lock(), 0L));
   }
 }

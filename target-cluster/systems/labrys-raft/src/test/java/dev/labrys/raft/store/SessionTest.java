@@ -18,7 +18,7 @@ final class SessionTest {
   }
 
   @Test
-  void aRequestCarriesTheLowestUnansweredNumber() {
+  void requestCarriesLowestUnansweredNumber() {
     SessionCommand.Request first = session.request(COMMAND);
     SessionCommand.Request second = session.request(COMMAND);
     session.finished(second);
@@ -29,7 +29,7 @@ final class SessionTest {
   }
 
   @Test
-  void aRequestCanFinishTwice() {
+  void finishingRequestIsIdempotent() {
     SessionCommand.Request first = session.request(COMMAND);
     session.finished(first);
     session.finished(first);
@@ -38,7 +38,7 @@ final class SessionTest {
   }
 
   @Test
-  void nothingAboveARequestIsAnswered() {
+  void rejectsInvalidLowestUnansweredNumber() {
     assertThatThrownBy(() -> new SessionCommand.Request(7, 1, 2, COMMAND))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("request 1 has an invalid lowest unanswered number: 2");

@@ -21,44 +21,43 @@ final class SessionsPropertyTest {
   private static final int RUNS = 200;
 
   @Test
-  void everyRequestIsExecutedOnceAndAnsweredAlike() throws WireFormatException {
+  void executesEachRequestOnceWithSameResponse() throws WireFormatException {
     int repetitions = 0;
     Set<SessionResponse.Reason> reasons = EnumSet.noneOf(SessionResponse.Reason.class);
     for (int run = 0; run < RUNS; run++) {
-      Play play = new Play(run, sessions -> sessions);
-      play.go();
-      assertThat(play.worstCount()).as("seed %d", run).isEqualTo(1);
-      assertThat(play.tally.counts()).hasSize(play.plain.executions());
-      repetitions += play.plain.repetitions();
-      reasons.addAll(play.reasons);
+      Trial trial = new Trial(run, sessions -> sessions);
+      trial.go();
+      assertThat(trial.worstCount()).as("seed %d", run).isEqualTo(1);
+      assertThat(trial.tally.counts()).hasSize(trial.plain.executions());
+      repetitions += trial.plain.repetitions();
+      reasons.addAll(trial.reasons);
     }
     assertThat(repetitions).isGreaterThan(10 * RUNS);
     assertThat(reasons).containsExactlyInAnyOrder(EXPIRED, ANSWERED, TOO_MANY);
   }
 
-  /// D1: the duplicates that sessions are there for.
+  /// Shows the duplicate executions that sessions prevent.
   @Test
-  void withoutSessionsThereAreDuplicates() {
-    Play play = new Play(1, WithoutMemory::new);
+  void executesDuplicatesWithoutSessions() {
+    Trial trial = new Trial(1, WithoutMemory::new);
 
-    play.goUnchecked();
+    trial.goUnchecked();
 
-    assertThat(play.worstCount()).isGreaterThan(1);
+    assertThat(trial.worstCount()).isGreaterThan(1);
   }
 
-  /// D2: what a snapshot without the sessions leads to.
   @Test
-  void withoutSessionsInSnapshotsThereAreDuplicates() {
-    Play play = new Play(1, ForgetfulSnapshots::new);
+  void executesDuplicatesIfSnapshotsOmitSessions() {
+    Trial trial = new Trial(1, ForgetfulSnapshots::new);
 
-    play.goUnchecked();
+    trial.goUnchecked();
 
-    assertThat(play.worstCount()).isGreaterThan(1);
+    assertThat(trial.worstCount()).isGreaterThan(1);
   }
 
-  /// Clients of several sessions, a network that repeats and reorders, and servers that are
-  /// replaced by others restored from a snapshot.
-  private static final class Play {
+  /// Simulates several sessions, a network that duplicates and reorders, and servers that are
+  /// restored from snapshots.
+  private static final class Trial {
     private static final int ACTIONS = 400;
 
     private final int seed;
@@ -74,7 +73,7 @@ final class SessionsPropertyTest {
     private final Set<SessionResponse.Reason> reasons =
         EnumSet.noneOf(SessionResponse.Reason.class);
 
-    Play(int seed, UnaryOperator<StateMachine> damage) {
+    Trial(int seed, UnaryOperator<StateMachine> damage) {
       this.seed = seed;
       this.random = new Seed(seed).stream("play");
       this.damage = damage;
@@ -160,7 +159,7 @@ final class SessionsPropertyTest {
     }
   }
 
-  /// Executes whatever comes, as often as it comes.
+  /// Executes every request, including duplicates.
   private record WithoutMemory(StateMachine sessions) implements StateMachine {
     @Override
     public Bytes apply(long index, Bytes command) {
@@ -193,7 +192,7 @@ final class SessionsPropertyTest {
     }
   }
 
-  /// Once it was restored, takes no request for a repeated one any more.
+  /// Stops detecting duplicates once it has been restored.
   private static final class ForgetfulSnapshots implements StateMachine {
     private final StateMachine sessions;
     private final StateMachine withoutMemory;

@@ -41,7 +41,7 @@ final class SessionsTest {
   }
 
   @Test
-  void aRepeatedRequestIsAnsweredFromMemory() throws WireFormatException {
+  void answersDuplicateFromCache() throws WireFormatException {
     Sessions sessions = new Sessions(new Store());
     Session session = open(sessions);
     SessionCommand.Request first = session.request(addOne());
@@ -52,9 +52,9 @@ final class SessionsTest {
     assertThat(apply(sessions, first)).isEqualTo(total(1));
   }
 
-  /// D5: "the last number of each client" would swallow the one that comes late.
+  /// Tracking only the last sequence number of each client would drop the delayed request.
   @Test
-  void requestsOnTheirWayTogetherAreAllExecuted() throws WireFormatException {
+  void executesAllConcurrentRequests() throws WireFormatException {
     Sessions sessions = new Sessions(new Store());
     Session session = open(sessions);
     SessionCommand.Request first = session.request(addOne());
@@ -85,7 +85,7 @@ final class SessionsTest {
   }
 
   @Test
-  void anUnknownSessionExecutesNothing() throws WireFormatException {
+  void unknownSessionExecutesNothing() throws WireFormatException {
     Sessions sessions = new Sessions(new Store());
 
     assertThat(apply(sessions, new SessionCommand.Request(7, 1, 1, addOne()))).isEqualTo(EXPIRED);
@@ -93,7 +93,7 @@ final class SessionsTest {
   }
 
   @Test
-  void aClosedSessionExecutesNothing() throws WireFormatException {
+  void closedSessionExecutesNothing() throws WireFormatException {
     Sessions sessions = new Sessions(new Store());
     Session session = open(sessions);
 
@@ -103,7 +103,7 @@ final class SessionsTest {
   }
 
   @Test
-  void theSessionUsedLeastRecentlyIsForgotten() throws WireFormatException {
+  void evictsLeastRecentlyUsedSession() throws WireFormatException {
     Sessions sessions = new Sessions(new Store(), new SessionLimits(2, 8));
     Session first = open(sessions);
     Session second = open(sessions);
@@ -117,7 +117,7 @@ final class SessionsTest {
   }
 
   @Test
-  void tooManyUnansweredRequestsAreRefused() throws WireFormatException {
+  void rejectsTooManyUnansweredRequests() throws WireFormatException {
     Sessions sessions = new Sessions(new Store(), new SessionLimits(2, 2));
     Session session = open(sessions);
     SessionCommand.Request first = session.request(addOne());
@@ -132,7 +132,7 @@ final class SessionsTest {
   }
 
   @Test
-  void aQueryIsAnsweredOutsideOfSessions() throws WireFormatException {
+  void answersQueryWithoutSession() throws WireFormatException {
     Sessions sessions = new Sessions(new Store());
     apply(sessions, new SessionCommand.Unprotected(addOne()));
     Bytes query = new SessionCommand.Unprotected(new Query.ReadCounter("x").toBytes()).toBytes();

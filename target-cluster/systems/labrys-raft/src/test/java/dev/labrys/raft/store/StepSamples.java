@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// Steps drawn at random, over so few names and data that they get in each other's way.
+/// Generates random steps over few names and values, so that they conflict.
 final class StepSamples {
   private static final List<String> NAMES = List.of("x", "y", "ž");
 

@@ -18,7 +18,7 @@ final class StorePropertyTest {
   private static final int STEPS = 200;
 
   @Test
-  void itAnswersLikeThePlainOne() throws WireFormatException {
+  void matchesReferenceStore() throws WireFormatException {
     for (int run = 0; run < RUNS; run++) {
       StepSamples samples = new StepSamples(new Seed(run).stream("steps"));
       Store store = new Store();
@@ -34,7 +34,7 @@ final class StorePropertyTest {
   }
 
   @Test
-  void aRestoredStoreBehavesIdentically() {
+  void restoredStoreBehavesIdentically() {
     for (int run = 0; run < RUNS; run++) {
       RandomGenerator random = new Seed(run).stream("restored");
       StepSamples samples = new StepSamples(random);
@@ -72,7 +72,7 @@ final class StorePropertyTest {
   }
 
   @Test
-  void aStoreRestoredFromNoBytesIsNew() {
+  void restoresEmptySnapshotAsNewStore() {
     Store store = new Store();
     store.apply(1, new Command.Add("x", 1).toBytes());
 
@@ -82,7 +82,7 @@ final class StorePropertyTest {
   }
 
   @Test
-  void aDamagedSnapshotIsRestoredOrRejectedWhole() {
+  void restoresOrRejectsCorruptSnapshotAtomically() {
     RandomGenerator random = new Seed(2).stream("damage");
     StepSamples samples = new StepSamples(random);
     Store store = new Store();

@@ -8,8 +8,7 @@ import dev.labrys.keyvalue.wire.WireWriter;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A state machine that counts how often each command, a text, was executed, and answers with that
-/// number.
+/// A state machine that returns how often each text command has been executed.
 final class Tally implements StateMachine {
   private final Map<String, Long> counts = new TreeMap<>();
 

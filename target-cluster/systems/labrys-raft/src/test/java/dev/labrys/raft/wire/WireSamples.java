@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Messages, and what they consist of, drawn at random: mostly small numbers, sometimes the
+/// Generates random messages and their parts, with mostly small numbers and occasionally the
 /// largest.
 final class WireSamples {
   private final RandomGenerator random;
@@ -98,7 +98,7 @@ final class WireSamples {
     return Bytes.copyOf(bytes);
   }
 
-  /// A number that is not negative, of any length.
+  /// Returns a non-negative number of any length.
   long number() {
     return switch (random.nextInt(20)) {
       case 0 -> Long.MAX_VALUE;

@@ -44,7 +44,7 @@ final class WireTest {
     return Bytes.copyOf(HexFormat.of().parseHex(hex.replace(" ", "")));
   }
 
-  /// Whoever changes these changes what servers of different versions say to each other.
+  /// Changing these encodings breaks compatibility between server versions.
   private static Stream<Arguments> everyMessage() {
     LogPosition last = new LogPosition(300, 4);
     List<Entry> entries =
@@ -84,13 +84,13 @@ final class WireTest {
 
   @ParameterizedTest
   @MethodSource("everyMessage")
-  void theFormatOfMessagesStays(Message message, String hex) throws WireFormatException {
+  void messageFormatIsStable(Message message, String hex) throws WireFormatException {
     assertThat(Wire.encode(message)).isEqualTo(bytes(hex));
     assertThat(Wire.message(bytes(hex))).isEqualTo(message);
   }
 
   @Test
-  void theFormatOfWhatIsStoredStays() {
+  void storageFormatIsStable() {
     Snapshot snapshot =
         new Snapshot(new LogPosition(300, 4), Configuration.ofVoters(2), Bytes.of("xy"));
 
@@ -104,7 +104,7 @@ final class WireTest {
   }
 
   @Test
-  void everyMessageComesBack() throws WireFormatException {
+  void roundTripsEveryMessage() throws WireFormatException {
     WireSamples samples = new WireSamples(new Seed(1).stream("messages"));
 
     for (int run = 0; run < RUNS; run++) {
@@ -116,7 +116,7 @@ final class WireTest {
   }
 
   @Test
-  void allElseComesBack() throws WireFormatException {
+  void roundTripsOtherTypes() throws WireFormatException {
     WireSamples samples = new WireSamples(new Seed(2).stream("parts"));
 
     for (int run = 0; run < RUNS; run++) {
@@ -163,7 +163,7 @@ final class WireTest {
     assertThat(accepted).isBetween(RUNS, 5 * RUNS);
   }
 
-  /// Damages `encoded` somewhere; answers 1 if it could be decoded all the same.
+  /// Corrupts `encoded`, and returns 1 if it still decodes.
   private static <T> int damaged(
       RandomGenerator random, Bytes encoded, Decoder<T> decoder, Function<T, Bytes> encoder) {
     byte[] damaged = encoded.toArray();
@@ -200,7 +200,7 @@ final class WireTest {
           01 06 05 00 00 02 02 01 00 00 | 7 | expected a number from 3 to
           """,
       delimiter = '|')
-  void anErrorHasThePositionAndTheCause(String hex, int position, String problem) {
+  void reportsPositionAndCauseOfError(String hex, int position, String problem) {
     assertThatThrownBy(() -> Wire.message(bytes(hex)))
         .isInstanceOfSatisfying(
             WireFormatException.class,
@@ -210,7 +210,7 @@ final class WireTest {
   }
 
   @Test
-  void anEntryDoesNotHoldOnToTheMessageItCameIn() throws WireFormatException {
+  void entryDoesNotRetainMessageBuffer() throws WireFormatException {
     List<Entry> entries =
         List.of(
             new Entry(1, 1, new Content.Command(Bytes.of("a"))),

@@ -12,10 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The one server that a test looks at, n1; the others are played by the test.
+/// The server under test, n1. The test plays the other servers.
 ///
-/// What it writes is stored at once unless the test holds it back.
-final class Subject implements TestServer.World {
+/// Writes are persisted immediately unless the test delays them.
+final class ServerUnderTest implements TestServer.World {
   static final ServerId N1 = new ServerId(1);
   static final ServerId N2 = new ServerId(2);
   static final ServerId N3 = new ServerId(3);
@@ -24,7 +24,7 @@ final class Subject implements TestServer.World {
 
   static final long MILLI = 1_000_000;
 
-  /// Nothing but what the paper's Figure 2 has.
+  /// Only the features of Figure 2 of the paper.
   static final RaftOptions PLAIN =
       RaftOptions.parse(
           List.of("pre-vote=false", "check-quorum=false", "no-op=false", "reads=log"));
@@ -33,7 +33,7 @@ final class Subject implements TestServer.World {
   private final List<Effect> done = new ArrayList<>();
   private final TestServer server;
 
-  private Subject(RaftOptions options, PersistentState stored) {
+  private ServerUnderTest(RaftOptions options, PersistentState stored) {
     this.options = options;
     this.server = new TestServer(N1, options, Rules.RAFT, stored, new Seed(1), this);
     server.start();
@@ -41,18 +41,18 @@ final class Subject implements TestServer.World {
     done.clear();
   }
 
-  /// A follower, just started, that finds this on its disk.
-  static Subject of(RaftOptions options, PersistentState stored) {
-    return new Subject(options, stored);
+  /// Returns a follower that has just started with this persistent state.
+  static ServerUnderTest of(RaftOptions options, PersistentState stored) {
+    return new ServerUnderTest(options, stored);
   }
 
-  /// One of `servers` that have never run.
-  static Subject fresh(RaftOptions options, int servers) {
+  /// Returns a new server in a cluster of `servers`.
+  static ServerUnderTest fresh(RaftOptions options, int servers) {
     return of(options, PersistentState.initial(Configuration.ofVoters(servers)));
   }
 
-  /// A follower in `term` that has not voted, and has this log, written as in [Logs#ofTerms].
-  static Subject follower(RaftOptions options, int servers, long term, String terms) {
+  /// Returns a follower in `term` that has not voted, with a log in the notation of [Logs#ofTerms].
+  static ServerUnderTest follower(RaftOptions options, int servers, long term, String terms) {
     return of(options, stored(Configuration.ofVoters(servers), term, terms));
   }
 
@@ -61,16 +61,16 @@ final class Subject implements TestServer.World {
         new HardState(term, ServerId.NONE), Snapshot.initial(configuration), Logs.ofTerms(terms));
   }
 
-  /// A candidate of the term after `term`, asked for votes.
-  static Subject candidate(RaftOptions options, int servers, long term, String terms) {
-    Subject subject = follower(options, servers, term, terms);
+  /// Returns a candidate in the term after `term` that has requested votes.
+  static ServerUnderTest candidate(RaftOptions options, int servers, long term, String terms) {
+    ServerUnderTest subject = follower(options, servers, term, terms);
     subject.campaign();
     return subject;
   }
 
-  /// The leader of the term after `term`, elected by all.
-  static Subject leader(RaftOptions options, int servers, long term, String terms) {
-    Subject subject = follower(options, servers, term, terms);
+  /// Returns the unanimously elected leader of the term after `term`.
+  static ServerUnderTest leader(RaftOptions options, int servers, long term, String terms) {
+    ServerUnderTest subject = follower(options, servers, term, terms);
     subject.win();
     return subject;
   }
@@ -121,8 +121,7 @@ final class Subject implements TestServer.World {
     }
   }
 
-  /// What it does about `input`, in this order, writes included and stored. Setting the timer is
-  /// left out.
+  /// Handles `input`, completes its writes, and returns all effects in order, except timer updates.
   List<Effect> handle(Input input) {
     server.step(input);
     return finish();
@@ -133,21 +132,21 @@ final class Subject implements TestServer.World {
     return takeEffects();
   }
 
-  /// What has been done and not looked at yet.
+  /// Returns the effects since the last call.
   private List<Effect> takeEffects() {
     List<Effect> taken = List.copyOf(done);
     done.clear();
     return taken;
   }
 
-  /// What it does about `input` while its disk is slow: nothing that has to wait for it.
+  /// Handles `input` without completing writes, and returns the effects that do not depend on them.
   List<Effect> handleWithSlowDisk(Input input) {
     server.step(input);
     server.performUpToWrite();
     return takeEffects();
   }
 
-  /// What it does once the disk has caught up.
+  /// Completes pending writes, and returns the effects that waited for them.
   List<Effect> completeWrites() {
     return finish();
   }
@@ -156,12 +155,12 @@ final class Subject implements TestServer.World {
     return handle(new Input.Received(from, message));
   }
 
-  /// What it says to `from` about `message`.
+  /// Returns the replies to `message` from `from`.
   List<Message> replies(ServerId from, Message message) {
     return messages(receive(from, message), from);
   }
 
-  /// The only thing it says to `from` about `message`.
+  /// Returns the only reply to `message` from `from`.
   Message reply(ServerId from, Message message) {
     List<Message> replies = replies(from, message);
     if (replies.size() != 1) {
@@ -170,7 +169,7 @@ final class Subject implements TestServer.World {
     return replies.getFirst();
   }
 
-  /// All that is sent to `to` among `effects`.
+  /// Returns the messages to `to` in `effects`.
   static List<Message> messages(List<Effect> effects, ServerId to) {
     List<Message> messages = new ArrayList<>();
     for (Effect effect : effects) {
@@ -193,13 +192,13 @@ final class Subject implements TestServer.World {
     return effects.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /// Lets time pass to when it wants to be woken, and wakes it.
+  /// Advances time to the timer's deadline, and fires it.
   List<Effect> fireTimer() {
     server.fireTimer();
     return finish();
   }
 
-  /// Lets time pass, waking it when it wants to be.
+  /// Advances time, firing timers as they expire.
   List<Effect> advance(long nanos) {
     long end = server.nowNanos() + nanos;
     List<Effect> all = new ArrayList<>();
@@ -210,7 +209,7 @@ final class Subject implements TestServer.World {
     return all;
   }
 
-  /// Lets time pass until it does something that `wanted` accepts.
+  /// Advances time until the status satisfies `wanted`.
   List<Effect> advanceUntil(Predicate<Status> wanted) {
     for (int timers = 0; timers < 100; timers++) {
       List<Effect> effects = fireTimer();
@@ -218,17 +217,17 @@ final class Subject implements TestServer.World {
         return effects;
       }
     }
-    throw new AssertionError("it never comes to that: " + status());
+    throw new AssertionError("condition never reached: " + status());
   }
 
-  /// Lets it miss its leader; gives what it does when it stands for election, or asks whether it
-  /// might.
+  /// Lets the election timeout elapse, and returns the effects of starting an election or a
+  /// pre-vote.
   List<Effect> campaign() {
     long term = term();
     return advanceUntil(status -> status.role() == RoleName.PRE_CANDIDATE || status.term() > term);
   }
 
-  /// Lets it win an election with the votes of all; gives what it does as a leader at first.
+  /// Grants all votes, and returns the first effects of the new leader.
   List<Effect> win() {
     List<Effect> effects = campaign();
     for (int rounds = 0; rounds < 3 && role() != RoleName.LEADER; rounds++) {
@@ -241,12 +240,12 @@ final class Subject implements TestServer.World {
       effects = next;
     }
     if (role() != RoleName.LEADER) {
-      throw new AssertionError("it is not elected: " + status());
+      throw new AssertionError("not elected: " + status());
     }
     return effects;
   }
 
-  /// The answer of a server of the same term – or of the one before, to a pre-vote.
+  /// Returns a granted vote from a server in the same term, or in the previous term for a pre-vote.
   static VoteReply grant(RequestVote request) {
     boolean isPre = request.campaign() == Campaign.PRE_VOTE;
     return new VoteReply(
@@ -261,12 +260,12 @@ final class Subject implements TestServer.World {
     return new AppendAccepted(append.term(), append.round(), append.lastIndex());
   }
 
-  /// Lets `from` accept the last message with which `effects` would have it append.
+  /// Makes `from` accept the last AppendEntries that `effects` sends to it.
   List<Effect> acceptLast(ServerId from, List<Effect> effects) {
     return receive(from, accept(messages(effects, from, AppendEntries.class).getLast()));
   }
 
-  /// Crashes, and starts again with what was stored.
+  /// Crashes and restarts from the persisted state.
   List<Effect> restart() {
     server.crash();
     done.clear();
