@@ -10,9 +10,7 @@ public sealed interface LinkState {
   enum Blocked implements LinkState {
     /// Data is held back and delivered once the link heals, as in a network outage that connections
     /// survive.
-    HELD,
-    /// Open connections are closed, and new ones are refused or closed immediately.
-    RESET
+    HELD
   }
 
   /// Data is delayed by `delayNanos`, plus or minus up to `jitterNanos`, and stays in order.
@@ -89,10 +87,7 @@ public sealed interface LinkState {
   /// because a proxy that drops messages does not see packets.
   default LinkState and(LinkState other) {
     return switch (this) {
-      case Blocked blocked ->
-          other instanceof Blocked otherBlocked && otherBlocked.compareTo(blocked) > 0
-              ? otherBlocked
-              : blocked;
+      case Blocked blocked -> blocked;
       case Delayed(long delay, long jitter) ->
           switch (other) {
             case Blocked blocked -> blocked;

@@ -29,10 +29,6 @@ final class LinkStateTest {
     assertThat(late.and(new LinkState.Delayed(7, 0))).isEqualTo(new LinkState.Delayed(12, 1));
     assertThat(late.and(LinkState.Blocked.HELD)).isEqualTo(LinkState.Blocked.HELD);
     assertThat(LinkState.Blocked.HELD.and(late)).isEqualTo(LinkState.Blocked.HELD);
-    assertThat(LinkState.Blocked.HELD.and(LinkState.Blocked.RESET))
-        .isEqualTo(LinkState.Blocked.RESET);
-    assertThat(LinkState.Blocked.RESET.and(LinkState.Blocked.HELD))
-        .isEqualTo(LinkState.Blocked.RESET);
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.labrys.nemesis.links;
 import static java.net.HttpURLConnection.HTTP_CREATED;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
-import static java.net.HttpURLConnection.HTTP_OK;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,12 +23,6 @@ record EmbeddedServer(Toxiproxy toxiproxy) implements ProxyServer {
             .put("listen", proxy.listen())
             .put("upstream", proxy.upstream());
     ProxyServer.expect(HTTP_CREATED, request("POST", "/proxies", json.toString()));
-  }
-
-  @Override
-  public void setEnabled(String proxy, boolean isEnabled) throws IOException {
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("enabled", isEnabled);
-    ProxyServer.expect(HTTP_OK, request("POST", "/proxies/" + proxy, json.toString()));
   }
 
   @Override

@@ -73,8 +73,8 @@ final class ExternalServer implements ProxyServer {
         call(() -> client.createProxy(proxy.name(), proxy.listen(), proxy.upstream())));
   }
 
-  @Override
-  public void setEnabled(String name, boolean isEnabled) throws IOException {
+  /// Enables or disables a proxy. Disabling closes all of its connections and refuses new ones.
+  void setEnabled(String name, boolean isEnabled) throws IOException {
     Proxy proxy = proxy(name);
     call(() -> {
       if (isEnabled) {

@@ -13,7 +13,6 @@ final class LinkProxy {
   private final ProxyServer server;
   private final Config config;
   private final Toxics toxics;
-  private boolean isKnownEnabled = true;
 
   /// A direction of a proxy, as named by the server.
   enum Stream {
@@ -28,7 +27,7 @@ final class LinkProxy {
   /// The name, listen address and upstream address of a proxy.
   record Config(String name, String listen, String upstream) {}
 
-  /// Wraps an existing, enabled proxy.
+  /// Wraps an existing proxy.
   LinkProxy(ProxyServer server, Config config, Toxics toxics) {
     this.server = server;
     this.config = config;
@@ -43,17 +42,7 @@ final class LinkProxy {
 
   /// Sets the state of each direction. An empty state means no impairment.
   void set(Map<Stream, Optional<LinkState>> desired) throws IOException {
-    boolean wasEnabled = isKnownEnabled;
-    isKnownEnabled = false;
-    if (desired.containsValue(Optional.of(LinkState.Blocked.RESET))) {
-      server.setEnabled(config.name(), false);
-      return;
-    }
     toxics.set(desired);
-    if (!wasEnabled) {
-      server.setEnabled(config.name(), true);
-    }
-    isKnownEnabled = true;
   }
 
   /// Returns the streams that have carried bytes; empty if the server does not report that.

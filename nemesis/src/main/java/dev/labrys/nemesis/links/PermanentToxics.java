@@ -38,6 +38,9 @@ final class PermanentToxics implements Toxics {
   /// The toxics of each direction; empty while their state is unknown because a call failed.
   private final Map<Stream, Chain> chains = new EnumMap<>(Stream.class);
 
+  /// False from the time the proxy is recreated until it has been enabled.
+  private boolean isEnabled = true;
+
   private record Chain(Latency delay, Bandwidth gate) {}
 
   /// The attributes of the toxics of one direction.
@@ -72,7 +75,12 @@ final class PermanentToxics implements Toxics {
   @Override
   public void set(Map<Stream, Optional<LinkState>> desired) throws IOException {
     if (!tryUpdate(desired)) {
+      isEnabled = false;
       recreate(desired);
+    }
+    if (!isEnabled) {
+      server.setEnabled(config.name(), true);
+      isEnabled = true;
     }
   }
 
@@ -110,8 +118,9 @@ final class PermanentToxics implements Toxics {
     }
   }
 
-  /// Replaces the proxy. No data may pass before the toxics are in place, and toxiproxy-java can't
-  /// create a disabled proxy, so it starts on an ephemeral port that no node knows.
+  /// Replaces the proxy with a disabled one. No data may pass before the toxics are in place, and
+  /// toxiproxy-java can't create a disabled proxy, so it starts on an ephemeral port that no node
+  /// knows.
   private void recreate(Map<Stream, Optional<LinkState>> desired) throws IOException {
     server.delete(config.name());
     server.create(new Config(config.name(), "127.0.0.1:0", config.upstream()));
@@ -122,7 +131,6 @@ final class PermanentToxics implements Toxics {
       return proxy;
     });
     add(desired);
-    server.setEnabled(config.name(), true);
   }
 
   private void add(Map<Stream, Optional<LinkState>> desired) throws IOException {

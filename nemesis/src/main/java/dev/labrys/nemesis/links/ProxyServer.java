@@ -12,9 +12,6 @@ sealed interface ProxyServer permits EmbeddedServer, ExternalServer {
   /// @throws RejectedException if the server rejects it, typically because the port is in use
   void create(LinkProxy.Config proxy) throws IOException;
 
-  /// Enables or disables a proxy. Disabling closes all of its connections and refuses new ones.
-  void setEnabled(String proxy, boolean isEnabled) throws IOException;
-
   /// Deletes a proxy if it exists.
   void delete(String proxy) throws IOException;
 

@@ -10,8 +10,7 @@ import java.util.Optional;
 /// can lose data when a toxic is removed.
 sealed interface Toxics permits DynamicToxics, PermanentToxics {
 
-  /// Sets the state of both directions. An empty state means no impairment. A reset is not passed
-  /// here, because it disables the proxy.
+  /// Sets the state of both directions. An empty state means no impairment.
   void set(Map<Stream, Optional<LinkState>> desired) throws IOException;
 
   /// Rounds up to milliseconds, the resolution of the API.

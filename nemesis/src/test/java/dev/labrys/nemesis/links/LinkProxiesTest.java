@@ -228,20 +228,6 @@ final class LinkProxiesTest {
   }
 
   @Test
-  void resetClosesConnectionsAndRefusesNewOnes() throws IOException {
-    TestConnection connection = connection(CLIENTS, N1);
-
-    links.set(Map.of(DirectedLink.toNode(N1), LinkState.Blocked.RESET));
-
-    assertThat(connection.isClosedAtBothEnds()).isTrue();
-    assertThatThrownBy(connection::again).isInstanceOf(IOException.class);
-    links.set(Map.of());
-    try (TestConnection next = connection.again()) {
-      next.up().passes();
-    }
-  }
-
-  @Test
   void cutHidesCloseAndBlocksNewConnections() throws Exception {
     assumeLabrysServer();
     TestConnection connection = connection(CLIENTS, N1);

@@ -125,8 +125,6 @@ public final class KernelLinks implements Links {
         }
         case LinkState.Lossy(int lost, long delay, _) when delay == 0 ->
             lossy.put(pair(link), lost);
-        case LinkState.Blocked.RESET ->
-            throw new UnsupportedOperationException(UNSUPPORTED_STATE_REASON);
         case LinkState.Lossy _, LinkState.Delayed _, LinkState.Unreliable _ ->
             throw new UnsupportedOperationException(UNSUPPORTED_STATE_REASON);
       }

@@ -95,14 +95,10 @@ record PacketRules(
       case LinkState.Blocked.HELD -> Optional.of(ALL);
       case LinkState.Lossy(int count, long _, long _) -> Optional.of(count);
       case LinkState.Delayed _ -> Optional.empty();
-      case LinkState.Blocked.RESET -> throw unsupported(state);
-      case LinkState.Unreliable _ -> throw unsupported(state);
+      case LinkState.Unreliable _ ->
+          throw new UnsupportedOperationException(
+              "a packet filter can only drop and delay packets; unsupported: " + state);
     };
-  }
-
-  private static UnsupportedOperationException unsupported(LinkState state) {
-    return new UnsupportedOperationException(
-        "a packet filter can only drop and delay packets; unsupported: " + state);
   }
 
   private static Optional<LinkState.Delayed> delay(LinkState state) {
