@@ -104,8 +104,8 @@ final class NodeContainer implements MachineNode {
     return Objects.requireNonNull(id, "the container has not been started");
   }
 
-  @Override
-  public List<ProcessHandle> processes() throws IOException {
+  /// Returns the running processes, if they run on this machine.
+  List<ProcessHandle> processes() throws IOException {
     long pid = inspect().flatMap(found -> Optional.ofNullable(found.getPidLong())).orElse(0L);
     if (pid == 0 || !engine.isLocal()) {
       return List.of();

@@ -1,11 +1,9 @@
 package dev.labrys.cluster.machine;
 
-import dev.labrys.cluster.host.BestEffort;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /// Runs short-lived local programs.
 public final class ExternalCommand {
@@ -39,22 +37,5 @@ public final class ExternalCommand {
           "%s exited with code %d%s".formatted(String.join(" ", command), exitCode, detail));
     }
     return output;
-  }
-
-  /// Runs `probe` on an idle process that has loaded its libraries, and then kills it.
-  ///
-  /// @param wrap wraps the command that starts the process
-  public static void withIdleProcess(
-      UnaryOperator<List<String>> wrap, BestEffort.Operation<ProcessHandle> probe)
-      throws IOException {
-    // This process exits on its own if the JVM is killed.
-    List<String> command = wrap.apply(List.of("/bin/sh", "-c", "echo ready; read nothing"));
-    Process idle = new ProcessBuilder(command).start();
-    try {
-      idle.inputReader().readLine();
-      probe.apply(idle.toHandle());
-    } finally {
-      idle.destroyForcibly().onExit().join();
-    }
   }
 }

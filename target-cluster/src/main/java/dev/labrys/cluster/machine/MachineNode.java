@@ -27,9 +27,6 @@ public interface MachineNode {
   /// Returns the file to which the node may append its events.
   Path events();
 
-  /// Returns the running processes, if they run on this machine.
-  List<ProcessHandle> processes() throws IOException;
-
   /// Returns the unexpected exits since the last call.
   List<UnexpectedExit> takeUnexpectedExits();
 

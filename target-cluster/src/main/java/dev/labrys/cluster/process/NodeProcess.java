@@ -116,11 +116,6 @@ final class NodeProcess implements MachineNode {
     return isPaused ? NodeState.PAUSED : NodeState.RUNNING;
   }
 
-  @Override
-  public List<ProcessHandle> processes() throws IOException {
-    return process == null ? List.of() : new ProcessGroup(process.toHandle()).members();
-  }
-
   /// Starts the process without waiting until it is ready.
   ///
   /// @param command the complete command, derived from that of `launch`

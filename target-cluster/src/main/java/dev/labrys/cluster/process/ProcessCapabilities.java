@@ -4,7 +4,6 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.machine.ExternalCommand;
 import dev.labrys.cluster.machine.MachineConditions;
 import java.io.IOException;
 import java.util.Optional;
@@ -50,8 +49,13 @@ public final class ProcessCapabilities {
   /// killed during the probe.
   private static Optional<String> pauseUnavailableReason() {
     try {
-      ExternalCommand.withIdleProcess(
-          command -> command, idle -> new ProcessGroup(idle).send(Signal.CONT));
+      // This process exits on its own if the JVM is killed.
+      Process idle = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
+      try {
+        new ProcessGroup(idle.toHandle()).send(Signal.CONT);
+      } finally {
+        idle.destroyForcibly().onExit().join();
+      }
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of("can't send signals: " + e.getMessage());
