@@ -47,10 +47,7 @@ public final class Nemesis {
   private final SortedMap<Integer, Fault> inForce = new TreeMap<>();
 
   /// Faults that are being healed.
-  private final SortedMap<Integer, Fault> healing = new TreeMap<>();
-
-  /// The time at which the healing of each of those began.
-  private final Map<Integer, Long> healingSinceNanos = new HashMap<>();
+  private final SortedMap<Integer, Healing> healing = new TreeMap<>();
 
   /// Faults whose healing failed.
   private final SortedMap<Integer, Fault> unhealed = new TreeMap<>();
@@ -63,6 +60,8 @@ public final class Nemesis {
 
   private boolean isPlayed;
   private boolean isOver;
+
+  private record Healing(Fault fault, long sinceNanos) {}
 
   /// @param nodes the nodes that faults may target
   /// @param listener receives each incident when it happens
@@ -88,7 +87,8 @@ public final class Nemesis {
   /// Plays `schedule`. A nemesis plays only one schedule or plan.
   public void play(Schedule schedule) {
     startPlaying();
-    play(schedule.steps(), 0);
+    PlanEnvironment environment = new ClusterEnvironment(() -> 0, () -> {});
+    schedule.play(0, environment::at, environment::begin, environment::end);
   }
 
   private void startPlaying() {
@@ -114,7 +114,7 @@ public final class Nemesis {
     new PlanRun(plan, seed, new ClusterEnvironment(operations, onDone)).begin();
   }
 
-  /// Plays a plan on the cluster.
+  /// Plays a plan or a schedule on the cluster.
   private final class ClusterEnvironment implements PlanEnvironment {
     private final LongSupplier operations;
     private final Runnable onDone;
@@ -183,34 +183,6 @@ public final class Nemesis {
     @Override
     public void over() {
       onDone.run();
-    }
-  }
-
-  /// Plays the steps starting at `next`. Each step schedules its successor, so that a long schedule
-  /// does not fill the timeline.
-  private void play(List<Schedule.Step> steps, int next) {
-    if (next < steps.size() && !isOver) {
-      Schedule.Step step = steps.get(next);
-      timeline.at(
-          step.timeNanos(),
-          () -> {
-            perform(step);
-            play(steps, next + 1);
-          });
-    }
-  }
-
-  private void perform(Schedule.Step step) {
-    if (isOver) {
-      return;
-    }
-    switch (step.kind()) {
-      case START -> start(step.entry(), step.fault());
-      case HEAL -> {
-        if (!step.fault().isEvent()) {
-          beginHealing(step.entry());
-        }
-      }
     }
   }
 
@@ -305,16 +277,16 @@ public final class Nemesis {
   /// Returns whether `fault` would have to wait until one of its nodes has been restarted.
   private boolean isAwaitingRestart(Fault fault) {
     return fault.haltsProcess()
-        && Stream.concat(inForce.values().stream(), healing.values().stream())
+        && Stream.concat(inForce.values().stream(), healing.values().stream().map(Healing::fault))
             .filter(other -> other.has(FaultEffect.STOPS_PROCESS))
             .anyMatch(other -> !Collections.disjoint(other.nodes(), fault.nodes()));
   }
 
   private boolean isBacklogged(Fault fault) {
     long overdue = timeline.nowNanos() - MAX_BACKLOG_NANOS;
-    return healing.entrySet().stream()
-        .filter(entry -> healingSinceNanos.getOrDefault(entry.getKey(), overdue) < overdue)
-        .map(Map.Entry::getValue)
+    return healing.values().stream()
+        .filter(other -> other.sinceNanos() < overdue)
+        .map(Healing::fault)
         .anyMatch(other ->
             other.kind() == fault.kind() && !Collections.disjoint(other.nodes(), fault.nodes()));
   }
@@ -323,7 +295,7 @@ public final class Nemesis {
   /// fully healed.
   private int untouchedWith(List<Fault> faults) {
     List<Fault> lasting = new ArrayList<>(faults);
-    lasting.addAll(healing.values());
+    healing.values().forEach(other -> lasting.add(other.fault()));
     lasting.addAll(unhealed.values());
     return DesiredState.of(nodes, lasting).untouched();
   }
@@ -355,14 +327,12 @@ public final class Nemesis {
       return;
     }
     report(entry, Incident.Phase.HEALING, healed, "");
-    healing.put(entry, healed);
-    healingSinceNanos.put(entry, timeline.nowNanos());
+    healing.put(entry, new Healing(healed, timeline.nowNanos()));
     reconcile(failures -> afterHealing(entry, healed, failures));
   }
 
   private void afterHealing(int entry, Fault healed, List<String> failures) {
     healing.remove(entry);
-    healingSinceNanos.remove(entry);
     if (failures.isEmpty()) {
       String remarks = String.join("; ", cluster.takeRemarks());
       report(entry, Incident.Phase.HEALED, healed, remarks);

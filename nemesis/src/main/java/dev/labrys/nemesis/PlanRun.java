@@ -3,7 +3,6 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.history.Seed;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -98,12 +97,9 @@ final class PlanRun {
       environment.at(time, () -> onDone.accept(time));
       return;
     }
-    environment.at(
+    unlessOver(
         time,
         () -> {
-          if (isOver) {
-            return;
-          }
           steps++;
           if (steps > Plan.MAX_STEPS) {
             environment.skip(
@@ -180,7 +176,7 @@ final class PlanRun {
                 .map(kind -> kind.withPossibleDefaults(environment.capabilities()))
                 .toList();
         Schedule schedule = RandomFaults.draw(possible, stepSeed, end - time);
-        playSchedule(node, schedule.steps().iterator(), time, new HashMap<>());
+        schedule.play(time, this::unlessOver, fault -> begin(node, fault), this::end);
         onDone.accept(end);
       }
       case Plan.Task.Inject inject -> inject(node, inject, time, onDone);
@@ -229,22 +225,13 @@ final class PlanRun {
     }
   }
 
-  /// @param numbers the IDs of the injected faults, by schedule entry
-  private void playSchedule(
-      Node node, Iterator<Schedule.Step> schedule, long start, Map<Integer, Integer> numbers) {
-    if (!schedule.hasNext()) {
-      return;
-    }
-    Schedule.Step scheduled = schedule.next();
+  /// Runs `task` at `time`, unless the plan has ended by then.
+  private void unlessOver(long time, Runnable task) {
     environment.at(
-        start + scheduled.timeNanos(),
+        time,
         () -> {
           if (!isOver) {
-            switch (scheduled.kind()) {
-              case START -> numbers.put(scheduled.entry(), begin(node, scheduled.fault()));
-              case HEAL -> end(numbers.getOrDefault(scheduled.entry(), -1));
-            }
-            playSchedule(node, schedule, start, numbers);
+            task.run();
           }
         });
   }

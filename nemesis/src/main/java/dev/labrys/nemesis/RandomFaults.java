@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,14 +100,24 @@ public record RandomFaults(
     Map<String, Integer> counts = new LinkedHashMap<>();
     for (RandomFaults selection : all) {
       int number = counts.merge(selection.name, 1, Integer::sum);
-      schedule =
-          schedule.and(
-              Schedule.draw(
-                  selection.faults,
-                  new Schedule.Timing(selection.interval, selection.duration, untilNanos),
-                  seed.stream("faults %s %d".formatted(selection.name, number))));
+      RandomGenerator random = seed.stream("faults %s %d".formatted(selection.name, number));
+      schedule = schedule.and(selection.draw(random, untilNanos));
     }
     return schedule.entries().isEmpty() ? singleFault(all, seed, untilNanos) : schedule;
+  }
+
+  /// Draws a sequence of faults separated by quiet periods. The last one is healed before
+  /// `untilNanos`.
+  public Schedule draw(RandomGenerator random, long untilNanos) {
+    List<Schedule.Entry> entries = new ArrayList<>();
+    long start = interval.draw(random);
+    long end = start + duration.draw(random);
+    while (end < untilNanos && entries.size() < Schedule.MAX_ENTRIES) {
+      entries.add(new Schedule.Entry(start, end, faults.get(random.nextInt(faults.size()))));
+      start = end + interval.draw(random);
+      end = start + duration.draw(random);
+    }
+    return new Schedule(entries);
   }
 
   private static Schedule singleFault(List<RandomFaults> all, Seed seed, long untilNanos) {

@@ -4,10 +4,14 @@ import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.random.RandomGenerator;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /// A list of faults with their start and end times. Faults may overlap.
@@ -87,24 +91,41 @@ public record Schedule(List<Entry> entries) {
     return List.copyOf(steps);
   }
 
-  /// Draws a sequence of faults separated by quiet periods. The last one is healed before
-  /// [Timing#untilNanos].
-  public static Schedule draw(List<Fault> faults, Timing timing, RandomGenerator random) {
-    List<Entry> entries = new ArrayList<>();
-    long start = timing.quiet().draw(random);
-    long end = start + timing.fault().draw(random);
-    while (!faults.isEmpty() && end < timing.untilNanos() && entries.size() < MAX_ENTRIES) {
-      entries.add(new Entry(start, end, faults.get(random.nextInt(faults.size()))));
-      start = end + timing.quiet().draw(random);
-      end = start + timing.fault().draw(random);
-    }
-    return new Schedule(entries);
+  /// Plays this schedule from `startNanos`. Each step schedules its successor, so that a long
+  /// schedule does not fill the timeline.
+  ///
+  /// @param at runs a task at a time; the schedule ends if it drops one
+  /// @param inject injects a fault, and returns its ID for `heal`
+  void play(
+      long startNanos,
+      BiConsumer<Long, Runnable> at,
+      ToIntFunction<Fault> inject,
+      IntConsumer heal) {
+    int[] ids = new int[entries.size()];
+    play(
+        steps().iterator(),
+        (time, task) -> at.accept(startNanos + time, task),
+        step -> {
+          if (step.kind() == Kind.START) {
+            ids[step.entry()] = inject.applyAsInt(step.fault());
+          } else if (!step.fault().isEvent()) {
+            heal.accept(ids[step.entry()]);
+          }
+        });
   }
 
-  /// The durations of faults and of the quiet periods between them.
-  ///
-  /// @param untilNanos the time by which all faults are healed
-  public record Timing(TimeRange quiet, TimeRange fault, long untilNanos) {}
+  private static void play(
+      Iterator<Step> steps, BiConsumer<Long, Runnable> at, Consumer<Step> perform) {
+    if (steps.hasNext()) {
+      Step step = steps.next();
+      at.accept(
+          step.timeNanos(),
+          () -> {
+            perform.accept(step);
+            play(steps, at, perform);
+          });
+    }
+  }
 
   /// Returns a schedule with the faults of both.
   public Schedule and(Schedule other) {

@@ -483,11 +483,12 @@ final class NemesisTest {
     }
 
     private Schedule schedule(String name) {
-      return Schedule.draw(
-          ALL.stream().map(Fault::parse).toList(),
-          new Schedule.Timing(
-              new TimeRange(1, 2 * SECOND), new TimeRange(1, 5 * SECOND), 55 * SECOND),
-          seed.stream(name));
+      return new RandomFaults(
+              name,
+              ALL.stream().map(Fault::parse).toList(),
+              new TimeRange(1, 2 * SECOND),
+              new TimeRange(1, 5 * SECOND))
+          .draw(seed.stream(name), 55 * SECOND);
     }
 
     private long count(Phase phase) {

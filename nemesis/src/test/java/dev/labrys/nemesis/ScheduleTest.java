@@ -13,8 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ScheduleTest {
   private static final List<Fault> FAULTS =
       List.of(Fault.parse("kill:target=one"), Fault.parse("split:layout=bridge"));
-  private static final Schedule.Timing TIMING =
-      new Schedule.Timing(new TimeRange(1, 7), new TimeRange(2, 5), 1_000);
 
   @Test
   void roundTripsThroughText() {
@@ -101,7 +99,7 @@ final class ScheduleTest {
 
   @Test
   void noFaultsGiveAnEmptySchedule() {
-    assertThat(Schedule.draw(List.of(), TIMING, new Seed(1).stream("nemesis")).steps()).isEmpty();
+    assertThat(RandomFaults.draw(List.of(), new Seed(1), 1_000).steps()).isEmpty();
   }
 
   @ParameterizedTest
@@ -137,6 +135,7 @@ final class ScheduleTest {
   }
 
   private static Schedule drawn(long seed) {
-    return Schedule.draw(FAULTS, TIMING, new Seed(seed).stream("nemesis"));
+    return new RandomFaults("any", FAULTS, new TimeRange(1, 7), new TimeRange(2, 5))
+        .draw(new Seed(seed).stream("nemesis"), 1_000);
   }
 }

@@ -8,6 +8,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.TimeRange;
 import dev.labrys.toxiproxy.Toxiproxy;
@@ -279,15 +280,16 @@ final class NemesisOnRealClustersTest {
   void randomFaultsAreHealedAndTheClusterServes() throws IOException {
     for (int round = 1; round <= ROUNDS; round++) {
       Seed seed = new Seed(SEED.number() + round);
-      Schedule.Timing rhythm =
-          new Schedule.Timing(
+      RandomFaults faults =
+          new RandomFaults(
+              "any",
+              FAULTS.stream().map(Fault::parse).toList(),
               new TimeRange(MILLI, 400 * MILLI),
-              new TimeRange(MILLI, 1_500 * MILLI),
-              3_000 * MILLI);
-      List<Fault> faults = FAULTS.stream().map(Fault::parse).toList();
+              new TimeRange(MILLI, 1_500 * MILLI));
       Schedule schedule =
-          Schedule.draw(faults, rhythm, seed.stream("one"))
-              .and(Schedule.draw(faults, rhythm, seed.stream("other")));
+          faults
+              .draw(seed.stream("one"), 3_000 * MILLI)
+              .and(faults.draw(seed.stream("other"), 3_000 * MILLI));
       try (Ordeal ordeal = new Ordeal(cluster, nodes, seed)) {
         ordeal.play(schedule);
         RaftNodes.until("it is over", () -> ordeal.nowNanos() > 2_500 * MILLI);
