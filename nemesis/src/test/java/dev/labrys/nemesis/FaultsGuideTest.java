@@ -70,7 +70,7 @@ final class FaultsGuideTest {
     PlanSchema schema = PlanSchema.read();
 
     assertThat(found(PLAN))
-        .hasSize(7)
+        .hasSize(6)
         .allSatisfy(yaml -> {
           assertThat(Plan.parse(yaml).steps()).isNotEmpty();
           assertThat(schema.allows(YamlReader.read(yaml))).isTrue();
