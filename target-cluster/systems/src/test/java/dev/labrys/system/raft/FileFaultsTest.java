@@ -65,7 +65,7 @@ final class FileFaultsTest {
       three.close();
       try (Stream<Path> left = Files.list(folder.resolve("run"))) {
         assertThat(left.map(file -> file.getFileName().toString()))
-            .allMatch(name -> name.matches("n[1-4](.log)?"));
+            .allMatch(name -> name.matches("n[1-4](.log|.events)?"));
       }
     }
   }

@@ -59,7 +59,8 @@ final class RaftInProcessesTest {
     assertThat(names(folder)).containsExactly("registry", "run");
     assertThat(names(folder.resolve("registry"))).isEmpty();
     assertThat(names(folder.resolve("run")))
-        .containsExactly("n1", "n1.log", "n2", "n2.log", "n3", "n3.log");
+        .containsExactly(
+            "n1", "n1.events", "n1.log", "n2", "n2.events", "n2.log", "n3", "n3.events", "n3.log");
     assertThat(names(folder.resolve("run/n1"))).containsExactly("data");
   }
 
