@@ -1,10 +1,5 @@
-package dev.labrys.raft.store;
+package dev.labrys.keyvalue.store;
 
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.Step;
-import dev.labrys.keyvalue.store.StepResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

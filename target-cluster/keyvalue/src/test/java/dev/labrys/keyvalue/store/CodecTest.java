@@ -1,15 +1,9 @@
-package dev.labrys.raft.store;
+package dev.labrys.keyvalue.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.Step;
-import dev.labrys.keyvalue.store.StepResult;
-import dev.labrys.keyvalue.store.Store;
 import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.HexFormat;
@@ -84,64 +78,6 @@ final class CodecTest {
     assertThat(StepResult.of(bytes(hex))).isEqualTo(answer);
   }
 
-  private static Stream<Arguments> everySessionCommand() {
-    return Stream.of(
-        Arguments.of(new SessionCommand.Open(), "10"),
-        Arguments.of(new SessionCommand.Close(300), "11 ac02"),
-        Arguments.of(new SessionCommand.Request(300, 5, 3, Bytes.of("a")), "12 ac02 05 02 61"),
-        Arguments.of(new SessionCommand.Unprotected(Bytes.of("a")), "13 61"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("everySessionCommand")
-  void sessionCommandFormatIsStable(SessionCommand command, String hex) throws WireFormatException {
-    assertThat(command.toBytes()).isEqualTo(bytes(hex));
-    assertThat(SessionCommand.of(bytes(hex))).isEqualTo(command);
-  }
-
-  private static Stream<Arguments> everySessionAnswer() {
-    return Stream.of(
-        Arguments.of(new SessionResponse.Opened(300), "18 ac02"),
-        Arguments.of(new SessionResponse.Closed(), "19"),
-        Arguments.of(new SessionResponse.Executed(Bytes.of("a")), "1a 61"),
-        Arguments.of(new SessionResponse.Refused(SessionResponse.Reason.MALFORMED), "1c"),
-        Arguments.of(new SessionResponse.Refused(SessionResponse.Reason.EXPIRED), "1d"),
-        Arguments.of(new SessionResponse.Refused(SessionResponse.Reason.ANSWERED), "1e"),
-        Arguments.of(new SessionResponse.Refused(SessionResponse.Reason.TOO_MANY), "1f"));
-  }
-
-  @ParameterizedTest
-  @MethodSource("everySessionAnswer")
-  void sessionAnswerFormatIsStable(SessionResponse answer, String hex) throws WireFormatException {
-    assertThat(answer.toBytes()).isEqualTo(bytes(hex));
-    assertThat(SessionResponse.of(bytes(hex))).isEqualTo(answer);
-  }
-
-  @Test
-  void snapshotFormatIsStable() {
-    Store store = new Store();
-    Sessions sessions = new Sessions(store);
-    sessions.apply(1, new SessionCommand.Open().toBytes());
-    List<Command> commands =
-        List.of(
-            new Command.Put("x", Datum.of("a")),
-            new Command.Add("x", 1),
-            new Command.Acquire("x", "y"),
-            new Command.AppendItem("x", Datum.of(2)),
-            new Command.Insert("x", Datum.of(3)),
-            new Command.Enqueue("x", Datum.of(4)));
-    for (int number = 1; number <= commands.size(); number++) {
-      Bytes command = commands.get(number - 1).toBytes();
-      sessions.apply(1 + number, new SessionCommand.Request(1, number, number, command).toBytes());
-    }
-
-    String inside =
-        "01 01 0178 02 0161 01 0178 02 01 0178 0179 01 01"
-            + " 01 0178 01 01 04 01 0178 01 01 06 01 0178 01 01 08";
-    assertThat(store.snapshot()).isEqualTo(bytes(inside));
-    assertThat(sessions.snapshot()).isEqualTo(bytes("01 01 01 06 01 03 1a 01 01" + inside));
-  }
-
   @Test
   void roundTripsEveryStepAndAnswer() throws WireFormatException {
     StepSamples samples = new StepSamples(new Seed(1).stream("steps"));
@@ -173,16 +109,11 @@ final class CodecTest {
     RandomGenerator random = new Seed(3).stream("damage");
     StepSamples samples = new StepSamples(random);
     Store store = new Store();
-    Sessions sessions = new Sessions(new Store());
-    sessions.apply(1, new SessionCommand.Open().toBytes());
 
     int refused = 0;
     for (int run = 2; run < RUNS; run++) {
       Bytes step = samples.step().toBytes();
-      Bytes request = new SessionCommand.Request(1, run, run, step).toBytes();
       StepResult answer = StepResult.of(store.apply(run, damaged(random, step)));
-      SessionResponse.of(sessions.apply(run, damaged(random, request)));
-      SessionResponse.of(sessions.query(damaged(random, request)));
       StepResult.of(store.query(damaged(random, step)));
       refused += answer.equals(new StepResult.Refused(StepResult.Reason.MALFORMED)) ? 1 : 0;
     }

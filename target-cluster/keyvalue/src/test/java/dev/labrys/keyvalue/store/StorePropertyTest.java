@@ -1,13 +1,8 @@
-package dev.labrys.raft.store;
+package dev.labrys.keyvalue.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.Step;
-import dev.labrys.keyvalue.store.StepResult;
-import dev.labrys.keyvalue.store.Store;
 import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.random.RandomGenerator;
