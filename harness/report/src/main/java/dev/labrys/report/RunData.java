@@ -118,7 +118,7 @@ final class RunData {
     time("inforce", fault.activeNanos());
     time("healing", fault.healingNanos());
     time("healed", fault.healedNanos());
-    json.writeStringField("fate", fault.outcome().name().toLowerCase(Locale.ROOT));
+    json.writeStringField("outcome", fault.outcome().name().toLowerCase(Locale.ROOT));
     text("reason", fault.reason());
   }
 

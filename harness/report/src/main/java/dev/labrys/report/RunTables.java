@@ -118,7 +118,7 @@ record RunTables(RunReport report) {
             time(fault.healingNanos()),
             time(fault.healedNanos()),
             recovery(recoveries.getOrDefault(index, UNKNOWN)),
-            wasApplied ? "fate" : "fate trouble",
+            wasApplied ? "outcome" : "outcome trouble",
             outcome,
             reason);
   }

@@ -44,7 +44,7 @@ class RunModel {
 
   /** Adds the interval during which a fault was active. It is empty for a missed fault. */
   #fault(fault, index) {
-    const wasActive = fault.fate !== "missed" && (fault.inforce !== NONE || fault.healed !== NONE);
+    const wasActive = fault.outcome !== "missed" && (fault.inforce !== NONE || fault.healed !== NONE);
     const to = !wasActive ? fault.begins : fault.healed === NONE ? this.end : fault.healed;
     return { ...fault, index, from: fault.begins, to: Math.max(to, fault.begins), wasActive };
   }

@@ -31,9 +31,9 @@ public record Diagnosis(ExitCode exitCode, String message) {
       case MalformedRunException malformed -> usage(messageOf(malformed));
       case NoSuchFileException missing -> usage("no such file: " + missing.getFile());
       case AccessDeniedException denied -> unavailable("permission denied: " + denied.getFile());
-      case FileSystemException broken -> unavailable(fileMessage(broken));
+      case FileSystemException failure -> unavailable(fileMessage(failure));
       case SystemMissingException missing -> unavailable(messageOf(missing));
-      case IOException broken -> unavailable(messageOf(broken));
+      case IOException failure -> unavailable(messageOf(failure));
       case UncheckedIOException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case OutOfMemoryError _ ->
           unavailable(
@@ -50,9 +50,9 @@ public record Diagnosis(ExitCode exitCode, String message) {
     return new Diagnosis(ExitCode.UNAVAILABLE, message);
   }
 
-  private static String fileMessage(FileSystemException broken) {
-    String reason = Optional.ofNullable(broken.getReason()).orElse(describe(broken));
-    return "%s: %s".formatted(reason, broken.getFile());
+  private static String fileMessage(FileSystemException failure) {
+    String reason = Optional.ofNullable(failure.getReason()).orElse(describe(failure));
+    return "%s: %s".formatted(reason, failure.getFile());
   }
 
   public static String messageOf(Throwable error) {
