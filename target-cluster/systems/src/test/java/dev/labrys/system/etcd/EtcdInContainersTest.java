@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three servers of the etcd of this machine in containers, with proxies between them.
+/// Tests three containers of the locally installed etcd, with proxies between them.
 @Tag("full")
 @Timeout(600)
 final class EtcdInContainersTest {

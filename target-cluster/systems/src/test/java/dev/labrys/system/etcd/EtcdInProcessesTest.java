@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three real servers of etcd, with proxies between them.
+/// Tests three etcd processes, with proxies between them.
 @Tag("full")
 @Timeout(600)
 final class EtcdInProcessesTest {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Lists that are read by watching etcd.
+/// Tests lists that are read through etcd watches.
 @Tag("full")
 @Timeout(600)
 final class EtcdWatchTest {

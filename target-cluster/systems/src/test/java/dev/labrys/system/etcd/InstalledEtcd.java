@@ -5,7 +5,7 @@ import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.SystemSettings;
 import java.util.List;
 
-/// The etcd of this machine.
+/// The locally installed etcd.
 final class InstalledEtcd {
   private static final EtcdSystem SYSTEM = new EtcdSystem();
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Wall clocks of real servers that are wrong, as the servers themselves tell.
+/// Tests clock faults on real servers, as the servers observe them.
 @Tag("full")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Our own server in real containers.
+/// Tests labrys-raft in containers.
 @Tag("full")
 @Timeout(600)
 final class RaftInContainersTest {

@@ -36,7 +36,7 @@ record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
 
   /// Starts the cluster.
   ///
-  /// @param folder of the test
+  /// @param folder the test's folder
   static RealCluster start(
       Deployment deployment, Path folder, Links links, Set<NodeProvision> provisions)
       throws IOException {
