@@ -12,24 +12,29 @@ import dev.labrys.experiment.events.Coverage;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.history.Seed;
+import dev.labrys.scenario.Scenario;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the random runs of a [Swarm] in parallel, and collects the violations.
@@ -49,11 +54,10 @@ public final class Hunt {
 
   private final Swarm swarm;
   private final Trials trials;
-  private final Seed seed;
-  private final long maxRuns;
+  private final Iterator<Swarm.Slot> slots;
   private final long deadlineNanos;
   private final boolean failFast;
-  private final AtomicLong next = new AtomicLong();
+  private final Map<Scenario, Long> runsByScenario = new LinkedHashMap<>();
   private final Map<Status, Long> counts = new EnumMap<>(Status.class);
   private final Map<Violation.Id, Found> found = new LinkedHashMap<>();
   private final List<String> problems = new ArrayList<>();
@@ -75,10 +79,16 @@ public final class Hunt {
 
   /// A kind of violation.
   ///
-  /// @param run the number of the first run that showed it
+  /// @param slot the first run that showed it
   /// @param experiment that run
   /// @param times the number of runs that showed it
-  public record Found(Violation violation, long run, Experiment experiment, long times) {}
+  /// @param scenarios the scenarios of those runs
+  public record Found(
+      Violation violation,
+      Swarm.Slot slot,
+      Experiment experiment,
+      long times,
+      Set<Scenario> scenarios) {}
 
   /// A reason for which runs were neither valid nor invalid.
   ///
@@ -93,6 +103,7 @@ public final class Hunt {
   /// The state of a hunt.
   ///
   /// @param counts the number of runs with each verdict
+  /// @param runsByScenario the number of runs of each scenario that applies
   /// @param operations the total number of operations
   /// @param coverage what happened in all runs
   /// @param found all violations, data loss first
@@ -100,6 +111,7 @@ public final class Hunt {
   /// @param inconclusiveGroups the reasons for runs without a verdict, the most frequent first
   public record State(
       Map<Status, Long> counts,
+      Map<Scenario, Long> runsByScenario,
       long operations,
       Coverage coverage,
       List<Found> found,
@@ -125,10 +137,10 @@ public final class Hunt {
       Swarm swarm, Trials trials, Seed seed, long maxRuns, long deadlineNanos, boolean failFast) {
     this.swarm = swarm;
     this.trials = trials;
-    this.seed = seed;
-    this.maxRuns = maxRuns;
+    this.slots = swarm.slots(seed).limit(maxRuns).iterator();
     this.deadlineNanos = deadlineNanos;
     this.failFast = failFast;
+    swarm.scenarios().forEach(scenario -> runsByScenario.put(scenario, 0L));
   }
 
   /// Returns the number of concurrent runs for `cluster`.
@@ -225,12 +237,20 @@ public final class Hunt {
   private void work(boolean isSpare) {
     while (!isOver() && (!isSpare || awaitIdleProcessors())) {
       Await.untilUninterruptibly(MAX_WAIT, () -> isOver() || !trials.isConfirmingOutage());
-      long number = next.incrementAndGet();
-      if (number > maxRuns) {
+      Optional<Swarm.Slot> slot = nextSlot();
+      if (slot.isEmpty()) {
         return;
       }
-      perform(number);
+      perform(slot.get());
     }
+  }
+
+  private synchronized boolean hasRunsLeft() {
+    return slots.hasNext();
+  }
+
+  private synchronized Optional<Swarm.Slot> nextSlot() {
+    return hasRunsLeft() ? Optional.of(slots.next()) : Optional.empty();
   }
 
   /// Waits until the processors have been partly idle. Returns false if no run is left to start.
@@ -241,7 +261,7 @@ public final class Hunt {
       do {
         // Each call measures the time since the previous one.
         double _ = system.getCpuLoad();
-        if (Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> isOver() || next.get() >= maxRuns)) {
+        if (Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> isOver() || !hasRunsLeft())) {
           return false;
         }
       } while (system.getCpuLoad() >= MAX_CPU_LOAD || trials.isConfirmingOutage());
@@ -251,41 +271,35 @@ public final class Hunt {
     }
   }
 
-  private void perform(long number) {
+  private void perform(Swarm.Slot slot) {
     pause.readLock().lock();
     try {
       if (!isOver()) {
-        Experiment experiment = experiment(number);
-        Trial _ = trials.perform(experiment, trial -> add(number, experiment, trial));
+        Experiment experiment = swarm.draw(slot.scenario(), slot.seed());
+        Trial _ = trials.perform(experiment, trial -> add(slot, experiment, trial));
       }
     } catch (IOException e) {
-      addFailure(e);
+      addFailure(slot, e);
     } catch (RuntimeException | Error e) {
-      add(number, e);
+      add(slot, e);
     } finally {
       pause.readLock().unlock();
     }
   }
 
-  /// Returns the run with the given number.
-  public Experiment experiment(long number) {
-    return swarm.draw(seed.stream("run " + number).nextInt(Integer.MAX_VALUE), number);
-  }
-
   /// Records a run, and returns whether to keep it as the first example of a reason for having no
   /// verdict.
-  private synchronized boolean add(long number, Experiment experiment, Trial trial) {
+  private synchronized boolean add(Swarm.Slot slot, Experiment experiment, Trial trial) {
     List<Violation> violations = trial.violations();
     boolean isLate = trials.isStopped() || shouldStop();
     // A hang usually outlasts the deadline, and must be reported even then.
-    trial
-        .adapterFailure()
-        .ifPresent(failure -> problems.add("run %d: %s".formatted(number, failure)));
+    trial.adapterFailure().ifPresent(failure -> addProblem(slot, failure));
     if (isLate && violations.isEmpty()) {
       return false;
     }
     Status status = trial.conclusion().status();
     counts.merge(status, 1L, Long::sum);
+    runsByScenario.merge(slot.scenario(), 1L, Long::sum);
     operations += trial.history().size();
     coverage = coverage.plus(trial.coverage());
     consecutiveFailures = 0;
@@ -294,7 +308,10 @@ public final class Hunt {
       if (!found.containsKey(violation.id())) {
         unreported.add(violation.id());
       }
-      found.merge(violation.id(), new Found(violation, number, experiment, 1), Hunt::merge);
+      found.merge(
+          violation.id(),
+          new Found(violation, slot, experiment, 1, Set.of(slot.scenario())),
+          Hunt::merge);
     }
     if (failFast && !violations.isEmpty()) {
       trials.stopActiveRuns();
@@ -315,9 +332,14 @@ public final class Hunt {
   }
 
   private static Found merge(Found one, Found other) {
-    Found first = one.run() < other.run() ? one : other;
+    Found first = one.slot().number() < other.slot().number() ? one : other;
     return new Found(
-        first.violation(), first.run(), first.experiment(), one.times() + other.times());
+        first.violation(),
+        first.slot(),
+        first.experiment(),
+        one.times() + other.times(),
+        Stream.concat(one.scenarios().stream(), other.scenarios().stream())
+            .collect(Collectors.toUnmodifiableSet()));
   }
 
   private InconclusiveGroup addInconclusive(
@@ -329,12 +351,13 @@ public final class Hunt {
   }
 
   /// Records a run that failed to execute, typically because its cluster did not start.
-  private synchronized void addFailure(IOException e) {
+  private synchronized void addFailure(Swarm.Slot slot, IOException e) {
     if (trials.isStopped() || shouldStop()) {
       return;
     }
     String reason = String.valueOf(e.getMessage());
     counts.merge(Status.INCONCLUSIVE, 1L, Long::sum);
+    runsByScenario.merge(slot.scenario(), 1L, Long::sum);
     addInconclusive(
         new InconclusiveGroup.Id(Status.INCONCLUSIVE, "run failed"), reason, Optional.empty());
     if (++consecutiveFailures == MAX_PROBLEMS) {
@@ -342,22 +365,27 @@ public final class Hunt {
     }
   }
 
-  private synchronized void add(long number, Throwable e) {
+  private synchronized void add(Swarm.Slot slot, Throwable e) {
     if (!trials.isStopped() && !shouldStop()) {
-      problems.add("run %d: %s".formatted(number, e));
+      addProblem(slot, e.toString());
     }
+  }
+
+  private void addProblem(Swarm.Slot slot, String problem) {
+    problems.add("run %d (%s): %s".formatted(slot.number(), slot.scenario(), problem));
   }
 
   /// Returns the current state. This method is thread-safe.
   public synchronized State state() {
     return new State(
         new EnumMap<>(counts),
+        new LinkedHashMap<>(runsByScenario),
         operations,
         coverage,
         found.values().stream()
             .sorted(
                 Comparator.comparing((Found result) -> result.violation().kind())
-                    .thenComparingLong(Found::run))
+                    .thenComparingLong(result -> result.slot().number()))
             .toList(),
         List.copyOf(problems),
         inconclusiveGroups.values().stream()

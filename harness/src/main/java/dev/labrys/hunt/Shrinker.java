@@ -3,6 +3,7 @@ package dev.labrys.hunt;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -170,7 +171,7 @@ public final class Shrinker {
     try {
       Run.check(candidate);
       return true;
-    } catch (IllegalArgumentException | UnsupportedOperationException _) {
+    } catch (InvalidInputException | UnsupportedOperationException _) {
       return false;
     }
   }

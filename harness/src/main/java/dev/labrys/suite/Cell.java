@@ -3,7 +3,7 @@ package dev.labrys.suite;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.hunt.Swarm;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalInt;
@@ -40,6 +40,7 @@ public record Cell(
 
   /// Returns the generator of random runs for a hunt.
   ///
+  /// @throws dev.labrys.cluster.config.InvalidInputException if no scenario applies
   /// @throws IOException if no container engine is available
   Swarm swarm() throws IOException {
     return new Swarm(cluster, OptionalInt.of(cluster.nodes()), Run.capabilities(cluster));

@@ -12,6 +12,7 @@ import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.scenario.Swarm;
 import dev.labrys.suite.Cell.Expectation;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
@@ -281,7 +282,7 @@ public record Suite(
       }
       cell.cluster().check();
       if (cell.faults().equals(Cell.HUNT)) {
-        cell.swarm().check();
+        Swarm _ = cell.swarm();
       } else {
         Run.check(cell.experiment(1, time));
       }

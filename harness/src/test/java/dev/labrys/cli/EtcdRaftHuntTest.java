@@ -33,7 +33,7 @@ final class EtcdRaftHuntTest {
 
   @Test
   void findsThatAnAdapterSendsBeforeItSyncs() {
-    Typed hunt = hunt("--runs 8 --fail-fast --set send-before-sync=true");
+    Typed hunt = hunt("--runs 200 --fail-fast --set send-before-sync=true");
 
     assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isEqualTo(1);
     assertThat(hunt.out()).contains("Log Durability");

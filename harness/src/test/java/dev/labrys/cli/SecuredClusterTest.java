@@ -12,9 +12,7 @@ import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
-import dev.labrys.hunt.Hunt;
-import dev.labrys.hunt.Swarm;
-import dev.labrys.hunt.Trials;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -187,11 +185,10 @@ final class SecuredClusterTest {
     Experiment.ClusterPlan plan =
         Experiment.ClusterPlan.of(ClusterFile.read(Path.of(file)), List.of());
     Swarm swarm = new Swarm(plan, OptionalInt.empty(), Run.capabilities(plan));
-    Trials trials = new Trials(folder, folder);
     return LongStream.range(0, 1_000)
         .filter(seed -> {
-          Experiment.Load load =
-              new Hunt(swarm, trials, new Seed(seed), 1, 0, false).experiment(1).load();
+          Swarm.Slot first = swarm.slots(new Seed(seed)).findFirst().orElseThrow();
+          Experiment.Load load = swarm.draw(first.scenario(), first.seed()).load();
           return load.time().toSeconds() <= 10 && load.timeout().toMillis() >= 500;
         })
         .findFirst()

@@ -6,6 +6,8 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import dev.labrys.sim.Trace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,7 +31,8 @@ final class HashicorpRaftTest {
     Experiment.ClusterPlan cluster =
         new Experiment.ClusterPlan("hashicorp-raft", Deployment.SIMULATION, 3, settings);
     Experiment experiment =
-        new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster)).draw(1);
+        new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster))
+            .draw(Scenarios.named("mixed"), 1);
     List<Trace.Line> first = new ArrayList<>();
     List<Trace.Line> second = new ArrayList<>();
 

@@ -13,6 +13,8 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Schedule;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,7 +162,7 @@ final class HuntTest {
 
   @Test
   void stoppingEndsASimulatedRun() throws Exception {
-    Experiment experiment = swarm().draw(1);
+    Experiment experiment = swarm().draw(Scenarios.named("mixed"), 1);
     Trials trials = trials();
     trials.stop();
 

@@ -3,6 +3,7 @@ package dev.labrys.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.SystemUnderTest;
@@ -12,6 +13,8 @@ import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
 import dev.labrys.report.Story;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import dev.labrys.sim.Trace;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +52,12 @@ final class LabTest {
   }
 
   private static Experiment draw(Experiment.ClusterPlan cluster) throws IOException {
-    return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster)).draw(1);
+    return draw(cluster, 1);
+  }
+
+  private static Experiment draw(Experiment.ClusterPlan cluster, long seed) throws IOException {
+    return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster))
+        .draw(Scenarios.named("mixed"), seed);
   }
 
   @Test
@@ -83,7 +91,12 @@ final class LabTest {
                 .takeWhile(text -> !text.endsWith("// " + bug))
                 .count();
 
-    assertThat(Trial.of(draw(cluster)).violations())
+    List<Violation> violations = List.of();
+    for (int seed = 1; seed <= 20 && violations.isEmpty(); seed++) {
+      violations = Trial.of(draw(cluster, seed)).violations();
+    }
+
+    assertThat(violations)
         .anySatisfy(violation -> {
           assertThat(violation.property()).isEqualTo(property);
           assertThat(violation.evidence()).contains("raft.go:" + line);

@@ -8,6 +8,8 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +38,7 @@ final class LibraftTest {
     Swarm swarm = swarm();
 
     for (int seed = 1; seed <= MAX_RUNS; seed++) {
-      Experiment experiment = swarm.draw(seed);
+      Experiment experiment = swarm.draw(Scenarios.named("mixed"), seed);
       Trial trial = Trial.of(experiment);
       if (trial.violations().stream()
           .anyMatch(found -> found.property().equals(Invariant.OWN_TERM_COMMITMENT.title()))) {

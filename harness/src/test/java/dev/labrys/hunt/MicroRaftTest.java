@@ -8,6 +8,8 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
@@ -21,7 +23,8 @@ final class MicroRaftTest {
     Experiment.ClusterPlan cluster =
         new Experiment.ClusterPlan(
             "microraft", Deployment.SIMULATION, 3, List.of("version=0.9", "reads=" + reads));
-    return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster)).draw(seed);
+    return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster))
+        .draw(Scenarios.named("mixed"), seed);
   }
 
   @Test

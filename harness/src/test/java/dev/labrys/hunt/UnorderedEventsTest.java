@@ -14,6 +14,8 @@ import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.ViolationException;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
@@ -106,20 +108,23 @@ final class UnorderedEventsTest {
     }
   }
 
-  private static Stream<String> violations(int runs, String... settings) {
+  private static Stream<String> violations(int runs, String... settings) throws IOException {
     Experiment.ClusterPlan cluster =
         new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of(settings));
+    Swarm three = new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster));
+    Swarm five = new Swarm(cluster, OptionalInt.of(5), Run.capabilities(cluster));
     return LongStream.range(0, runs)
-        .mapToObj(seed -> violation(cluster, seed))
+        .mapToObj(
+            seed -> violation((seed % 3 == 0 ? five : three).draw(Scenarios.named("mixed"), seed)))
         .flatMap(Optional::stream);
   }
 
-  private static Optional<String> violation(Experiment.ClusterPlan cluster, long seed) {
-    int size = seed % 3 == 0 ? 5 : 3;
+  private static Optional<String> violation(Experiment run) {
+    long seed = run.seed();
+    int size = run.cluster().nodes();
     Recording recording = new Recording(new Random(seed));
     try {
-      Swarm swarm = new Swarm(cluster, OptionalInt.of(size), Run.capabilities(cluster));
-      Trial.observed(swarm.draw(seed), simulation -> simulation.observe(recording));
+      Trial.observed(run, simulation -> simulation.observe(recording));
       recording.replay(
           new Invariants(FEATURES, IntStream.rangeClosed(1, size).boxed().toList(), size));
       return Optional.empty();
@@ -131,13 +136,13 @@ final class UnorderedEventsTest {
   }
 
   @Test
-  void aCorrectRaftViolatesNothingInAnyOrder() {
+  void aCorrectRaftViolatesNothingInAnyOrder() throws IOException {
     assertThat(violations(Integer.getInteger("runs", 60))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"commits-old-terms", "counts-rejected-votes", "no-fsync"})
-  void plantedBugsAreFoundInAnyOrder(String mutant) {
+  void plantedBugsAreFoundInAnyOrder(String mutant) throws IOException {
     assertThat(violations(300, "mutant=" + mutant).findFirst()).isPresent();
   }
 }

@@ -16,14 +16,17 @@ import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Shrinker;
-import dev.labrys.hunt.Swarm;
 import dev.labrys.hunt.Trials;
 import dev.labrys.record.node.Feature;
 import dev.labrys.report.Seconds;
+import dev.labrys.scenario.Scenario;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +37,10 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `labrys hunt`: searches for violations with randomized runs.
 @Command(
@@ -43,8 +48,8 @@ import picocli.CommandLine.Parameters;
     header = "Search for violations with many randomized runs.",
     descriptionHeading = "%n",
     description = {
-      "Each run uses a different random configuration: cluster size, workload, system options, and"
-          + " the kinds and timing of faults. Only faults that a correct Raft implementation must"
+      "Each run has one of the scenarios below, and a random cluster size, workload, system options"
+          + " and timing of faults. Only faults that a correct Raft implementation must"
           + " tolerate are injected. Each kind of violation is printed when it is first found; the"
           + " summary says how many runs showed it.",
       "",
@@ -64,6 +69,9 @@ import picocli.CommandLine.Parameters;
       "",
       "  # Test the locally installed etcd",
       "  labrys hunt etcd --for 1h",
+      "",
+      "  # Only depose leaders",
+      "  labrys hunt etcd --scenario failover,stale-leader",
       "",
       "  # Test a cluster that is already running",
       "  labrys hunt --cluster staging.yaml --for 1h",
@@ -132,6 +140,13 @@ public final class HuntCommand implements Callable<Integer> {
               + " which is printed.")
   private @Nullable Long seed;
 
+  @Option(
+      names = "--scenario",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Draw runs only from these scenarios. Default: all that apply to the system.")
+  private List<String> scenarios = new ArrayList<>();
+
   @Option(names = "--fail-fast", description = "Stop at the first violation.")
   private boolean failFast;
 
@@ -149,6 +164,15 @@ public final class HuntCommand implements Callable<Integer> {
     this.terminal = terminal;
   }
 
+  /// Appends the table of scenarios to the help.
+  @Spec
+  void describeScenarios(CommandSpec spec) {
+    List<String> lines = new ArrayList<>(List.of(spec.usageMessage().description()));
+    lines.addAll(List.of("", "Scenarios:"));
+    Scenarios.ALL.forEach(each -> lines.add("  %-19s %s".formatted(each, each.description())));
+    spec.usageMessage().description(lines.toArray(String[]::new));
+  }
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     Experiment.ClusterPlan plan = plan();
@@ -156,8 +180,7 @@ public final class HuntCommand implements Callable<Integer> {
     int parallelism = Hunt.parallel(plan, parallel);
     long number = seed == null ? Seed.random().number() : seed;
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
-    Swarm swarm = new Swarm(plan, cluster.chosenNodes(), Run.capabilities(plan));
-    swarm.check();
+    Swarm swarm = swarm(plan);
     Duration time = Objects.requireNonNullElse(limit, isSimulated ? SIMULATED_LIMIT : REAL_LIMIT);
     Duration cleanup =
         isSimulated
@@ -198,6 +221,7 @@ public final class HuntCommand implements Callable<Integer> {
         terminal.warn("labrys: no run finished within the time limit; increase --for\n");
       }
       terminal.print(HuntText.inconclusiveGroups(terminal, trials, state));
+      terminal.print(HuntText.scenarios(state, swarm.inapplicable()));
 
       return ExitCode.of(state.verdict()).code();
     } finally {
@@ -210,6 +234,12 @@ public final class HuntCommand implements Callable<Integer> {
         cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
     plan.check();
     return plan;
+  }
+
+  private Swarm swarm(Experiment.ClusterPlan plan) throws IOException {
+    List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
+    Swarm swarm = new Swarm(plan, cluster.chosenNodes(), Run.capabilities(plan));
+    return selected.isEmpty() ? swarm : swarm.only(selected);
   }
 
   private void show(Hunt.Found finding, Trials trials, long startNanos, long deadlineNanos)

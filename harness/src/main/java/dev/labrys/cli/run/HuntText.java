@@ -9,6 +9,7 @@ import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
 import dev.labrys.report.Seconds;
+import dev.labrys.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,10 +70,30 @@ final class HuntText {
     return String.join("\n", lines) + "\n";
   }
 
+  /// Lists the runs and findings of each scenario, and why the `inapplicable` ones have none.
+  static String scenarios(Hunt.State state, Map<Scenario, String> inapplicable) {
+    StringBuilder text =
+        new StringBuilder("\n  %-19s %7s  findings\n".formatted("scenario", "runs"));
+    state
+        .runsByScenario()
+        .forEach((scenario, runs) -> {
+          long findings =
+              state.found().stream().filter(found -> found.scenarios().contains(scenario)).count();
+          text.append("  %-19s %,7d  %8d\n".formatted(scenario, runs, findings));
+        });
+    inapplicable.forEach((scenario, reason) ->
+        text.append("  %-19s not applicable: %s\n".formatted(scenario, reason)));
+    return text.toString();
+  }
+
   static String heading(int number, Hunt.Found found, Duration elapsed) {
-    return "%d. %s, in run %d after %s%n"
+    return "%d. %s, in run %d (%s) after %s%n"
         .formatted(
-            number, title(found.violation()), found.run(), Seconds.format(elapsed.toNanos(), 1));
+            number,
+            title(found.violation()),
+            found.slot().number(),
+            found.slot().scenario(),
+            Seconds.format(elapsed.toNanos(), 1));
   }
 
   private static String title(Violation violation) {

@@ -13,7 +13,8 @@ import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.spec.LinkPlan;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.UntrustedOptions;
-import dev.labrys.hunt.Swarm;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,9 @@ final class ReplayCommandTest {
   void onlyTheSettingsThatABuiltInSystemDeclaresAreTrusted() throws IOException {
     ClusterPlan cluster = new ClusterPlan("etcd-raft", Deployment.SIMULATION, 3, List.of());
     ClusterPlan drawn =
-        new Swarm(cluster, OptionalInt.empty(), Capabilities.all()).draw(1).cluster();
+        new Swarm(cluster, OptionalInt.empty(), Capabilities.all())
+            .draw(Scenarios.named("mixed"), 1)
+            .cluster();
     List<String> settings = new ArrayList<>(drawn.settings());
     settings.add("pre-vote=$(evil)");
     store(drawn.with(3, settings));

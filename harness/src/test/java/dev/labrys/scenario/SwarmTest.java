@@ -1,4 +1,4 @@
-package dev.labrys.hunt;
+package dev.labrys.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +12,8 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.Replay;
+import dev.labrys.history.Seed;
+import dev.labrys.hunt.Hunt;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
@@ -19,11 +21,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,10 +39,104 @@ final class SwarmTest {
         Capabilities.all().without(Capability.CHANGE_MEMBERS, "not supported"));
   }
 
+  private static Stream<Experiment> runs(Swarm swarm, int count) {
+    return swarm
+        .slots(new Seed(7))
+        .limit(count)
+        .map(slot -> swarm.draw(slot.scenario(), slot.seed()));
+  }
+
+  private static List<Experiment> runs(Swarm swarm) {
+    return runs(swarm, 100).toList();
+  }
+
   private static String plans(Swarm swarm) {
-    return LongStream.range(0, 100)
-        .mapToObj(seed -> swarm.draw(seed).nemesis().faults().fileText().orElse(""))
+    return runs(swarm, 500)
+        .map(run -> run.nemesis().faults().fileText().orElseThrow())
         .collect(Collectors.joining());
+  }
+
+  private static Swarm simulated(List<Scenario> table) throws IOException {
+    Experiment.ClusterPlan cluster =
+        new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of());
+    return new Swarm(cluster, OptionalInt.empty(), Run.capabilities(cluster), table);
+  }
+
+  private static Scenario scenario(String name, int weight) {
+    return new Scenario(
+        name, "", new Scenario.Weight(weight, 1, 1), List.of(), Mixed.SCENARIO.draw());
+  }
+
+  @Test
+  void addingAScenarioDoesNotChangeTheRunsOfTheOthers() throws IOException {
+    List<Scenario> table = new ArrayList<>(Scenarios.ALL);
+    table.add(2, scenario("added", 50));
+
+    List<Experiment> others =
+        runs(simulated(table), 300).filter(run -> !run.name().equals("hunt-added")).toList();
+
+    assertThat(others)
+        .hasSizeBetween(150, 299)
+        .isEqualTo(runs(simulated(Scenarios.ALL), others.size()).toList());
+  }
+
+  @Test
+  void selectingAScenarioDoesNotChangeItsRuns() throws IOException {
+    Swarm all = simulated(Scenarios.ALL);
+
+    assertThat(runs(all.only(List.of(Idle.SCENARIO)), 5).toList())
+        .doesNotHaveDuplicates()
+        .isEqualTo(runs(all, 300).filter(run -> run.name().equals("hunt-idle")).limit(5).toList());
+  }
+
+  @Test
+  void drawsEachScenarioOnceAndThenByWeight() throws IOException {
+    Swarm swarm = simulated(List.of(scenario("a", 3), scenario("b", 1)));
+
+    assertThat(
+            swarm.slots(new Seed(1)).limit(10).map(slot -> slot.scenario().name() + slot.number()))
+        .containsExactly("a1", "b2", "a3", "a4", "a5", "b6", "a7", "a8", "a9", "b10");
+  }
+
+  @Test
+  void weighsAScenarioByTheDrawnElectionTimeout() {
+    Scenario slow =
+        new Scenario("slow", "", new Scenario.Weight(1, 1, 9), List.of(), Mixed.SCENARIO.draw());
+
+    // A quarter of the settings that etcd varies have a long timeout, so three quarters of the runs
+    // do.
+    assertThat(runs(swarm("etcd").only(List.of(slow)), 200))
+        .filteredOn(run -> Profile.of(run.cluster()) == Profile.SLOW)
+        .hasSizeBetween(125, 175);
+  }
+
+  @Test
+  void everyScenarioDrawsValidRuns() throws IOException {
+    Swarm swarm = simulated(Scenarios.ALL);
+
+    for (Scenario scenario : swarm.scenarios()) {
+      for (int seed = 0; seed < 20; seed++) {
+        assertThat(Run.check(swarm.draw(scenario, seed))).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void theGuideListsAllScenarios() {
+    String rows =
+        Scenarios.ALL.stream()
+            .map(each ->
+                "| `%s` | %s | %d | %d | %d |\n"
+                    .formatted(
+                        each,
+                        each.description(),
+                        each.weight().simulated(),
+                        each.weight().fast(),
+                        each.weight().slow()))
+            .collect(Collectors.joining());
+
+    assertThat(Path.of("../docs/guide/hunting.md")).content().contains("--:|\n" + rows + "\n");
+    assertThat(Scenarios.ALL).extracting(Scenario::name).doesNotHaveDuplicates();
   }
 
   @Test
@@ -56,10 +153,10 @@ final class SwarmTest {
 
   @Test
   void aHuntOnARealClusterBeginsWithTheClassicScenarios() {
-    List<Experiment> runs =
-        LongStream.rangeClosed(1, 5).mapToObj(number -> swarm("ratis").draw(7, number)).toList();
+    List<Experiment> runs = runs(swarm("ratis"), 5).toList();
 
-    assertThat(runs).extracting(run -> run.cluster().nodes()).containsExactly(5, 3, 3, 3, 3);
+    assertThat(runs.getFirst().cluster().nodes()).isEqualTo(5);
+    assertThat(runs).allMatch(run -> run.load().routing() == Client.Routing.OWN_NODE);
     assertThat(runs)
         .extracting(run -> run.nemesis().faults().fileText().orElseThrow())
         .allMatch(plan -> plan.contains("quiet: until-recovered"))
@@ -72,8 +169,12 @@ final class SwarmTest {
   }
 
   @Test
-  void anUnsupportedClassicScenarioIsReplacedWithARandomRun() {
-    assertThat(swarm("maelstrom").draw(7, 5)).isEqualTo(swarm("maelstrom").draw(7));
+  void skipsScenariosWhoseFaultsAreNotTolerated() {
+    Swarm swarm = swarm("maelstrom");
+
+    assertThat(swarm.scenarios()).doesNotContain(KilledSuccessor.SCENARIO);
+    assertThat(swarm.inapplicable())
+        .containsEntry(KilledSuccessor.SCENARIO, "the system does not tolerate 'kill'");
   }
 
   @Test
@@ -105,7 +206,7 @@ final class SwarmTest {
   void runsOnARunningClusterStayWithinTheLimitsOfItsFile() {
     Swarm swarm = running("allow-faults: staging");
 
-    assertThat(LongStream.range(0, 40).mapToObj(swarm::draw))
+    assertThat(runs(swarm))
         .allMatch(run -> run.cluster().equals(swarm.cluster()))
         .allMatch(run -> run.load().clients() <= 4 && run.load().rate() <= 60);
     assertThat(plans(swarm))
@@ -113,7 +214,7 @@ final class SwarmTest {
         .doesNotContainPattern("(?<!snapshot):target=(all|majority)");
     assertThat(plans(running("allow-faults: staging\nallow-majority-loss: yes")))
         .contains("kill:target=all");
-    assertThatThrownBy(running("")::check).hasMessageContaining("a hunt needs faults");
+    assertThatThrownBy(() -> running("")).hasMessageContaining("a hunt needs faults");
     assertThatThrownBy(() -> Hunt.parallel(swarm.cluster(), 2))
         .hasMessageContaining("one run at a time");
     assertThat(Replay.hunt(swarm.cluster(), 7)).endsWith("hunt --cluster staging.yaml --seed 7");
@@ -123,8 +224,8 @@ final class SwarmTest {
   void drawnPlansSurviveARoundTripThroughText() {
     Swarm swarm = swarm("labrys-raft");
 
-    for (long seed = 0; seed < 100; seed++) {
-      Faults drawn = swarm.draw(seed).nemesis().faults();
+    for (Experiment run : runs(swarm)) {
+      Faults drawn = run.nemesis().faults();
       assertThat(Faults.parse(drawn.fileText().orElseThrow(), Duration.ZERO)).isEqualTo(drawn);
     }
   }
@@ -145,7 +246,7 @@ final class SwarmTest {
         new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of());
     Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster));
 
-    assertThat(runs(swarm))
+    assertThat(runs(swarm.only(List.of(Mixed.SCENARIO))))
         .filteredOn(SwarmTest::hasAdminOperationDuringFailover)
         .hasSizeGreaterThan(30);
   }
@@ -178,10 +279,6 @@ final class SwarmTest {
         Capabilities.all());
   }
 
-  private static List<Experiment> runs(Swarm swarm) {
-    return LongStream.range(0, 100).mapToObj(swarm::draw).toList();
-  }
-
   @Test
   void declaredSettingsAreVariedUnlessTheUserSetsThem(@TempDir Path folder) throws IOException {
     Swarm swarm = swarm(folder, "vary: {pre-vote: [true, false], batch: [1, 9]}\n", "batch=5");
@@ -207,7 +304,7 @@ final class SwarmTest {
         .filteredOn(run -> run.nemesis().faults().fileText().orElseThrow().contains("remove:"))
         .isNotEmpty()
         .allMatch(run -> run.cluster().settings().contains("pre-vote=true"));
-    assertThat(swarm.exclusions()).isEmpty();
+    assertThat(swarm.scenarios()).contains(Membership.SCENARIO);
   }
 
   @Test
@@ -238,8 +335,8 @@ final class SwarmTest {
     Swarm unframed =
         new Swarm(
             framed.cluster(),
-            framed.nodes(),
-            framed.capabilities().without(Capability.DROP_MESSAGES, "no framing"));
+            OptionalInt.empty(),
+            Capabilities.all().without(Capability.DROP_MESSAGES, "no framing"));
 
     assertThat(plans(framed)).contains("duplicate=60%");
     assertThat(plans(unframed))
@@ -259,12 +356,12 @@ final class SwarmTest {
     Swarm swarm = swarm(folder, "");
 
     assertThat(plans(swarm)).doesNotContain("remove:", "cut-clients:target=all");
-    assertThat(swarm.exclusions()).singleElement().asString().contains("membership-changes");
+    assertThat(swarm.inapplicable().get(Membership.SCENARIO)).contains("membership-changes");
   }
 
   @Test
   void onlyDeclaredSettingsCanVary(@TempDir Path folder) {
-    assertThatThrownBy(() -> swarm(folder, "vary: {prevote: [true]}\n").draw(1))
+    assertThatThrownBy(() -> swarm(folder, "vary: {prevote: [true]}\n"))
         .hasMessageContaining("line 6: unknown setting 'prevote'");
   }
 }

@@ -1,8 +1,9 @@
-package dev.labrys.hunt;
+package dev.labrys.scenario;
 
 import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.TimeRange;
 import java.time.Duration;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Random choices, with times in multiples of an election timeout.
@@ -10,34 +11,40 @@ record Draw(RandomGenerator random, long electionNanos) {
   private static final long MILLI = 1_000_000;
 
   /// Returns a random element of `choices`. Repeating an element increases its probability.
-  String any(String... choices) {
-    return choices[random.nextInt(choices.length)];
-  }
-
-  Percentage any(Percentage... choices) {
-    return choices[random.nextInt(choices.length)];
+  <T> T anyOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   @SafeVarargs
-  final <E extends Enum<E>> E any(E... choices) {
+  final <T extends Enum<T>> T any(T... choices) {
     return choices[random.nextInt(choices.length)];
   }
 
-  /// Returns a random element of `choices`. Repeating an element increases its probability.
   double any(double... choices) {
     return choices[random.nextInt(choices.length)];
   }
 
+  Percentage percentage(int... choices) {
+    return Percentage.of(choices[random.nextInt(choices.length)]);
+  }
+
   boolean chance(int percent) {
-    return percent > 0 && random.nextInt(100) < percent;
+    return random.nextInt(100) < percent;
   }
 
   double between(double min, double max) {
-    return random.nextDouble(min, max);
+    return min + (max - min) * random.nextDouble();
   }
 
+  /// Converts a time to nanoseconds, in whole milliseconds. Only zero is rounded to zero.
   long nanos(double elections) {
-    return Math.max(MILLI, Math.round(elections * electionNanos / MILLI) * MILLI);
+    return elections == 0
+        ? 0
+        : Math.max(MILLI, Math.round(elections * electionNanos / MILLI) * MILLI);
+  }
+
+  Duration duration(double elections) {
+    return Duration.ofNanos(nanos(elections));
   }
 
   /// Returns a range around a time that is drawn log-uniformly between `min` and `max`.
@@ -46,12 +53,12 @@ record Draw(RandomGenerator random, long electionNanos) {
     return new TimeRange(nanos(middle / 2), nanos(middle * 2));
   }
 
+  TimeRange upTo(double elections) {
+    return new TimeRange(0, nanos(elections));
+  }
+
   /// Returns the range that contains only the given time.
   TimeRange exactly(double elections) {
     return new TimeRange(nanos(elections), nanos(elections));
-  }
-
-  Duration duration(double elections) {
-    return Duration.ofNanos(exactly(elections).minNanos());
   }
 }

@@ -1,0 +1,95 @@
+package dev.labrys.scenario;
+
+import static dev.labrys.nemesis.FaultKind.SPLIT;
+import static dev.labrys.nemesis.FaultOption.LAYOUT;
+import static dev.labrys.nemesis.FaultOption.TARGET;
+import static dev.labrys.nemesis.SplitLayout.HALVES;
+import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.Target.Role.MAJORITY;
+
+import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Feasible;
+import dev.labrys.nemesis.Target;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The cluster of one run, with its size and settings drawn, and the faults that it allows.
+record DrawnCluster(
+    ClusterPlan plan,
+    SystemUnderTest system,
+    Capabilities capabilities,
+    Set<Tolerance> tolerances,
+    Profile profile) {
+
+  /// The faults that apply to a single-node cluster.
+  private static final Set<FaultKind> SINGLE_NODE =
+      EnumSet.of(
+          FaultKind.KILL,
+          FaultKind.CRASH,
+          FaultKind.PAUSE,
+          FaultKind.POWER_LOSS,
+          FaultKind.DISK_STALL,
+          FaultKind.SNAPSHOT,
+          FaultKind.DELAY_CLIENTS);
+
+  int nodes() {
+    return plan.nodes();
+  }
+
+  /// Returns whether each fault must leave a majority of the nodes untouched.
+  boolean sparesMajority() {
+    return plan.running().filter(file -> !file.allowMajorityLoss()).isPresent();
+  }
+
+  /// Returns whether the system is simulated and its clients send only `get`, `put` and `cas`, as
+  /// for adapters in a child process.
+  boolean hasKeyValueClients() {
+    return plan.simulated().filter(node -> node.client((_, _, _) -> {}).isEmpty()).isPresent();
+  }
+
+  /// Returns whether a removed node must reach the others to rejoin, which rules out other faults.
+  boolean rejoinsEmpty() {
+    return profile != Profile.SIMULATED && plan.program().rejoinsEmpty();
+  }
+
+  boolean allows(Fault fault) {
+    return obstacle(fault).isEmpty();
+  }
+
+  List<Fault> possible(List<Fault> faults) {
+    return faults.stream().filter(this::allows).toList();
+  }
+
+  /// Returns why `fault` must not be drawn; empty if it may be.
+  Optional<String> obstacle(Fault fault) {
+    boolean needsThreeNodes = fault.find(LAYOUT).filter(layout -> layout != HALVES).isPresent();
+    if (nodes() == 1 ? !SINGLE_NODE.contains(fault.kind()) : nodes() == 2 && needsThreeNodes) {
+      return Optional.of("'%s' needs more nodes".formatted(fault.kind()));
+    }
+    // The nemesis enforces the limit, also for overlapping faults, but would always skip these.
+    if (sparesMajority() && !fault.isEvent() && !affectsOnlyMinority(fault)) {
+      return Optional.of("it affects a majority, and 'allow-majority-loss' is not set");
+    }
+    if (!fault.isToleratedBy(system)
+        || (fault.changesMembers() && !tolerances.contains(Tolerance.MEMBERSHIP_CHANGES))) {
+      return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
+    }
+    return Feasible.unsupported(List.of(fault), capabilities).stream()
+        .map(Feasible.Unsupported::reason)
+        .findFirst();
+  }
+
+  private boolean affectsOnlyMinority(Fault fault) {
+    return fault.kind() == SPLIT
+        ? nodes() % 2 == 1 && fault.get(LAYOUT) == HALVES
+        : nodes() > 2 && !Set.<Target>of(ALL, MAJORITY, FOLLOWERS).contains(fault.get(TARGET));
+  }
+}

@@ -1,0 +1,50 @@
+package dev.labrys.scenario;
+
+import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
+import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.scenario.Steps.batch;
+import static dev.labrys.scenario.Steps.begin;
+import static dev.labrys.scenario.Steps.delay;
+import static dev.labrys.scenario.Steps.inject;
+
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.Plan.Step;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The cluster must recover without new requests, which can mask a failure to make progress.
+final class Idle {
+  private static final Fault DISCONNECT = CUT_CLIENTS.on(ALL);
+
+  /// The time by which the other faults have ended, in election timeouts.
+  private static final double HEALED = 8;
+
+  static final Scenario SCENARIO =
+      new Scenario(
+          "idle",
+          "Clients are disconnected from the time of a fault until long after it",
+          new Scenario.Weight(17, 16, 16),
+          List.of(Need.tolerance(Tolerance.IDLE_PERIODS), Need.fault(DISCONNECT)),
+          Idle::draw);
+
+  private Idle() {}
+
+  private static Experiment draw(RunBuilder run) {
+    Draw draw = run.draw();
+    double start = draw.between(1.7, HEALED - Steps.MAX_FAILOVER);
+    double end = HEALED + 1.3 * run.timing().recoveryNanos() / draw.nanos(1);
+    Fault fault = run.mix().fault();
+    Step inject =
+        fault.isEvent() ? begin(fault) : inject(fault, draw.exactly(draw.between(1, HEALED / 2)));
+    List<Step> steps = new ArrayList<>();
+    steps.add(inject.at(draw.nanos(start)));
+    steps.add(begin(DISCONNECT).at(draw.nanos(start + draw.any(0, 0.2, 1))));
+    steps.add(delay(draw.exactly(end)));
+    run.steps().singleFailover(start).ifPresent(steps::add);
+    return run.build(
+        new Plan(List.of(batch(steps)), new Plan.Ending(draw.nanos(end), List.of(), 0)));
+  }
+}

@@ -1,0 +1,93 @@
+package dev.labrys.scenario;
+
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.experiment.spec.Experiment;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Draws the load of a run. On a running cluster, the limits of its file apply.
+record LoadDraw(Draw draw, DrawnCluster cluster) {
+  /// The election timeout above which simulated rates no longer decrease. Long gaps between
+  /// requests would hide outages.
+  private static final long MAX_SCALED_ELECTION = Profile.SECOND / 2;
+
+  /// The limit on the planned operations of a simulated run, multiplied by its nodes.
+  private static final int MAX_WORK = 2_500;
+
+  /// The same limit for a child process, where each step costs a round trip.
+  private static final int MAX_CHILD_WORK = 1_000;
+
+  private static final Choice READS = new Choice("register:reads=85", true);
+  private static final Choice REGISTER = new Choice("register");
+  private static final Choice CAS = new Choice("cas-register");
+  private static final Choice APPEND = new Choice("append");
+  private static final List<Choice> ALL_WORKLOADS =
+      List.of(
+          APPEND,
+          APPEND,
+          APPEND,
+          REGISTER,
+          READS,
+          CAS,
+          new Choice("list-append"),
+          new Choice("log"),
+          new Choice("kv"));
+
+  private record Choice(String workload, boolean isMostlyReads) {
+    Choice(String workload) {
+      this(workload, false);
+    }
+  }
+
+  Experiment.Load load(Duration time, Duration timeout, Client.Routing routing) {
+    boolean isReal = cluster.profile() != Profile.SIMULATED;
+    Choice choice = workload(isReal);
+    int clients = (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20));
+    double rate =
+        switch (cluster.profile()) {
+          case SIMULATED -> simulatedRate(choice, time);
+          // The processors are the limit, and are better spent on elections than on requests.
+          case FAST -> draw.any(25, 25, 50, 100);
+          case SLOW -> draw.any(50, 100, 300);
+        };
+    Optional<ClusterFile> file = cluster.plan().running();
+    return new Experiment.Load(
+        choice.workload(),
+        Math.min(clients, file.map(ClusterFile::maxClients).orElse(clients)),
+        file.map(limits -> Math.min(rate, limits.maxRate())).orElse(rate),
+        time,
+        timeout,
+        routing);
+  }
+
+  private Choice workload(boolean isReal) {
+    SystemUnderTest system = cluster.system();
+    if (!system.workloads().isEmpty()) {
+      return new Choice(draw.anyOf(system.workloads()));
+    }
+    if (system.defaultWorkload().equals(REGISTER.workload())) {
+      // The system may not support compare-and-set.
+      return draw.anyOf(List.of(REGISTER, READS));
+    }
+    // With only get, put and cas, other workloads read and rewrite an ever-growing value.
+    if (cluster.hasKeyValueClients()
+        || (isReal && !system.hasNativeWorkloads() && draw.chance(60))) {
+      return draw.anyOf(List.of(REGISTER, REGISTER, READS, CAS, CAS));
+    }
+    return isReal && draw.chance(40) ? READS : draw.anyOf(ALL_WORKLOADS);
+  }
+
+  /// Draws the operations per second. The rate is relative to the election timeout, and is limited
+  /// in long runs of large clusters, which would otherwise take most of a hunt's time.
+  private double simulatedRate(Choice choice, Duration time) {
+    double election = (double) Math.min(draw.nanos(1), MAX_SCALED_ELECTION) / Profile.SECOND;
+    // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
+    double drawn = (choice.isMostlyReads() ? 20 : draw.any(4, 10, 20)) / election;
+    double min = (choice.isMostlyReads() ? 10 : 4) / election;
+    double work = cluster.hasKeyValueClients() ? MAX_CHILD_WORK : MAX_WORK;
+    return Math.ceil(Math.clamp(work / cluster.nodes() / (time.toMillis() / 1000.0), min, drawn));
+  }
+}

@@ -1,0 +1,49 @@
+package dev.labrys.scenario;
+
+import dev.labrys.experiment.spec.Experiment;
+import java.util.List;
+import java.util.function.Function;
+
+/// A named kind of run that hunts draw. [Scenarios] lists them.
+///
+/// @param name the name for `labrys hunt --scenario`, from which the seeds of its runs are derived
+/// @param description one line, without a final period
+/// @param needs what a cluster must provide
+/// @param draw draws a run on a cluster that does
+public record Scenario(
+    String name,
+    String description,
+    Weight weight,
+    List<Need> needs,
+    Function<RunBuilder, Experiment> draw) {
+
+  /// How often a scenario is drawn with each [Profile], relative to the others.
+  record Weight(int simulated, int fast, int slow) {
+    /// The weight of a scenario that is worth one run in every hunt, and few more.
+    static final Weight LOW = new Weight(1, 1, 1);
+
+    Weight {
+      if (simulated < 1 || fast < 1 || slow < 1) {
+        throw new IllegalArgumentException(
+            "weights must be positive: %d, %d, %d".formatted(simulated, fast, slow));
+      }
+    }
+
+    int of(Profile profile) {
+      return switch (profile) {
+        case SIMULATED -> simulated;
+        case FAST -> fast;
+        case SLOW -> slow;
+      };
+    }
+  }
+
+  public Scenario {
+    needs = List.copyOf(needs);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,46 @@
+package dev.labrys.scenario;
+
+import dev.labrys.cluster.config.InvalidInputException;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The table of scenarios, for simulated and real clusters.
+public final class Scenarios {
+  /// All scenarios, in the order of a hunt's first runs. The first five have exposed the most bugs
+  /// in other testers.
+  public static final List<Scenario> ALL =
+      List.of(
+          LeaderInMinority.SCENARIO,
+          IsolatedLeader.SCENARIO,
+          PausedLeader.SCENARIO,
+          LaggingFollower.SCENARIO,
+          KilledSuccessor.SCENARIO,
+          Mixed.SCENARIO,
+          Failover.SCENARIO,
+          StaleLeader.SCENARIO,
+          Membership.SCENARIO,
+          PartialPartition.SCENARIO,
+          DamagedFile.SCENARIO,
+          ColdStart.SCENARIO,
+          Idle.SCENARIO,
+          StalledLeader.SCENARIO);
+
+  private Scenarios() {}
+
+  /// Returns the scenario with the given name.
+  ///
+  /// @throws InvalidInputException if there is none
+  public static Scenario named(String name) {
+    return ALL.stream()
+        .filter(scenario -> scenario.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new InvalidInputException(
+                "unknown scenario '%s'; expected one of: %s".formatted(name, names(ALL))));
+  }
+
+  static String names(Collection<Scenario> scenarios) {
+    return scenarios.stream().map(Scenario::name).collect(Collectors.joining(", "));
+  }
+}

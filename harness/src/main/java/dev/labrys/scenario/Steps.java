@@ -1,0 +1,163 @@
+package dev.labrys.scenario;
+
+import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
+import static dev.labrys.nemesis.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.FaultKind.KILL;
+import static dev.labrys.nemesis.FaultKind.LATENCY;
+import static dev.labrys.nemesis.FaultKind.PAUSE;
+import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
+import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
+import static dev.labrys.nemesis.FaultKind.TRANSFER;
+import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.FaultOption.DELAY;
+import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.FaultOption.DIRECTION;
+import static dev.labrys.nemesis.FaultOption.DROP;
+import static dev.labrys.nemesis.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.FaultOption.JITTER;
+import static dev.labrys.nemesis.FaultOption.REORDER;
+import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
+import static dev.labrys.nemesis.Target.Role.ONE;
+
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Percentage;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.Plan.Task;
+import dev.labrys.nemesis.TimeRange;
+import dev.labrys.record.FaultEffect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Draws the steps that several scenarios share. Times are in election timeouts.
+record Steps(Draw draw, DrawnCluster cluster) {
+  /// The maximum length of a [#singleFailover].
+  static final double MAX_FAILOVER = 4;
+
+  /// The faults with which [#failover] deposes a leader.
+  static final List<Fault> DEPOSING =
+      List.of(
+          ISOLATE.on(LEADER),
+          ISOLATE.on(LEADER).with(DIRECTION, OUTBOUND),
+          ISOLATE.on(MINORITY_WITH_LEADER),
+          PAUSE.on(LEADER),
+          KILL.on(LEADER),
+          POWER_LOSS.on(LEADER));
+
+  static Step inject(Fault fault, TimeRange length, Step... meanwhile) {
+    return Step.of(new Task.Inject(fault, new Plan.Length.Drawn(length), List.of(meanwhile)));
+  }
+
+  /// Returns a step that injects `fault` and does not heal it before the plan ends.
+  static Step begin(Fault fault) {
+    return Step.of(new Task.Inject(fault, Plan.Length.Until.THE_END, List.of()));
+  }
+
+  static Step delay(TimeRange length) {
+    return Step.of(new Task.Wait(length));
+  }
+
+  static Step batch(List<Step> steps) {
+    return Step.of(new Task.Batch(steps));
+  }
+
+  /// Returns a step that keeps `fault` in force until there is a new leader, and `then` is done.
+  Step depose(Fault fault, Step then) {
+    Step wait =
+        cluster.system().reportsStatus()
+            ? new Step(0, FaultMix.ELECTION, draw.nanos(5), then.repetition(), then.task())
+            : after(2, then);
+    return Step.of(new Task.Inject(fault, Plan.Length.Until.DONE, List.of(wait)));
+  }
+
+  private Step after(double delay, Step step) {
+    return Step.of(new Task.Sequence(List.of(delay(draw.exactly(delay)), step)));
+  }
+
+  /// Draws a step that deposes the leader in varying ways, heals as soon as there is a new one, and
+  /// sometimes crashes a voter. The cluster must allow one of [#DEPOSING].
+  Step failover() {
+    // A restart takes longer than an election, and more CPU time.
+    boolean mayRestart = draw.chance(50);
+    List<Fault> possible = cluster.possible(DEPOSING);
+    List<Fault> drawn =
+        possible.stream()
+            .filter(fault -> (mayRestart || !restarts(fault)) && draw.chance(60))
+            .toList();
+    List<Plan.Choice> choices =
+        (drawn.isEmpty() ? possible : drawn)
+            .stream()
+                .map(fault -> new Plan.Choice(1, depose(fault, delay(draw.exactly(0)))))
+                .toList();
+    Step depose = Step.of(new Task.Mix(choices));
+    // Without a leader, the next messages are those of the election.
+    Fault crash =
+        new FaultMix(draw, cluster).crashAfterMessage(draw.any(ONE, FOLLOWERS, FOLLOWERS));
+    return mayRestart && draw.chance(60) && cluster.allows(crash)
+        ? batch(List.of(depose, after(0.2, inject(crash, draw.exactly(1.5)))))
+        : depose;
+  }
+
+  /// Draws a step that deposes the leader once at the given time, if the cluster allows one.
+  Optional<Step> singleFailover(double start) {
+    List<Fault> faults =
+        Stream.of(
+                KILL.on(LEADER),
+                KILL.on(LEADER),
+                POWER_LOSS.on(LEADER),
+                ISOLATE.on(LEADER),
+                ISOLATE.on(LEADER),
+                PAUSE.on(LEADER))
+            .filter(fault -> cluster.allows(fault) && (cluster.nodes() > 2 || restarts(fault)))
+            .toList();
+    if (faults.isEmpty()) {
+      return Optional.empty();
+    }
+    Fault fault = draw.anyOf(faults);
+    // A leader that keeps running loses its role only if the others have time to elect a new one.
+    double length = draw.between(restarts(fault) ? 0.1 : 2.5, MAX_FAILOVER);
+    return Optional.of(inject(fault, draw.exactly(length)).at(draw.nanos(start)));
+  }
+
+  /// Draws a [#singleFailover], and often an admin operation that races with it. Independent faults
+  /// rarely hit the short time in which a leader has lost its quorum but still leads.
+  List<Step> racedFailover(double start) {
+    List<Step> steps = new ArrayList<>(singleFailover(start).stream().toList());
+    Fault operation = draw.anyOf(List.of(SNAPSHOT.on(LEADER), SNAPSHOT.on(ALL), TRANSFER.on(ONE)));
+    if (draw.chance(60) && cluster.allows(operation)) {
+      steps.add(begin(operation).at(draw.nanos(start + draw.between(-0.25, 0.75))));
+    }
+    return steps;
+  }
+
+  private static boolean restarts(Fault fault) {
+    return fault.has(FaultEffect.STOPS_PROCESS);
+  }
+
+  /// Draws a [#slowNetwork] as often as the profile says.
+  Optional<Step> occasionalSlowNetwork(double length) {
+    return slowNetwork(length).filter(_ -> draw.chance(cluster.profile().slowNetworkPercent));
+  }
+
+  /// Draws a step that delays all messages slightly, and may duplicate and reorder them.
+  Optional<Step> slowNetwork(double length) {
+    double delay = draw.any(0.01, 0.03, 0.1);
+    List<Fault> faults =
+        List.of(
+            UNRELIABLE
+                .on(ALL)
+                .with(DROP, Percentage.of(0))
+                .with(DUPLICATE, draw.percentage(0, 60, 60))
+                .with(REORDER, draw.percentage(0, 0, 20))
+                .with(DELAY_RANGE, draw.upTo(2 * delay)),
+            LATENCY.on(ALL).with(DELAY, draw.duration(delay)).with(JITTER, draw.duration(delay)));
+    return cluster.possible(faults).stream()
+        .findFirst()
+        .map(fault -> inject(fault, draw.exactly(length)));
+  }
+}

@@ -1,0 +1,222 @@
+package dev.labrys.scenario;
+
+import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.history.Seed;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Draws the runs of a hunt on one system, each with its own scenario, cluster size, settings, load
+/// and faults. On a running cluster, the nodes and settings are fixed.
+///
+/// Each run enables only a subset of the features, which finds more bugs than enabling all of them
+/// (Groce et al., Swarm Testing, 2012).
+public final class Swarm {
+  /// The number of clusters from which it is estimated how often the needs of a scenario are met.
+  private static final int SAMPLE_SIZE = 100;
+
+  private static final int MAX_ATTEMPTS = 100;
+
+  private final ClusterPlan cluster;
+  private final OptionalInt nodes;
+  private final Capabilities capabilities;
+  private final List<DrawnCluster> sample;
+
+  /// The clusters of the sample that meet the needs of each applicable scenario.
+  private final Map<Scenario, List<DrawnCluster>> applicable = new LinkedHashMap<>();
+
+  private final Map<Scenario, String> inapplicable = new LinkedHashMap<>();
+
+  /// The place of a run in a hunt.
+  ///
+  /// @param number its position among all runs, from 1
+  /// @param seed the seed from which to [draw][#draw] it
+  public record Slot(long number, Scenario scenario, long seed) {}
+
+  /// Creates a swarm of all scenarios that apply.
+  ///
+  /// @param cluster the system, its deployment, and the settings common to all runs
+  /// @param nodes the number of nodes; empty to draw it
+  /// @throws InvalidInputException if none applies
+  public Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabilities) {
+    this(cluster, nodes, capabilities, Scenarios.ALL);
+  }
+
+  Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabilities, List<Scenario> table) {
+    this.cluster = cluster;
+    this.nodes = nodes;
+    this.capabilities = capabilities;
+    this.sample = clusters(new Draw(new Seed(0).stream("sample"), 0)).limit(SAMPLE_SIZE).toList();
+    table.forEach(this::classify);
+    if (applicable.isEmpty()) {
+      throw new InvalidInputException(
+          cluster
+              .running()
+              .map(file ->
+                  "a hunt needs faults, but none is possible in %s: see 'labrys cluster check %s'"
+                      .formatted(file.name(), file.file()))
+              .orElse(
+                  "no fault that %s tolerates is possible in this cluster: use more nodes, or remove an entry from 'does-not-tolerate'"
+                      .formatted(cluster.tested().name())));
+    }
+  }
+
+  private void classify(Scenario scenario) {
+    List<DrawnCluster> remaining = sample;
+    for (Need need : scenario.needs()) {
+      DrawnCluster example = remaining.getFirst();
+      remaining = remaining.stream().filter(each -> need.unmetBy(each).isEmpty()).toList();
+      if (remaining.isEmpty()) {
+        inapplicable.put(scenario, need.unmetBy(example).orElseThrow());
+        return;
+      }
+    }
+    applicable.put(scenario, remaining);
+  }
+
+  /// Returns a swarm of only the `selected` scenarios.
+  ///
+  /// @throws InvalidInputException if one of them does not apply
+  public Swarm only(List<Scenario> selected) {
+    for (Scenario scenario : selected) {
+      if (inapplicable.containsKey(scenario)) {
+        throw new InvalidInputException(
+            "the scenario %s does not apply to %s: %s; choose from: %s"
+                .formatted(
+                    scenario,
+                    cluster.tested().name(),
+                    inapplicable.get(scenario),
+                    Scenarios.names(scenarios())));
+      }
+    }
+    return new Swarm(cluster, nodes, capabilities, selected);
+  }
+
+  public ClusterPlan cluster() {
+    return cluster;
+  }
+
+  /// Returns the scenarios that apply.
+  public List<Scenario> scenarios() {
+    return List.copyOf(applicable.keySet());
+  }
+
+  /// Returns why each of the other scenarios does not apply.
+  public Map<Scenario, String> inapplicable() {
+    return Collections.unmodifiableMap(inapplicable);
+  }
+
+  /// Describes the faults and conditions that no scenario draws for this system.
+  public List<String> exclusions() {
+    SystemUnderTest system = cluster.tested();
+    List<String> exclusions = new ArrayList<>(system.exclusions().stream().toList());
+    if (sample.getFirst().sparesMajority()) {
+      exclusions.add("no fault affects a majority, because 'allow-majority-loss' is not set");
+    }
+    if (!system.reportsStatus()) {
+      exclusions.add(
+          "no fault waits for an election, because %s does not declare 'status: true'"
+              .formatted(system.name()));
+    }
+    return exclusions;
+  }
+
+  /// Returns the endless sequence of a hunt's runs. It begins with one run of each scenario, and
+  /// then interleaves them in proportion to their weights (stride scheduling).
+  ///
+  /// The k-th run of a scenario depends only on `seed`, the name of the scenario and k.
+  public Stream<Slot> slots(Seed seed) {
+    List<Scenario> scenarios = scenarios();
+    double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
+    long[] counts = new long[weights.length];
+    return Stream.generate(() -> {
+      int next = 0;
+      for (int i = 1; i < counts.length; i++) {
+        next = counts[i] / weights[i] < counts[next] / weights[next] ? i : next;
+      }
+      Scenario scenario = scenarios.get(next);
+      RandomGenerator random = seed.stream(scenario.name() + " " + ++counts[next]);
+      return new Slot(LongStream.of(counts).sum(), scenario, random.nextInt(Integer.MAX_VALUE));
+    });
+  }
+
+  /// Returns the run of an applicable scenario with the given seed.
+  public Experiment draw(Scenario scenario, long seed) {
+    Seed root = new Seed(seed);
+    Draw choice = new Draw(root.stream("cluster"), 0);
+    int maxWeight = weights(scenario).max().orElseThrow();
+    // The settings may determine the profile, so a cluster is accepted in proportion to its weight.
+    DrawnCluster drawn =
+        clusters(choice)
+            .limit(MAX_ATTEMPTS)
+            .filter(
+                each -> choice.random().nextInt(maxWeight) < scenario.weight().of(each.profile()))
+            .filter(
+                each -> scenario.needs().stream().allMatch(need -> need.unmetBy(each).isEmpty()))
+            .findFirst()
+            .orElseGet(() -> choice.anyOf(examples(scenario)));
+    Draw draw = new Draw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
+    Profile.Timing timing = drawn.profile().timing(draw, drawn);
+    return scenario
+        .draw()
+        .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing));
+  }
+
+  private List<DrawnCluster> examples(Scenario scenario) {
+    return Objects.requireNonNull(applicable.get(scenario), () -> scenario + " does not apply");
+  }
+
+  private IntStream weights(Scenario scenario) {
+    return examples(scenario).stream().mapToInt(each -> scenario.weight().of(each.profile()));
+  }
+
+  private Stream<DrawnCluster> clusters(Draw draw) {
+    return Stream.generate(() -> {
+      ClusterPlan plan =
+          cluster.running().isPresent() ? cluster : withSize(withSettings(draw), draw);
+      return new DrawnCluster(
+          plan, plan.tested(), capabilities, plan.tolerances(), Profile.of(plan));
+    });
+  }
+
+  private ClusterPlan withSize(ClusterPlan plan, Draw draw) {
+    List<Integer> declared = cluster.tested().clusterSizes();
+    List<Integer> sizes = declared.isEmpty() ? Profile.of(plan).sizes() : declared;
+    return plan.with(nodes.orElseGet(() -> draw.anyOf(sizes)), plan.settings());
+  }
+
+  /// Precedes the user's settings with random values of the other settings that may vary.
+  private ClusterPlan withSettings(Draw draw) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      List<String> settings = new ArrayList<>();
+      for (VariedSetting varied : cluster.tested().variedSettings(cluster.systemSettings())) {
+        String value = draw.anyOf(varied.values());
+        if (cluster.settings().stream().noneMatch(varied::isSetBy)) {
+          settings.add(varied.name() + "=" + value);
+        }
+      }
+      settings.addAll(cluster.settings());
+      ClusterPlan drawn = cluster.with(cluster.nodes(), settings);
+      try {
+        drawn.electionTimeout();
+        return drawn;
+      } catch (InvalidInputException _) {
+        // The settings conflict, so draw again.
+      }
+    }
+    return cluster;
+  }
+}

@@ -1,0 +1,66 @@
+package dev.labrys.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cli.terminal.Typed;
+import dev.labrys.scenario.Scenarios;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests how `labrys hunt` selects and reports scenarios.
+final class HuntCommandTest {
+  @TempDir private Path folder;
+
+  private Typed hunt(String options) {
+    return Typed.in(folder, ("hunt " + options).split(" "));
+  }
+
+  @Test
+  void listsScenariosInTheHelp() {
+    String help = hunt("--help").out();
+
+    assertThat(Scenarios.ALL)
+        .allSatisfy(each -> assertThat(help).containsOnlyOnce(each.description()));
+  }
+
+  @Test
+  void countsTheRunsOfSelectedScenarios() {
+    assertThat(hunt("--scenario idle,failover --runs 2 --seed 1 --for 10m").out())
+        .containsPattern("scenario +runs +findings\n +idle +1 +0\n +failover +1 +0\n$");
+  }
+
+  @Test
+  void explainsWhyScenariosDoNotApply() {
+    assertThat(hunt("--nodes 3 --set pre-vote=false --runs 1 --seed 1 --for 10m").out())
+        .containsPattern("leader-in-minority +not applicable: it needs at least 5 nodes")
+        .containsPattern("partial-partition +not applicable: .* 'partial-partitions'");
+  }
+
+  @Test
+  void namesTheScenarioOfAFindingAndItsFolder() {
+    assertThat(
+            hunt("--scenario failover --set mutant=commit-without-majority --nodes 3 --fail-fast"
+                     + " --seed 1 --for 10m")
+                .out())
+        .containsPattern("1\\. .*, in run \\d+ \\(failover\\)")
+        .containsPattern("folder +runs/\\w+-hunt-failover")
+        .containsPattern("failover +\\d+ +[1-9]");
+  }
+
+  @Test
+  void rejectsUnknownScenarios() {
+    Typed typed = hunt("--scenario failover,storm-typo");
+
+    assertThat(typed.exitCode()).isEqualTo(64);
+    assertThat(typed.err()).contains("unknown scenario 'storm-typo'", "isolated-leader");
+  }
+
+  @Test
+  void rejectsScenariosThatDoNotApply() {
+    Typed typed = hunt("--scenario failover --nodes 1");
+
+    assertThat(typed.exitCode()).isEqualTo(64);
+    assertThat(typed.err()).contains("needs at least 3 nodes", "choose from: mixed");
+  }
+}
