@@ -357,6 +357,9 @@
               <arg>-Xlint:all</arg>
               <!-- Suppresses the irrelevant warning "No processor claimed any of these annotations". -->
               <arg>-Xlint:-processing</arg>
+              <!-- A forked compiler exits before the optimizing JIT pays off. Maven ignores these options otherwise. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -590,6 +593,8 @@
                     <compilerArgs combine.self="override">
                       <arg>-Xlint:all</arg>
                       <arg>-Xlint:-processing</arg>
+                      <arg>-J-XX:TieredStopAtLevel=1</arg>
+                      <arg>-J-XX:+UseSerialGC</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>
