@@ -14,7 +14,7 @@ import (
 	"strings"
 )
 
-// source is a Go file with pending edits. No edit adds a line, so line numbers stay the same.
+// source is a Go file with pending edits. No edit adds or removes a line, so line numbers stay the same.
 type source struct {
 	name, text string
 	files      *token.FileSet
@@ -41,6 +41,7 @@ func (s *source) textOf(node ast.Node) string {
 }
 
 func (s *source) replace(start, end token.Pos, text string) {
+	text += strings.Repeat("\n", strings.Count(s.text[s.offset(start):s.offset(end)], "\n"))
 	s.edits = append(s.edits, edit{s.offset(start), s.offset(end), text})
 }
 
