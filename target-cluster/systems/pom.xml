@@ -85,6 +85,7 @@
           <exclude>pom.xml</exclude>
           <exclude>src/**</exclude>
           <exclude>target/**</exclude>
+          <exclude>**/*_test.go</exclude>
           <exclude>labrys-raft/**</exclude>
         </excludes>
       </resource>
@@ -96,6 +97,9 @@
           <include>sdk/**</include>
           <include>goroutines/**</include>
         </includes>
+        <excludes>
+          <exclude>**/*_test.go</exclude>
+        </excludes>
       </resource>
     </resources>
   </build>

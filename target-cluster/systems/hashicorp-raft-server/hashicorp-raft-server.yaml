@@ -11,6 +11,7 @@ build:
   - GOPATH={gopath}
   - go
   - build
+  - -trimpath
   - -o
   - "{build}/node"
   - "{here}/main.go"

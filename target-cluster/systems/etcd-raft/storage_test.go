@@ -1,0 +1,75 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"go.etcd.io/etcd/raft"
+	pb "go.etcd.io/etcd/raft/raftpb"
+)
+
+func openLog(data []byte) *storage {
+	return openStorage(&Env{Voters: []uint64{1, 2, 3}, Files: map[string][]byte{logFile: data}, out: new(output)}, nil)
+}
+
+// written returns the contents of the log after the writes of a storage that started empty.
+func written(s *storage) (data []byte) {
+	for _, line := range strings.Split(string(s.env.out.buffer), "\n") {
+		if words := strings.Fields(line); words[0] == "append" {
+			data = append(data, decodeData(words[2])...)
+		} else if words[0] == "replace" {
+			data = decodeData(words[2])
+		}
+	}
+	return data
+}
+
+func saveEntries(s *storage, term, first, last uint64) {
+	ready := raft.Ready{HardState: pb.HardState{Term: term, Vote: 2, Commit: 1}, MustSync: true}
+	for index := first; index <= last; index++ {
+		ready.Entries = append(ready.Entries, pb.Entry{Index: index, Term: term})
+	}
+	s.save(ready)
+}
+
+func expectLog(t *testing.T, data []byte, want string) {
+	t.Helper()
+	s := openLog(data)
+	got := fmt.Sprintf("term %d, vote %d, snapshot %d:", s.hardState.Term, s.hardState.Vote, s.snapshotIndex())
+	for _, entry := range s.entries() {
+		got += fmt.Sprint(" ", entry.Term)
+	}
+	if got != want {
+		t.Errorf("recovered %q from %d bytes, want %q", got, len(data), want)
+	}
+}
+
+func TestReadyIsRecoveredCompletelyOrNotAtAll(t *testing.T) {
+	s := openLog(nil)
+	saveEntries(s, 2, 2, 5)
+	synced := len(written(s))
+	saveEntries(s, 3, 3, 4)
+	data := written(s)
+	for size := synced; size < len(data); size++ {
+		expectLog(t, data[:size], "term 2, vote 2, snapshot 1: 2 2 2 2")
+	}
+	expectLog(t, data, "term 3, vote 2, snapshot 1: 2 3 3")
+}
+
+func TestCompactionKeepsTheVoteAndLaterEntries(t *testing.T) {
+	s := openLog(nil)
+	saveEntries(s, 2, 2, 5)
+	s.compact(pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 4, Term: 2}})
+	expectLog(t, written(s), "term 2, vote 2, snapshot 4: 2")
+}
+
+func TestInstalledSnapshotKeepsTheVoteAndIsSynced(t *testing.T) {
+	s := openLog(nil)
+	saveEntries(s, 3, 2, 5)
+	s.save(raft.Ready{Snapshot: pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 9, Term: 3}}})
+	expectLog(t, written(s), "term 3, vote 2, snapshot 9:")
+	if outputs := string(s.env.out.buffer); !strings.HasSuffix(outputs, "fsync\ndurable 9 3") {
+		t.Errorf("the snapshot was not synced before it was reported as durable:\n%s", outputs)
+	}
+}

@@ -1,0 +1,104 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/hashicorp/raft"
+)
+
+// recoverNode returns a node that is not an initial voter, and on which the library does not run.
+func recoverNode(journal []byte) *node {
+	n := &node{Process: &Process{Env: &Env{ID: 4, Files: map[string][]byte{journalFile: journal}, out: new(output)}}}
+	n.recoverDisk(nil)
+	return n
+}
+
+func journalOf(writes ...write) (journal []byte) {
+	for _, w := range writes {
+		journal = AppendRecord(journal, must(json.Marshal(w)))
+	}
+	return journal
+}
+
+func entries(term, first, last uint64) (w write) {
+	for index := first; index <= last; index++ {
+		w.Entries = append(w.Entries, &raft.Log{Index: index, Term: term})
+	}
+	return w
+}
+
+func snapshotAt(id string, index, term uint64) write {
+	return write{Snapshot: &snapshot{Meta: raft.SnapshotMeta{ID: id, Index: index, Term: term}}}
+}
+
+func TestRecoveryReportsTheLogAfterTheHighestSnapshot(t *testing.T) {
+	n := recoverNode(journalOf(
+		write{Key: "CurrentTerm", Value: []byte("2")},
+		entries(1, 1, 6),
+		write{DeleteFrom: 5, DeleteTo: 6},
+		entries(2, 5, 5),
+		snapshotAt("high", 3, 1),
+		snapshotAt("low", 2, 1),
+		write{DeleteFrom: 1, DeleteTo: 1},
+	))
+	hash := hashOf(new(raft.Log))
+	want := fmt.Sprintf("snapshot 3 1\nentry 4 1 %d\nentry 5 2 %[1]d\nstate 2 -1 follower 0", hash)
+	if got := string(n.out.buffer); got != want {
+		t.Errorf("got:\n%s\nwant:\n%s", got, want)
+	}
+	if first, last := must(n.FirstIndex()), must(n.LastIndex()); first != 2 || last != 5 {
+		t.Errorf("the log has the entries %d to %d", first, last)
+	}
+}
+
+func TestVoteIsSyncedAndRecovered(t *testing.T) {
+	n := recoverNode(nil)
+	n.out.buffer = nil
+	check(n.SetUint64([]byte("LastVoteTerm"), 7))
+	words := strings.Fields(string(n.out.buffer))
+	if len(words) != 4 || words[3] != "fsync" {
+		t.Fatalf("got the outputs %v", words)
+	}
+	if got := must(recoverNode(decodeData(words[2])).GetUint64([]byte("LastVoteTerm"))); got != 7 {
+		t.Errorf("recovered %d, want 7", got)
+	}
+}
+
+func TestDetectsASnapshotThatDoesNotMatchTheLog(t *testing.T) {
+	for position, want := range map[[2]uint64]bool{{3, 1}: false, {3, 2}: true, {9, 1}: true} {
+		n := recoverNode(journalOf(entries(1, 1, 5)))
+		check(n.save(snapshotAt("installed", position[0], position[1])))
+		if n.hasUnreportedEntries != want {
+			t.Errorf("index and term %v: got %v", position, n.hasUnreportedEntries)
+		}
+	}
+}
+
+// The compiler can't check the fields that the adapter reads by reflection.
+func TestLibraryHasThePrivateFields(t *testing.T) {
+	for path, want := range map[string]reflect.Kind{
+		"commitIndex":                         reflect.Uint64,
+		"configurations.latest.Servers":       reflect.Slice,
+		"leaderState.commitment.commitIndex":  reflect.Uint64,
+		"leaderState.commitment.matchIndexes": reflect.Map,
+	} {
+		current := reflect.TypeOf(new(raft.Raft))
+		for _, name := range strings.Split(path, ".") {
+			if current.Kind() == reflect.Ptr {
+				current = current.Elem()
+			}
+			field, exists := current.FieldByName(name)
+			if !exists {
+				t.Fatalf("%s: %v has no field %s", path, current, name)
+			}
+			current = field.Type
+		}
+		if current.Kind() != want {
+			t.Errorf("%s has the type %v", path, current)
+		}
+	}
+}
