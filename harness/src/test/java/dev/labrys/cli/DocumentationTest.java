@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,13 @@ final class DocumentationTest {
     return documents().stream()
         .map(file -> DynamicTest.dynamicTest(ROOT.relativize(file).toString(), () -> check(file)))
         .toList();
+  }
+
+  /// Its commands run real clusters for 40 seconds, one of them in Python.
+  @Test
+  @Tag("full")
+  void readmeCommandsPrintDocumentedOutput() throws IOException {
+    check(ROOT.resolve("README.md"));
   }
 
   private void check(Path document) throws IOException {
@@ -78,8 +86,7 @@ final class DocumentationTest {
 
   private static List<Path> documents() throws IOException {
     try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(Stream.of(ROOT.resolve("README.md")), docs)
-          .filter(file -> file.toString().endsWith(".md") && Files.exists(file))
+      return docs.filter(file -> file.toString().endsWith(".md") && Files.exists(file))
           .sorted()
           .toList();
     }

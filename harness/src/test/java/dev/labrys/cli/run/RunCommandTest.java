@@ -36,7 +36,7 @@ final class RunCommandTest {
       "-c",
       "5",
       "-r",
-      "200"
+      "40"
     };
     return Typed.in(
         folder, Stream.concat(Stream.of(defaults), Stream.of(more)).toArray(String[]::new));

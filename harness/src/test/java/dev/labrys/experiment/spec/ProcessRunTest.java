@@ -194,6 +194,7 @@ final class ProcessRunTest {
 
   /// Nobody can lead before the time of the load is over, and nobody is too late.
   @Test
+  @Tag("full")
   void theLoadLastsUntilItIsKnownWhetherTheClusterRecovers() throws IOException {
     Experiment experiment =
         Samples.recoveringLate(Deployment.PROCESSES, 1, "election-min=3s", "election-max=4s");
@@ -210,6 +211,7 @@ final class ProcessRunTest {
   }
 
   @Test
+  @Tag("full")
   void aRunAtAServerOfOthersHealsAndLeavesNothingThere() throws IOException {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
@@ -270,6 +272,7 @@ final class ProcessRunTest {
   }
 
   @Test
+  @Tag("full")
   void aRunWhoseRunnerIsKilledIsJudgedAndLeavesNothingBehind()
       throws IOException, InterruptedException {
     try (ToxiproxyServer server =

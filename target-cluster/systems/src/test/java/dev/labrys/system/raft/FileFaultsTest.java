@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Files of real servers that change while they are down. Where this user may not change what an
 /// engine keeps, that is skipped, saying so.
+@Tag("full")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
