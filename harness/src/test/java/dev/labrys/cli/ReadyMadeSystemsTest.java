@@ -12,14 +12,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Builds every system that `labrys systems` lists, and runs it briefly. There are no faults,
 /// because these would expose the known bugs of some systems.
 @Tag("full")
-@Isolated("Three servers need both cores of a small machine to start.")
 final class ReadyMadeSystemsTest {
   private static final int INCONCLUSIVE = 4;
   private static final int MAX_ATTEMPTS = 3;
