@@ -284,7 +284,7 @@ public enum FaultKind {
           .unconfirmedPhrases(
               "the harness requests the removal of %s", "the harness cancels the removal of %s")),
   ADD(
-      define("Starts new nodes and adds them to the membership until healed")
+      define("Adds spare nodes to the membership; always skipped, because runs have none yet")
           .targetsNewNodes()
           .needs(Capability.CHANGE_MEMBERS)
           .effects(FaultEffect.CHANGES_MEMBERSHIP)
