@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +21,9 @@ final class CheckOutputTest {
 
   @BeforeEach
   void makeHistories() throws IOException {
-    Typed.in(directory, "gen", "-m", "register", "-n", "50", "-s", "1", "-o", "good.jsonl");
-    Typed.in(
+    CommandLineResult.in(
+        directory, "gen", "-m", "register", "-n", "50", "-s", "1", "-o", "good.jsonl");
+    CommandLineResult.in(
         directory,
         "gen --model register --ops 50 --seed 1 --corrupt stale-read -o bad.jsonl".split(" "));
     Files.writeString(directory.resolve("torn.edn"), "{:process 0");
@@ -31,11 +32,11 @@ final class CheckOutputTest {
 
   @Test
   void writesOneJsonDocumentForAllHistories() throws IOException {
-    Typed typed = check("good.jsonl", "bad.jsonl", "torn.edn", "none.jsonl", "--json");
+    CommandLineResult result = check("good.jsonl", "bad.jsonl", "torn.edn", "none.jsonl", "--json");
 
-    assertThat(typed.exitCode()).isEqualTo(1);
-    assertThat(typed.err()).isEmpty();
-    List<String> paths = paths(typed.out());
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.err()).isEmpty();
+    List<String> paths = paths(result.out());
     assertThat(paths)
         .contains(
             ".labrys-check=1",
@@ -73,17 +74,17 @@ final class CheckOutputTest {
 
   @Test
   void reportsErrorOfSingleHistoryInJson() throws IOException {
-    Typed typed = check("missing.jsonl", "--json");
+    CommandLineResult result = check("missing.jsonl", "--json");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(paths(typed.out())).contains(".histories.error=no such file: missing.jsonl");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(paths(result.out())).contains(".histories.error=no such file: missing.jsonl");
   }
 
   @Test
   void writesOnePageForOneHistory() throws IOException {
-    Typed typed = check("bad.jsonl", "--html", "bad.html");
+    CommandLineResult result = check("bad.jsonl", "--html", "bad.html");
 
-    assertThat(typed.exitCode()).isEqualTo(1);
+    assertThat(result.exitCode()).isEqualTo(1);
     assertThat(Files.readString(directory.resolve("bad.html"))).contains("<html", "bad.jsonl");
   }
 
@@ -103,36 +104,36 @@ final class CheckOutputTest {
 
   @Test
   void rejectsSingleFileForManyPages() {
-    Typed typed = check("good.jsonl", "bad.jsonl", "--html", "torn.edn");
+    CommandLineResult result = check("good.jsonl", "bad.jsonl", "--html", "torn.edn");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("torn.edn", "directory");
-    assertThat(typed.out()).isEmpty();
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("torn.edn", "directory");
+    assertThat(result.out()).isEmpty();
   }
 
   @Test
   void requiresParentFolderOfPage() {
-    Typed typed = check("good.jsonl", "--html", "nowhere/good.html");
+    CommandLineResult result = check("good.jsonl", "--html", "nowhere/good.html");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("no such directory");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("no such directory");
   }
 
   @Test
   void reportsPageThatCannotBeWritten() throws IOException {
     Files.createDirectories(directory.resolve("pages/good.jsonl.html"));
 
-    Typed typed = check("good.jsonl", "--html", "pages");
+    CommandLineResult result = check("good.jsonl", "--html", "pages");
 
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.out()).startsWith("VALID");
-    assertThat(typed.err()).contains("cannot write the page");
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.out()).startsWith("VALID");
+    assertThat(result.err()).contains("cannot write the page");
   }
 
-  private Typed check(String... arguments) {
+  private CommandLineResult check(String... arguments) {
     List<String> all = new ArrayList<>(List.of("check"));
     all.addAll(List.of(arguments));
-    return Typed.in(directory, all.toArray(String[]::new));
+    return CommandLineResult.in(directory, all.toArray(String[]::new));
   }
 
   /// Returns every scalar of a document as `.field.field=value`.

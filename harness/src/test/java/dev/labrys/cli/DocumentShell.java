@@ -1,6 +1,6 @@
 package dev.labrys.cli;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +85,8 @@ final class DocumentShell {
       case "labrys", "./labrys" ->
           lastExitCode =
               Labrys.run(
-                  Typed.terminal(directory, input, out, err), arguments.toArray(String[]::new));
+                  CommandLineResult.terminal(directory, input, out, err),
+                  arguments.toArray(String[]::new));
       case "echo" -> {
         String text = String.join(" ", arguments).replace("$?", Integer.toString(lastExitCode));
         out.write((text + "\n").getBytes(StandardCharsets.UTF_8));

@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class DocumentationTest {
   @Execution(ExecutionMode.CONCURRENT)
   List<DynamicTest> commandsPrintDocumentedOutput() throws IOException {
     // The documented output of `clean` assumes that there are no leftovers from other builds.
-    Typed.in(temporary, "clean", "--deploy", "processes", "--registry", "notes");
+    CommandLineResult.in(temporary, "clean", "--deploy", "processes", "--registry", "notes");
     return documents().stream()
         .map(file -> DynamicTest.dynamicTest(ROOT.relativize(file).toString(), () -> check(file)))
         .toList();

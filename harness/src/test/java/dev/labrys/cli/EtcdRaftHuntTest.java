@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,25 +15,25 @@ import org.junit.jupiter.api.io.TempDir;
 final class EtcdRaftHuntTest {
   @TempDir private Path folder;
 
-  private Typed hunt(String options) {
+  private CommandLineResult hunt(String options) {
     // These settings avoid the known bugs of the library.
     String command =
         "hunt etcd-raft --set conf-change=single --set follower-reads=false --nodes 3 --seed 1"
             + " --parallel 1 --for 4m ";
-    return Typed.in(folder, (command + options).split(" "));
+    return CommandLineResult.in(folder, (command + options).split(" "));
   }
 
   @Test
   void findsNothingInTheCorrectAdapter() {
-    Typed hunt = hunt("--runs 8");
+    CommandLineResult hunt = hunt("--runs 8");
 
     assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isZero();
     assertThat(hunt.out()).startsWith("NOTHING FOUND  in 8 runs");
   }
 
   @Test
-  void findsThatAnAdapterSendsBeforeItSyncs() {
-    Typed hunt = hunt("--runs 200 --fail-fast --set send-before-sync=true");
+  void findsAdapterThatSendsBeforeSyncing() {
+    CommandLineResult hunt = hunt("--runs 200 --fail-fast --set send-before-sync=true");
 
     assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isEqualTo(1);
     assertThat(hunt.out()).contains("Log Durability");

@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,23 +25,24 @@ final class FalsePassTest {
   /// Creates the starter system, whose nodes never talk to each other.
   @BeforeEach
   void create() {
-    Typed typed = Typed.in(folder, "systems", "new", "mystore", "--language", "python");
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    CommandLineResult result =
+        CommandLineResult.in(folder, "systems", "new", "mystore", "--language", "python");
+    assertThat(result.exitCode()).as(result.err()).isZero();
   }
 
-  private Typed run(String schedule) throws IOException {
+  private CommandLineResult run(String schedule) throws IOException {
     Files.writeString(folder.resolve("faults"), schedule);
     String command =
         "run --system %s --schedule faults --nodes 2 --workload register --time 4s --rate 100";
-    return Typed.in(folder, command.formatted(FILE).split(" ", -1));
+    return CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
   }
 
   @Test
   void partitionWithoutPeerTrafficDoesNotPass() throws IOException {
-    Typed typed = run("200ms..1500ms isolate:target=n1\n");
+    CommandLineResult result = run("200ms..1500ms isolate:target=n1\n");
 
-    assertThat(typed.out()).as(typed.err()).doesNotStartWith("VALID");
-    assertThat(typed.out()).containsPattern("vacuous +faults .*no effect: 1 isolate");
+    assertThat(result.out()).as(result.err()).doesNotStartWith("VALID");
+    assertThat(result.out()).containsPattern("vacuous +faults .*no effect: 1 isolate");
   }
 
   @Test
@@ -59,9 +60,9 @@ final class FalsePassTest {
         "adapter: sh {here}/adapter.sh {here} {listen-host} {listen-port}\n",
         StandardOpenOption.APPEND);
 
-    Typed typed = run("100ms..2s kill:target=all\n");
+    CommandLineResult result = run("100ms..2s kill:target=all\n");
 
-    assertThat(typed.out()).as(typed.err()).startsWith("INCONCLUSIVE");
-    assertThat(typed.out()).contains("acknowledged while all nodes were down");
+    assertThat(result.out()).as(result.err()).startsWith("INCONCLUSIVE");
+    assertThat(result.out()).contains("acknowledged while all nodes were down");
   }
 }

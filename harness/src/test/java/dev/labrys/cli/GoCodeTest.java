@@ -35,39 +35,39 @@ final class GoCodeTest {
   }
 
   @Test
-  void sdk() throws Exception {
+  void checksSdk() throws Exception {
     copy(SDK, "*.go", "sdk");
     vetAndTest("sdk");
   }
 
   @Test
-  void serverTemplate() throws Exception {
+  void checksServerTemplate() throws Exception {
     copy(ROOT.resolve("harness/src/main/resources/dev/labrys/cli/run/new"), "*.go", "template");
     vet("template");
   }
 
   @Test
-  void buildTool() throws Exception {
+  void checksBuildTool() throws Exception {
     copy(DRIVER.resolve("tool"), "*.go", "labrys/tool");
     copy(SDK, "labrys.go", "labrys/tool");
     vetAndTest("labrys/tool");
   }
 
   @Test
-  void etcdAdapter() throws Exception {
+  void checksEtcdAdapter() throws Exception {
     run("sh", SYSTEMS.resolve("etcd-raft/build.sh"), folder, "debian");
     Files.move(folder.resolve("go"), folder.resolve("gopath"));
     vetAndTest("node");
   }
 
   @Test
-  void hashicorpServer() throws Exception {
+  void checksHashicorpServer() throws Exception {
     copy(SYSTEMS.resolve("hashicorp-raft-server"), "*.go", "server");
     vetAndTest("server");
   }
 
   @Test
-  void hashicorpAdapter() throws Exception {
+  void checksHashicorpAdapter() throws Exception {
     Path adapter = SYSTEMS.resolve("hashicorp-raft");
     String library = "github.com/hashicorp/raft";
     run("sh", DRIVER.resolve("build.sh"), "adapter", adapter, library);
@@ -76,7 +76,7 @@ final class GoCodeTest {
   }
 
   @Test
-  void labAdapterAndHook() throws Exception {
+  void checksLabAdapterAndHook() throws Exception {
     run(
         "sh",
         DRIVER.resolve("build.sh"),

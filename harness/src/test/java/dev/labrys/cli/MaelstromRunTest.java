@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class MaelstromRunTest {
   @TempDir private Path folder;
 
-  private Typed run(String command) throws IOException {
+  private CommandLineResult run(String command) throws IOException {
     Files.writeString(
         folder.resolve("faults"),
         "500ms..5s unreliable:target=all,duplicate=0%\n1s..2s isolate:target=n2\n");
-    return Typed.in(
+    return CommandLineResult.in(
         folder,
         "run",
         "--system",
@@ -40,27 +40,27 @@ final class MaelstromRunTest {
 
   @Test
   void correctNodeIsValid() throws IOException {
-    Typed typed = run("python3 {here}/single_copy.py");
+    CommandLineResult result = run("python3 {here}/single_copy.py");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out()).startsWith("VALID  register on 3 nodes of maelstrom");
-    assertThat(typed.out()).containsPattern("faults +verified: 1 isolate, 1 unreliable");
-    assertThat(typed.out()).contains("does not tolerate them: kill, power-loss, duplicates");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).startsWith("VALID  register on 3 nodes of maelstrom");
+    assertThat(result.out()).containsPattern("faults +verified: 1 isolate, 1 unreliable");
+    assertThat(result.out()).contains("does not tolerate them: kill, power-loss, duplicates");
   }
 
   @Test
   void buggyNodeIsInvalid() throws IOException {
-    Typed typed = run("python3 {here}/single_copy.py stale-reads");
+    CommandLineResult result = run("python3 {here}/single_copy.py stale-reads");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out()).startsWith("INVALID");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out()).startsWith("INVALID");
   }
 
   @Test
   void rejectsNodeWithoutCommand() {
-    Typed typed = Typed.in(folder, "run", "--system", "maelstrom");
+    CommandLineResult result = CommandLineResult.in(folder, "run", "--system", "maelstrom");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("maelstrom requires the setting 'bin'");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("maelstrom requires the setting 'bin'");
   }
 }

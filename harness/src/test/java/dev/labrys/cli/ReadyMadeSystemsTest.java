@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.system.file.SystemFiles;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class ReadyMadeSystemsTest {
   @MethodSource("systems")
   @Timeout(600)
   void passesAShortRun(String system) {
-    Typed run = run(system);
+    CommandLineResult run = run(system);
     // An inconclusive run blames the machine, not the system.
     for (int attempt = 1; attempt < MAX_ATTEMPTS && run.exitCode() == INCONCLUSIVE; attempt++) {
       run = run(system);
@@ -53,7 +53,7 @@ final class ReadyMadeSystemsTest {
     assertThat(run.out()).containsPattern("\\b[1-9][\\d,]* ok\\b");
   }
 
-  private Typed run(String system) {
+  private CommandLineResult run(String system) {
     String options =
         "run --nodes 3 --faults none --time 3s --clients 3 --rate 50 --seed 1 --system";
     List<String> arguments = new ArrayList<>(List.of(options.split(" ", -1)));
@@ -65,6 +65,6 @@ final class ReadyMadeSystemsTest {
     if (SETTINGS.containsKey(system)) {
       arguments.addAll(List.of("--set", SETTINGS.get(system)));
     }
-    return Typed.in(folder, arguments.toArray(String[]::new));
+    return CommandLineResult.in(folder, arguments.toArray(String[]::new));
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +57,8 @@ final class RunFilesTest {
     String[] words = command.split(" ", -1);
     boolean isRun = words[0].equals("run");
 
-    Typed typed =
-        Typed.in(
+    CommandLineResult result =
+        CommandLineResult.in(
             folder,
             isRun
                 ? Stream.concat(
@@ -66,8 +66,8 @@ final class RunFilesTest {
                     .toArray(String[]::new)
                 : words);
 
-    assertThat(typed.err()).startsWith("labrys: ").contains(message).doesNotContain("Exception");
-    assertThat(typed.exitCode()).isEqualTo(exitCode);
+    assertThat(result.err()).startsWith("labrys: ").contains(message).doesNotContain("Exception");
+    assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(folder.resolve("runs"))
         .satisfiesAnyOf(
             runs -> assertThat(runs).doesNotExist(), runs -> assertThat(runs).isEmptyDirectory());
@@ -75,15 +75,16 @@ final class RunFilesTest {
 
   @Test
   void rejectsEmptyRunName() {
-    Typed typed = Typed.in(folder, "run", "--deploy", "simulation", "--name", "");
+    CommandLineResult result =
+        CommandLineResult.in(folder, "run", "--deploy", "simulation", "--name", "");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("the run name must not be blank");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("the run name must not be blank");
   }
 
   private Path run() throws IOException {
-    Typed made =
-        Typed.in(
+    CommandLineResult made =
+        CommandLineResult.in(
             folder, "run --deploy simulation -w register -f none -t 1s --seed 1 -q".split(" ", -1));
     assertThat(made.exitCode()).as(made.err()).isZero();
     try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {
@@ -104,7 +105,7 @@ final class RunFilesTest {
     assertRefused("experiment.json:4:", name);
     Files.writeString(experiment, "{");
     assertRefused("experiment.json:", name);
-    assertThat(Typed.in(folder, "runs").out()).startsWith("damaged");
+    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("damaged");
     Files.write(experiment, BINARY);
     assertRefused("experiment.json is not UTF-8 text", name);
     Files.writeString(experiment, good);
@@ -112,14 +113,14 @@ final class RunFilesTest {
     assertRefused("history.jsonl:1:1", name);
     Files.delete(run.resolve("history.jsonl"));
     assertRefused("the runner was killed before the clients started", name);
-    assertThat(Typed.in(folder, "runs").out()).startsWith("outdated");
+    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("outdated");
   }
 
   private void assertRefused(String message, String run) {
-    Typed typed = Typed.in(folder, "check", run);
+    CommandLineResult result = CommandLineResult.in(folder, "check", run);
 
-    assertThat(typed.exitCode()).as(typed.err()).isEqualTo(64);
-    assertThat(typed.err()).startsWith("labrys: ").contains(message).doesNotContain("REDACTED");
-    assertThat(typed.err().lines()).hasSize(1);
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(64);
+    assertThat(result.err()).startsWith("labrys: ").contains(message).doesNotContain("REDACTED");
+    assertThat(result.err().lines()).hasSize(1);
   }
 }

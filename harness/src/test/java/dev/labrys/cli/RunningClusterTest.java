@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.HttpProbe;
@@ -71,10 +71,10 @@ final class RunningClusterTest {
                   + "4500ms..5500ms kill:target=n2\n"
                   + "6s..7s pause:target=n3\n");
 
-      Typed checked = Typed.in(folder, "cluster", "check", file.toString());
-      Typed right = run(file, "--time", "14s", "--schedule", schedule.toString());
+      CommandLineResult checked = CommandLineResult.in(folder, "cluster", "check", file.toString());
+      CommandLineResult right = run(file, "--time", "14s", "--schedule", schedule.toString());
       // The run stops at the first violation.
-      Typed wrong =
+      CommandLineResult wrong =
           run(
               file,
               "--time",
@@ -101,11 +101,11 @@ final class RunningClusterTest {
     }
   }
 
-  private Typed run(Path file, String... options) {
+  private CommandLineResult run(Path file, String... options) {
     List<String> arguments =
         new ArrayList<>(List.of("run", "--cluster", file.toString(), "--workload", "register"));
     arguments.addAll(List.of(options));
-    return Typed.in(folder, arguments.toArray(String[]::new));
+    return CommandLineResult.in(folder, arguments.toArray(String[]::new));
   }
 
   private static boolean post(Address node, String path, String json, String text) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.credentials.Tls;
@@ -76,14 +76,14 @@ final class SecuredClusterTest {
         Stream.of(0, 1, 2).map(i -> "https://" + STARTED.getFirst().client(i)).toArray());
   }
 
-  private Typed on(String file, String command) {
+  private CommandLineResult on(String file, String command) {
     Stream<String> words =
         Stream.concat(Stream.of(command.split(" ")), Stream.of("--cluster", file));
-    return Typed.retryingIfOverloaded(folder, words.toArray(String[]::new));
+    return CommandLineResult.retryingIfOverloaded(folder, words.toArray(String[]::new));
   }
 
-  private Typed check(String fields, Object client) throws IOException {
-    return Typed.in(folder, "cluster", "check", clusterFile(fields, client));
+  private CommandLineResult check(String fields, Object client) throws IOException {
+    return CommandLineResult.in(folder, "cluster", "check", clusterFile(fields, client));
   }
 
   @ParameterizedTest
@@ -91,7 +91,7 @@ final class SecuredClusterTest {
   void everyKeyFormatIsAccepted(String name) throws IOException {
     String tls = "tls: {ca: ca.pem, cert: %s.pem, key: %1$s.key, server-name: n1.etcd.test}\n";
 
-    Typed checked = check(tls.formatted(name) + LOGIN, STARTED.getFirst().client(0));
+    CommandLineResult checked = check(tls.formatted(name) + LOGIN, STARTED.getFirst().client(0));
 
     assertThat(checked.exitCode()).as(checked.toString()).isZero();
     assertThat(checked.out()).containsPattern("(leads|follows in) term");
@@ -118,7 +118,7 @@ final class SecuredClusterTest {
   void checkNamesTheCause(String pattern, String replacement, String cause) throws IOException {
     String fields = (TLS + LOGIN).replaceAll(pattern, replacement);
 
-    Typed checked = check(fields, STARTED.getFirst().client(0));
+    CommandLineResult checked = check(fields, STARTED.getFirst().client(0));
 
     assertThat(checked.out()).as(checked.err()).contains("FAILED", cause);
     assertThat(checked.exitCode()).isEqualTo(69);
@@ -142,11 +142,12 @@ final class SecuredClusterTest {
   }
 
   @Test
-  void aRunWithAWrongPasswordNamesTheCause() throws IOException {
+  void runWithAWrongPasswordNamesTheCause() throws IOException {
     String fields = TLS + "user: tester\npassword-file: wrong\n";
 
-    Typed run =
-        Typed.in(folder, "run", "--cluster", clusterFile(fields, STARTED.getFirst().client(0)));
+    CommandLineResult run =
+        CommandLineResult.in(
+            folder, "run", "--cluster", clusterFile(fields, STARTED.getFirst().client(0)));
 
     assertThat(run.exitCode()).isNotZero();
     assertThat(run.out() + run.err()).contains("cannot use n1: wrong password");
@@ -169,9 +170,9 @@ final class SecuredClusterTest {
             """
                 .formatted(secrets));
 
-    Typed run = on(file, "run --workload register --time 3s --faults none");
-    Typed hunt = on(file, "hunt --runs 1 --seed " + seedOfAShortHunt(file));
-    Typed clean = on(file, "clean");
+    CommandLineResult run = on(file, "run --workload register --time 3s --faults none");
+    CommandLineResult hunt = on(file, "hunt --runs 1 --seed " + seedOfAShortHunt(file));
+    CommandLineResult clean = on(file, "clean");
 
     assertThat(run.out()).as(run.err()).startsWith("VALID");
     // A busy machine may leave the run without a verdict.
@@ -196,14 +197,14 @@ final class SecuredClusterTest {
   }
 
   @Test
-  void anExpiredTokenIsRenewed() throws Exception {
+  void expiredTokenIsRenewed() throws Exception {
     ClusterFile file = ClusterFile.read(Path.of(wholeCluster("")));
     Program program = Experiment.ClusterPlan.of(file, List.of()).program("labrys/token/");
     Address node = STARTED.getFirst().client(2);
     Path log = secrets.resolve("n3.log");
 
     program.checkAccess(node);
-    // Any request with the token would extend its life.
+    // Any request with the token would extend its lifetime.
     Thread.sleep(Duration.ofMillis(3_200));
     program.checkAccess(node);
 
@@ -215,7 +216,7 @@ final class SecuredClusterTest {
     Path raft = Path.of(clusterFile(TLS, "127.0.0.1:9"));
     Files.writeString(raft, Files.readString(raft).replace("etcd", "labrys-raft"));
 
-    assertThat(Typed.in(folder, "cluster", "check", raft.toString()).err())
+    assertThat(CommandLineResult.in(folder, "cluster", "check", raft.toString()).err())
         .contains("labrys-raft do not support 'tls'");
     assertThat(check("user: tester\npassword: hunter2\n", "127.0.0.1:9").err())
         .contains("use 'password-file'")

@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +23,10 @@ final class SimulatedSystemFileTest {
 
   @TempDir private Path folder;
 
-  private Typed labrys(int expectedExitCode, String arguments) {
-    Typed typed = Typed.in(folder, arguments.split(" ", -1));
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(expectedExitCode);
-    return typed;
+  private CommandLineResult labrys(int expectedExitCode, String arguments) {
+    CommandLineResult result = CommandLineResult.in(folder, arguments.split(" ", -1));
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(expectedExitCode);
+    return result;
   }
 
   /// Creates the Python example, and inserts a statement at the beginning of `on_start`.
@@ -59,11 +59,11 @@ final class SimulatedSystemFileTest {
   void unseededRandomnessIsReported() throws IOException {
     createWith("self.random.seed()" + CRASH_EARLY);
 
-    Typed typed = labrys(1, "systems check " + FILE);
+    CommandLineResult result = labrys(1, "systems check " + FILE);
 
-    assertThat(typed.out())
+    assertThat(result.out())
         .contains("not deterministic", "n1 set-timer id=0", "unseeded randomness");
-    assertThat(typed.err()).contains("comparing three runs of seed 1 of 3");
+    assertThat(result.err()).contains("comparing three runs of seed 1 of 3");
   }
 
   @Test
@@ -71,9 +71,9 @@ final class SimulatedSystemFileTest {
     createWith(
         "Raft.starts = getattr(Raft, 'starts', 0) + 1; self.print(Raft.starts)" + CRASH_EARLY);
 
-    Typed typed = labrys(1, "systems check " + FILE);
+    CommandLineResult result = labrys(1, "systems check " + FILE);
 
-    assertThat(typed.out())
+    assertThat(result.out())
         .contains("differ at event 2", "print text=1", "state that survives 'stop'");
   }
 
@@ -88,7 +88,8 @@ final class SimulatedSystemFileTest {
             .orElseThrow()
             .split(" ", -1);
 
-    Typed replayed = Typed.in(elsewhere, Arrays.copyOfRange(printed, 1, printed.length));
+    CommandLineResult replayed =
+        CommandLineResult.in(elsewhere, Arrays.copyOfRange(printed, 1, printed.length));
 
     assertThat(replayed.exitCode()).as(replayed.err()).isEqualTo(1);
     assertThat(labrys(1, "replay " + printed[2] + " --trust --trace").out()).contains("n1 start");
@@ -105,9 +106,10 @@ final class SimulatedSystemFileTest {
         "import os; once = __file__ + '.once'; os.path.exists(once) or (os.mkdir(once),"
             + " self.emit('oops'))");
 
-    Typed typed = labrys(4, "hunt " + FILE + " --runs 4 --nodes 3 --parallel 1 --seed 1 --for 10m");
+    CommandLineResult result =
+        labrys(4, "hunt " + FILE + " --runs 4 --nodes 3 --parallel 1 --seed 1 --for 10m");
 
-    assertThat(typed.out())
+    assertThat(result.out())
         .containsPattern("\\d valid")
         .contains("1 inconclusive: adapter failed", "invalid line 'oops'");
   }

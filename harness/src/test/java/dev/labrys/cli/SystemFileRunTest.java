@@ -2,7 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +34,12 @@ final class SystemFileRunTest {
   }
 
   private void create(String language) {
-    Typed typed = Typed.in(folder, "systems", "new", "mystore", "--language", language);
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    CommandLineResult result =
+        CommandLineResult.in(folder, "systems", "new", "mystore", "--language", language);
+    assertThat(result.exitCode()).as(result.err()).isZero();
   }
 
-  private Typed run(String... more) {
+  private CommandLineResult run(String... more) {
     String[] defaults = {
       "run",
       "--system",
@@ -54,16 +55,16 @@ final class SystemFileRunTest {
       "--rate",
       "100"
     };
-    return Typed.in(
+    return CommandLineResult.in(
         folder, Stream.concat(Stream.of(defaults), Stream.of(more)).toArray(String[]::new));
   }
 
   @Test
   void durableStoreIsValid() {
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out())
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out())
         .startsWith("VALID  register on 3 nodes of mystore")
         .contains("the leaders are not known");
   }
@@ -72,11 +73,11 @@ final class SystemFileRunTest {
   void storeThatLosesDataIsInvalid() throws IOException {
     FileTrees.delete(folder.resolve("mystore"));
     create("java");
-    Typed typed = run("--set", "data-after-a-crash=lost");
+    CommandLineResult result = run("--set", "data-after-a-crash=lost");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
     // Two thirds of the clients ask another node first, but only n1 serves them.
-    assertThat(typed.out()).startsWith("INVALID").doesNotContainPattern("(by|through) n[23]");
+    assertThat(result.out()).startsWith("INVALID").doesNotContainPattern("(by|through) n[23]");
   }
 
   /// Replaces text in a file, which must contain it.
@@ -100,10 +101,10 @@ final class SystemFileRunTest {
             if node != "n1":
         """);
 
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.out())
-        .as(typed.err())
+    assertThat(result.out())
+        .as(result.err())
         .startsWith("INVALID")
         .containsPattern("the state machines of n. and n. differ after entry 7");
   }
@@ -120,10 +121,10 @@ final class SystemFileRunTest {
             if node != "n1":
         """);
 
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.out().replaceAll("\\s+", " "))
-        .as(typed.err())
+    assertThat(result.out().replaceAll("\\s+", " "))
+        .as(result.err())
         .startsWith("INCONCLUSIVE")
         .contains("n3 answered 'follower 1' to 'status', not ok, fail or unknown")
         .contains("no status checks were made for [n2, n3]");
@@ -144,10 +145,10 @@ final class SystemFileRunTest {
         """);
     Files.writeString(folder.resolve("faults"), "500ms..1s snapshot:target=all\n");
 
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isNotZero();
-    assertThat(typed.out().replaceAll("\\s+", " "))
+    assertThat(result.exitCode()).as(result.out() + result.err()).isNotZero();
+    assertThat(result.out().replaceAll("\\s+", " "))
         .contains("no operation overlapped a fault")
         .contains("n1 answered 'ok follower 1 aplied=7 hash=9f' to 'status'")
         .contains("no invariants were checked for [n1, n2, n3]");
@@ -162,11 +163,11 @@ final class SystemFileRunTest {
             .mapToObj(i ->
                 "%dms..%dms crash:target=n1,after=reply\n".formatted(200 + i * 350, 400 + i * 350))
             .collect(Collectors.joining()));
-    Typed correct = run("--fail-fast");
+    CommandLineResult correct = run("--fail-fast");
     replace(
         "mystore/node.py", "    log.flush()\n", "    threading.Timer(0.05, log.flush).start()\n");
 
-    Typed broken = run("--fail-fast");
+    CommandLineResult broken = run("--fail-fast");
 
     assertThat(correct.out()).as(correct.err()).startsWith("VALID");
     assertThat(broken.out()).as(broken.err()).startsWith("INVALID");
@@ -187,10 +188,11 @@ final class SystemFileRunTest {
                 threading.Event().wait()
         """);
 
-    Typed typed = Typed.retryingIfOverloaded(folder, "repro", "sleep-stall", "--system", FILE);
+    CommandLineResult result =
+        CommandLineResult.retryingIfOverloaded(folder, "repro", "sleep-stall", "--system", FILE);
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out()).contains("A node stalls for ", "\nINVALID  no recovery");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out()).contains("A node stalls for ", "\nINVALID  no recovery");
   }
 
   @Test
@@ -200,15 +202,15 @@ final class SystemFileRunTest {
         "        return \"ok\"\n",
         "        return \"what?\" if arguments[0].endswith(\"7\") else \"ok\"\n");
 
-    Typed typed =
-        Typed.in(
+    CommandLineResult result =
+        CommandLineResult.in(
             folder,
             ("run --system mystore/mystore.yaml --nodes 3 --workload register --rate 100"
                     + " --faults none --time 2s")
                 .split(" ", -1));
 
-    assertThat(typed.out())
-        .as(typed.err())
+    assertThat(result.out())
+        .as(result.err())
         .startsWith("INCONCLUSIVE")
         .contains(" answered 'what?' to", "not ok, fail or");
   }
@@ -226,15 +228,15 @@ final class SystemFileRunTest {
         print(flood + "I lost my data\\n" + flood, flush=True)
         """);
 
-    Typed typed =
-        Typed.in(
+    CommandLineResult result =
+        CommandLineResult.in(
             folder,
             ("run --system mystore/mystore.yaml --nodes 3 --rate 100 --time 1s"
                     + " --faults pause:target=n2,interval=0.2elections,duration=0.5elections")
                 .split(" ", -1));
 
-    assertThat(typed.out())
-        .as(typed.err())
+    assertThat(result.out())
+        .as(result.err())
         .startsWith("INVALID")
         .contains(
             "n1 logged a crash: I lost my data", "mystore 4.7", "the log of n1 exceeded 32 MiB");
@@ -244,10 +246,10 @@ final class SystemFileRunTest {
   void reportsLineOfInvalidFile() throws IOException {
     Files.writeString(folder.resolve(FILE), "name: a\nstart: b {c}\nelection-timeout: 1s");
 
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("mystore.yaml: line 2: unknown placeholder {c}");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("mystore.yaml: line 2: unknown placeholder {c}");
   }
 
   @Test
@@ -256,19 +258,19 @@ final class SystemFileRunTest {
         folder.resolve(FILE),
         "name: a\nstart: [sh, -c, 'echo I have no disk; exit 3']\nelection-timeout: 1s");
 
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.err()).contains("I have no disk", "exited with code 3");
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.err()).contains("I have no disk", "exited with code 3");
   }
 
   @Test
   void newSystemPassesSystemsCheck() {
-    Typed typed = Typed.in(folder, "systems", "check", FILE);
+    CommandLineResult result = CommandLineResult.in(folder, "systems", "check", FILE);
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out()).contains("no acknowledged write was lost");
-    assertThat(typed.err()).contains("starting 3 nodes", "reading the data back");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("no acknowledged write was lost");
+    assertThat(result.err()).contains("starting 3 nodes", "reading the data back");
     assertThat(folder.resolve("runs")).isEmptyDirectory();
   }
 
@@ -280,10 +282,10 @@ final class SystemFileRunTest {
         "        return \"ok\"\n",
         "        return \"fail busy\" if arguments[0].endswith(\"7\") else \"ok\"\n");
 
-    Typed typed = Typed.in(folder, "systems", "check", FILE);
+    CommandLineResult result = CommandLineResult.in(folder, "systems", "check", FILE);
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out())
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out())
         .contains("were answered 'fail' but took effect: answer 'unknown' unless", "fail busy");
   }
 
@@ -293,10 +295,10 @@ final class SystemFileRunTest {
     create("java");
     Files.writeString(folder.resolve("mystore/Node.java"), "class Node {");
 
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.err()).contains("the build failed", "reached end of file");
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.err()).contains("the build failed", "reached end of file");
   }
 
   @Test
@@ -305,25 +307,25 @@ final class SystemFileRunTest {
         folder.resolve(FILE),
         "name: a\nstart: b\nelection-timeout: 1s\ndoes-not-tolerate: [kill, pause, disk]");
 
-    Typed typed = Typed.in(folder, "hunt", FILE, "--nodes", "1");
+    CommandLineResult result = CommandLineResult.in(folder, "hunt", FILE, "--nodes", "1");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.out()).isEmpty();
-    assertThat(typed.err()).hasLineCount(1).contains("no fault that a tolerates", "more nodes");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err()).hasLineCount(1).contains("no fault that a tolerates", "more nodes");
   }
 
   @Test
   void doesNotOverwriteExistingSystem() {
-    Typed typed = Typed.in(folder, "systems", "new", "mystore");
+    CommandLineResult result = CommandLineResult.in(folder, "systems", "new", "mystore");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("mystore already exists");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("mystore already exists");
   }
 
   @Test
   void allSystemsAreListed() {
-    Typed typed = Typed.in(folder, "systems");
+    CommandLineResult result = CommandLineResult.in(folder, "systems");
 
-    assertThat(typed.out()).contains("labrys-raft", "etcd", "FILE.yaml");
+    assertThat(result.out()).contains("labrys-raft", "etcd", "FILE.yaml");
   }
 }

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Whole runs in simulation: the same each time, valid for a good Raft, and invalid for one that
-/// answers from what it happens to know.
+/// Tests complete simulated runs: they are deterministic, valid for a correct Raft, and invalid for
+/// one that serves local reads.
 final class SimulatedRunTest {
   private static final String FAULTS = "partition,kill,pause,latency,stall-timers";
 
@@ -46,7 +46,7 @@ final class SimulatedRunTest {
   }
 
   @Test
-  void theSameExperimentIsTheSameToTheByte() throws IOException {
+  void isDeterministicByteForByte() throws IOException {
     Experiment experiment = Samples.simulated("mixed", FAULTS, 11);
     RunFolder one = make(experiment);
     RunFolder other = make(experiment);
@@ -64,7 +64,7 @@ final class SimulatedRunTest {
 
   @ParameterizedTest
   @MethodSource("workloads")
-  void aGoodRaftIsValidWithEveryWorkload(String workload) throws IOException {
+  void correctRaftIsValidWithEveryWorkload(String workload) throws IOException {
     RunReport report = run(Samples.simulated(workload, FAULTS, 81));
 
     assertThat(report.conclusion().status())
@@ -74,7 +74,7 @@ final class SimulatedRunTest {
 
   @ParameterizedTest
   @ValueSource(longs = {71, 72, 73})
-  void aGoodRaftBearsThatMessagesAreLost(long seed) throws IOException {
+  void toleratesMessageLoss(long seed) throws IOException {
     RunReport report =
         run(Samples.simulated("mixed", "unreliable,kill,unreliable:target=all,drop=40%", seed));
 
@@ -86,14 +86,14 @@ final class SimulatedRunTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"register", "kv", "list-append", "set", "counter", "append", "mixed"})
-  void aRaftThatReadsWhatItHappensToKnowIsInvalid(String workload) throws IOException {
+  void localReadsAreInvalid(String workload) throws IOException {
     RunReport report = run(Samples.simulated(workload, FAULTS, 31, "reads=local"));
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INVALID);
   }
 
   @Test
-  void aRunIsJudgedAgainByItsFolderAlone() throws IOException {
+  void rechecksRunFromItsFolder() throws IOException {
     Experiment experiment = Samples.simulated("register", FAULTS, 41);
     RunFolder made = make(experiment);
     RunReport first = Run.of(experiment, made, folder).perform();
@@ -105,12 +105,12 @@ final class SimulatedRunTest {
 
     assertThat(second.conclusion()).isEqualTo(first.conclusion());
     assertThat(made.report()).isNotEmptyFile();
-    // How long checkers took is different each time.
+    // The checkers' running times vary.
     assertThat(Files.size(made.results())).isBetween(results.length - 200L, results.length + 200L);
   }
 
   @Test
-  void whatIsLeftOfAKilledRunnersRunIsJudged() throws IOException {
+  void checksPartialRunOfKilledRunner() throws IOException {
     Experiment experiment = Samples.simulated("register", FAULTS, 51);
     RunFolder made = make(experiment);
     Run.of(experiment, made, folder).perform();
@@ -125,7 +125,7 @@ final class SimulatedRunTest {
   }
 
   @Test
-  void theLoadLastsUntilItIsKnownWhetherTheClusterRecovers() throws IOException {
+  void extendsLoadUntilRecoveryIsDecided() throws IOException {
     RunReport slow =
         run(Samples.recoveringLate(Deployment.SIMULATION, 3, "election-min=4s", "election-max=5s"));
     RunReport tooSlow =
@@ -137,9 +137,9 @@ final class SimulatedRunTest {
     assertThat(recovery(tooSlow)).isEqualTo(Status.INVALID);
   }
 
-  /// Its clients have more to look at in the end than they can wait for.
+  /// The clients have more final reads than they can wait for.
   @Test
-  void aRaftThatIsStuckForGoodIsInvalid() throws IOException {
+  void permanentlyStuckRaftIsInvalid() throws IOException {
     Experiment defaults =
         Samples.recoveringLate(Deployment.SIMULATION, 3, "election-min=60m", "election-max=60m");
     Experiment experiment =
@@ -168,7 +168,7 @@ final class SimulatedRunTest {
   }
 
   @Test
-  void aRunWithoutFaultsIsValidIfNoneWereAskedFor() throws IOException {
+  void runWithoutFaultsIsValidIfNoneWereRequested() throws IOException {
     assertThat(run(Samples.simulated("register", "", 61)).conclusion().status())
         .isEqualTo(Status.VALID);
   }

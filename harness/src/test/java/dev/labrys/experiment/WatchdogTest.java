@@ -32,7 +32,7 @@ final class WatchdogTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration SHORT = Duration.ofMillis(700);
 
-  /// A run that does not end by itself in time.
+  /// A run that would exceed the watchdog's deadline.
   private static final Experiment EXPERIMENT =
       new Experiment(
           "blocked",
@@ -95,7 +95,7 @@ final class WatchdogTest {
   }
 
   @Test
-  void blockedJudgingIsGivenUp() throws IOException {
+  void abandonsBlockedCheck() throws IOException {
     RunFolder folder = folder();
     Duration none = Duration.ZERO;
     Watchdog watchdog =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 final class HashicorpRaftTest {
   @Test
-  void aRunWithSnapshotsPassesAndReplaysExactly() throws IOException {
+  void runWithSnapshotsPassesAndReplaysExactly() throws IOException {
     // These settings make the known bugs of the library unlikely.
     List<String> settings =
         List.of(

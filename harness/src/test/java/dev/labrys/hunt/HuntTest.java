@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The `mutants` benchmark hunts for all planted mistakes; these are a few that are found at once.
+/// The `mutants` benchmark hunts for all planted bugs; these are a few that are found quickly.
 final class HuntTest {
   private static final boolean IS_NIGHTLY = System.getProperty("nightly") != null;
 
@@ -66,7 +66,7 @@ final class HuntTest {
         "reads-locally",
         "no-request-deduplication"
       })
-  void aMistakeIsFound(String mutant) throws Exception {
+  void findsPlantedBug(String mutant) throws Exception {
     Hunt.State state = hunt(swarm("mutant=" + mutant), 500, 1, true);
 
     assertThat(state.found()).as("%s", state).isNotEmpty();
@@ -74,7 +74,7 @@ final class HuntTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "duplicates-messages", "decrements-next-index"})
-  void aCorrectRaftIsNotAccused(String mutant) throws Exception {
+  void reportsNoViolationForCorrectRaft(String mutant) throws Exception {
     Hunt.State state =
         hunt(
             mutant.isEmpty() ? swarm() : swarm("mutant=" + mutant),
@@ -88,7 +88,7 @@ final class HuntTest {
   }
 
   @Test
-  void aHuntPassesOnlyIfHalfOfItsRunsAreValid() {
+  void huntPassesOnlyIfHalfOfItsRunsAreValid() {
     assertThat(Verdicts.of(Map.of(Status.VALID, 5L, Status.VACUOUS, 92L, Status.INCONCLUSIVE, 3L)))
         .isEqualTo(Status.VACUOUS);
     assertThat(Verdicts.of(Map.of(Status.VALID, 2L, Status.VACUOUS, 1L, Status.INCONCLUSIVE, 2L)))
@@ -113,7 +113,7 @@ final class HuntTest {
   }
 
   @Test
-  void theSameRunIsTheSameBesideOthers() throws Exception {
+  void runIsIndependentOfConcurrentRuns() throws Exception {
     Swarm swarm = swarm("mutant=commits-old-terms");
 
     Hunt.State alone = hunt(swarm, 20, 1, false);
@@ -124,7 +124,7 @@ final class HuntTest {
   }
 
   @Test
-  void aViolationIsShrunkToAStory() throws Exception {
+  void violationIsShrunkToAStory() throws Exception {
     Hunt.Found found = hunt(swarm("mutant=no-fsync"), 500, 1, true).found().getFirst();
     Trials trials = trials();
 

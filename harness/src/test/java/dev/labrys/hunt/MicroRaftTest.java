@@ -28,7 +28,7 @@ final class MicroRaftTest {
   }
 
   @Test
-  void aRunIsValidAndRepeatable() throws IOException {
+  void runIsValidAndRepeatable() throws IOException {
     Experiment experiment = draw(1, "linearizable");
     Trial trial = Trial.of(experiment);
 

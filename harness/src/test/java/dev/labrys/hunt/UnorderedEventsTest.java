@@ -136,7 +136,7 @@ final class UnorderedEventsTest {
   }
 
   @Test
-  void aCorrectRaftViolatesNothingInAnyOrder() throws IOException {
+  void correctRaftViolatesNothingInAnyOrder() throws IOException {
     assertThat(violations(Integer.getInteger("runs", 60))).isEmpty();
   }
 

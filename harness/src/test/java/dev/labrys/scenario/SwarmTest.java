@@ -122,7 +122,7 @@ final class SwarmTest {
   }
 
   @Test
-  void theGuideListsAllScenarios() {
+  void guideListsAllScenarios() {
     String rows =
         Scenarios.ALL.stream()
             .map(each ->
@@ -152,7 +152,7 @@ final class SwarmTest {
   }
 
   @Test
-  void aHuntOnARealClusterBeginsWithTheClassicScenarios() {
+  void huntOnARealClusterBeginsWithTheClassicScenarios() {
     List<Experiment> runs = runs(swarm("ratis"), 5).toList();
 
     assertThat(runs.getFirst().cluster().nodes()).isEqualTo(5);
@@ -231,7 +231,7 @@ final class SwarmTest {
   }
 
   @Test
-  void aSystemWithStatusThatExcludesNothingGetsEverything() {
+  void systemWithStatusThatExcludesNothingGetsEverything() {
     Swarm swarm = swarm("ratis");
 
     assertThat(plans(swarm))
@@ -330,7 +330,7 @@ final class SwarmTest {
   }
 
   @Test
-  void aSlowNetworkDuplicatesMessagesOnlyIfTheProxiesKnowTheirFraming() {
+  void slowNetworkDuplicatesMessagesOnlyIfTheProxiesKnowTheirFraming() {
     Swarm framed = swarm("ratis");
     Swarm unframed =
         new Swarm(
@@ -345,7 +345,7 @@ final class SwarmTest {
   }
 
   @Test
-  void aPermanentFaultMustBeTolerated(@TempDir Path folder) throws IOException {
+  void permanentFaultMustBeTolerated(@TempDir Path folder) throws IOException {
     Swarm swarm = swarm(folder, "tolerates: [partial-partitions]\ndoes-not-tolerate: [kill]\n");
 
     assertThat(plans(swarm)).contains("stays:").doesNotContain("kill:");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The nemesis against simulated clusters of the real Raft.
+/// Tests the nemesis on simulated clusters of labrys-raft.
 final class NemesisTest {
   private static final long SECOND = 1_000_000_000L;
   private static final NodeId N2 = NodeId.numbered(2);
@@ -165,7 +165,7 @@ final class NemesisTest {
   }
 
   @Test
-  void aFaultIsThereFromItsStartToItsEnd() {
+  void faultIsActiveFromStartToEnd() {
     play("2s..4s cut:links=n2>n1");
 
     simulation.run(2 * SECOND - 1);
@@ -191,7 +191,7 @@ final class NemesisTest {
   }
 
   @Test
-  void theLeaderIsLookedForWhenTheFaultBegins() {
+  void resolvesLeaderWhenFaultStarts() {
     play("5s..6s pause:target=leader", "10s..11s pause:target=leader");
 
     simulation.run(5 * SECOND - 1);
@@ -211,7 +211,7 @@ final class NemesisTest {
   }
 
   @Test
-  void aFaultWithoutATargetIsMissed() {
+  void missesFaultWithoutTarget() {
     play("1ns..1s kill:target=leader", "2s..3s lose-packets:target=one,share=5%");
 
     simulation.run(3 * SECOND);
@@ -223,7 +223,7 @@ final class NemesisTest {
   }
 
   @Test
-  void aRandomNodeStandsInIfNoStatusIsReported() {
+  void fallsBackToRandomNodeWithoutStatuses() {
     UnreliableCluster silent = new UnreliableCluster(cluster);
     silent.silence();
     nemesis(silent).play(Schedule.parse("1s..2s kill:target=leader\n4s..5s pause:target=leader"));
@@ -234,7 +234,7 @@ final class NemesisTest {
   }
 
   @Test
-  void aFaultOnAnUnknownNodeIsMissed() {
+  void missesFaultOnUnknownNode() {
     play("1s..2s kill:target=n9", "1s..2s cut:links=n9>n1", "1s..2s remove:target=n9");
 
     simulation.run(3 * SECOND);
@@ -252,7 +252,7 @@ final class NemesisTest {
     "1s..3s pause:target=n2, 2s..4s power-loss:target=n2, STOPPED, STOPPED",
     "1s..4s pause:target=n2, 2s..3s pause:target=n2, PAUSED, PAUSED"
   })
-  void faultsThatOverlapLeaveNothingBehind(
+  void healsOverlappingFaultsCompletely(
       String one, String other, NodeState during, NodeState after) {
     play(one, other);
 
@@ -265,7 +265,7 @@ final class NemesisTest {
   }
 
   @Test
-  void aNodeThatExitedIsRestarted() {
+  void restartsExitedNode() {
     play("2s..20s disk-full:target=all", "3s..4s kill:target=leader");
 
     simulation.run(15 * SECOND);
@@ -275,7 +275,7 @@ final class NemesisTest {
   }
 
   @Test
-  void afterHealingNothingBeginsAnyMore() {
+  void startsNoFaultsAfterHealing() {
     play("1s.. kill:target=n2", "2s..3s split:layout=halves", "5s..6s pause:target=n1");
     List<String> failures = new ArrayList<>(List.of("not told"));
 
@@ -337,7 +337,7 @@ final class NemesisTest {
   }
 
   @Test
-  void theCallbackWaitsForPendingHealing() {
+  void callbackWaitsForPendingHealing() {
     UnreliableCluster unreliable = new UnreliableCluster(cluster);
     Nemesis patient = nemesis(unreliable);
     List<Phase> seen = new ArrayList<>();
@@ -354,7 +354,7 @@ final class NemesisTest {
   }
 
   @Test
-  void aNodeThatDoesNotObeyCanStillBeKilledAndIsNotHeldAgainstOthers() {
+  void unresponsiveNodeCanBeKilledAndDoesNotBlockOthers() {
     UnreliableCluster unreliable = new UnreliableCluster(cluster);
     Nemesis persistent = nemesis(unreliable);
     persistent.play(
@@ -377,7 +377,7 @@ final class NemesisTest {
   }
 
   @Test
-  void itPlaysOnce() {
+  void rejectsSecondSchedule() {
     play("1s..2s kill:target=n1");
 
     assertThatIllegalStateException().isThrownBy(() -> play("1s..2s kill:target=n1"));
@@ -438,7 +438,7 @@ final class NemesisTest {
     }
   }
 
-  /// A cluster that is hurt for a minute, and then healed.
+  /// A cluster that runs under faults for a minute, and is then healed.
   private static final class Trial {
     private final Seed seed;
     private final Simulations.Voters voters = new Simulations.Voters();

@@ -23,12 +23,12 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Plans played on simulated clusters of the real Raft, with clients.
+/// Tests plans on simulated clusters of labrys-raft, with clients.
 final class PlanOnClusterTest {
   private static final long SECOND = 1_000_000_000L;
 
   @Test
-  void aFixedPlanIsPlayedAsItsSchedule() {
+  void fixedPlanMatchesItsSchedule() {
     String yaml =
         """
         plan:
@@ -69,7 +69,7 @@ final class PlanOnClusterTest {
   }
 
   @Test
-  void anElectionIsSeen() {
+  void detectsElection() {
     Trial trial =
         new Trial(
             5,
@@ -94,7 +94,7 @@ final class PlanOnClusterTest {
   }
 
   @Test
-  void aTailThatIsNotCommittedIsSeen() {
+  void detectsUncommittedTail() {
     Trial trial =
         new Trial(
             6,
@@ -134,7 +134,7 @@ final class PlanOnClusterTest {
   }
 
   @Test
-  void operationsAndSnapshotsAreSeen() {
+  void detectsOperationsAndSnapshots() {
     Trial trial =
         new Trial(
             7,
@@ -168,7 +168,7 @@ final class PlanOnClusterTest {
   }
 
   @Test
-  void aConditionTimeoutSkipsOnlyItsStep() {
+  void conditionTimeoutSkipsOnlyItsStep() {
     Trial trial =
         new Trial(
             8,
@@ -232,7 +232,7 @@ final class PlanOnClusterTest {
       """;
 
   @Test
-  void theSameTwiceIsTheSame() {
+  void isDeterministic() {
     for (int seed = 0; seed < 5; seed++) {
       Trial one = new Trial(seed, ALL).run(60);
       Trial other = new Trial(seed, ALL).run(60);
@@ -246,7 +246,7 @@ final class PlanOnClusterTest {
   }
 
   @Test
-  void healingAfterAnyPrefixLeavesNothing() {
+  void healsCompletelyAfterAnyPrefix() {
     for (int seconds = 0; seconds < 60; seconds += 5) {
       Trial trial = new Trial(9, ALL).run(seconds);
       trial.assertHealed();
@@ -257,7 +257,7 @@ final class PlanOnClusterTest {
     }
   }
 
-  /// A cluster that is hurt as a plan says.
+  /// A cluster that runs under the faults of a plan.
   private static final class Trial {
     private final List<Incident> incidents = new ArrayList<>();
     private final List<Long> ends = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.labrys.cli.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.Labrys;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.cli.terminal.Typed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,27 +57,27 @@ final class CheckCommandTest {
 
   @Test
   void exitsWithZeroForValidHistory() {
-    Typed typed = check("good.edn", "-m", "register");
+    CommandLineResult result = check("good.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).startsWith("VALID").contains("good.edn", "register", "2 operations");
-    assertThat(typed.err()).isEmpty();
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out()).startsWith("VALID").contains("good.edn", "register", "2 operations");
+    assertThat(result.err()).isEmpty();
   }
 
   @Test
   void explainsInvalidHistoryAndExitsWithOne() {
-    Typed typed = check("bad.edn", "-m", "register");
+    CommandLineResult result = check("bad.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(1);
-    assertThat(typed.out()).startsWith("INVALID").contains("bad.edn", "culprit", "read -> 2");
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.out()).startsWith("INVALID").contains("bad.edn", "culprit", "read -> 2");
   }
 
   @Test
   void printsOneLinePerHistoryAndExitsWithWorstVerdict() {
-    Typed typed = check("good.edn", "open.edn", "bad.edn", "-m", "register");
+    CommandLineResult result = check("good.edn", "open.edn", "bad.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(1);
-    assertThat(typed.out().lines())
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.out().lines())
         .satisfiesExactly(
             line -> assertThat(line).startsWith("VALID         good.edn  2 operations"),
             line -> assertThat(line).startsWith("VACUOUS       open.edn"),
@@ -87,9 +87,9 @@ final class CheckCommandTest {
 
   @Test
   void explainsEveryHistoryOnRequest() {
-    Typed typed = check("bad.edn", "good.edn", "-m", "register", "--explain");
+    CommandLineResult result = check("bad.edn", "good.edn", "-m", "register", "--explain");
 
-    assertThat(typed.out()).contains("culprit", "2 histories: 1 valid, 1 invalid");
+    assertThat(result.out()).contains("culprit", "2 histories: 1 valid, 1 invalid");
   }
 
   @Test
@@ -97,19 +97,19 @@ final class CheckCommandTest {
     write("runs/1/history.edn", GOOD);
     write("runs/2/history.edn", GOOD);
 
-    Typed typed = check("runs", "-m", "register");
+    CommandLineResult result = check("runs", "-m", "register");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out())
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out())
         .contains("runs/1/history.edn", "runs/2/history.edn", "2 histories: 2 valid");
   }
 
   @Test
   void continuesAfterMalformedFile() {
-    Typed typed = check("missing.edn", "torn.edn", "good.edn", "-m", "register");
+    CommandLineResult result = check("missing.edn", "torn.edn", "good.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.out())
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.out())
         .contains("ERROR         missing.edn  no such file")
         .contains("ERROR         torn.edn")
         .contains("VALID         good.edn")
@@ -118,29 +118,29 @@ final class CheckCommandTest {
 
   @Test
   void reportsFileLineAndColumnOfMalformedInput() {
-    Typed typed = check("torn.edn", "-m", "register");
+    CommandLineResult result = check("torn.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.out()).isEmpty();
-    assertThat(typed.err()).startsWith("labrys: torn.edn:2:4: ").hasLineCount(1);
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.out()).isEmpty();
+    assertThat(result.err()).startsWith("labrys: torn.edn:2:4: ").hasLineCount(1);
   }
 
   @Test
   void treatsIllFormedHistoryAsMalformed() throws IOException {
     write("twice.edn", OPEN + OPEN);
 
-    Typed typed = check("twice.edn", "-m", "register");
+    CommandLineResult result = check("twice.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("twice.edn", "2").hasLineCount(1);
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("twice.edn", "2").hasLineCount(1);
   }
 
   @Test
   void missingFileIsUsageError() {
-    Typed typed = check("missing.edn", "-m", "register");
+    CommandLineResult result = check("missing.edn", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).isEqualTo("labrys: no such file: missing.edn\n");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).isEqualTo("labrys: no such file: missing.edn\n");
   }
 
   @ParameterizedTest
@@ -148,26 +148,26 @@ final class CheckCommandTest {
   void historyWithoutResponsesIsVacuous(String content) throws IOException {
     write("nothing.edn", content);
 
-    Typed typed = check("nothing.edn", "-m", "register", "--format", "edn");
+    CommandLineResult result = check("nothing.edn", "-m", "register", "--format", "edn");
 
-    assertThat(typed.exitCode()).isEqualTo(3);
-    assertThat(typed.out()).startsWith("VACUOUS").contains("nothing.edn");
+    assertThat(result.exitCode()).isEqualTo(3);
+    assertThat(result.out()).startsWith("VACUOUS").contains("nothing.edn");
   }
 
   @Test
   void suggestsSimilarModels() {
-    Typed typed = check("good.edn", "-m", "regsiter");
+    CommandLineResult result = check("good.edn", "-m", "regsiter");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("regsiter", "did you mean register", "cas-register");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("regsiter", "did you mean register", "cas-register");
   }
 
   @Test
   void rejectsMismatchedModelAndListsAlternatives() {
-    Typed typed = check("good.edn", "-m", "queue");
+    CommandLineResult result = check("good.edn", "-m", "queue");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err())
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err())
         .contains("queue does not support read, write")
         .contains("enqueue")
         .contains("compatible models: register, cas-register");
@@ -177,18 +177,18 @@ final class CheckCommandTest {
   void reportsOperationWithInvalidArguments() throws IOException {
     write("odd.edn", GOOD.replace(":write, :value 1", ":add, :value \"x\""));
 
-    Typed typed = check("odd.edn", "-m", "counter");
+    CommandLineResult result = check("odd.edn", "-m", "counter");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("operation 0", "counter");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("operation 0", "counter");
   }
 
   @Test
   void neverGuessesModel() {
-    Typed typed = check("good.edn");
+    CommandLineResult result = check("good.edn");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("--model", "compatible models: register, cas-register");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("--model", "compatible models: register, cas-register");
   }
 
   @ParameterizedTest
@@ -206,25 +206,26 @@ final class CheckCommandTest {
 
   @Test
   void tupleRuleRequiresTuples() {
-    Typed typed = check("good.edn", "-m", "kv");
+    CommandLineResult result = check("good.edn", "-m", "kv");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("[key value]", "--keys none");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("[key value]", "--keys none");
   }
 
   @Test
   void readsHistoryFromStandardInput() {
-    Typed typed = Typed.withInput(directory, BAD, "check", "-", "-m", "register");
+    CommandLineResult result =
+        CommandLineResult.withInput(directory, BAD, "check", "-", "-m", "register");
 
-    assertThat(typed.exitCode()).isEqualTo(1);
+    assertThat(result.exitCode()).isEqualTo(1);
   }
 
   @Test
   void quietPrintsOnlyErrors() {
-    Typed found = check("bad.edn", "-m", "register", "--quiet");
-    Typed refused = check("bad.edn", "torn.edn", "-m", "register", "--quiet");
+    CommandLineResult found = check("bad.edn", "-m", "register", "--quiet");
+    CommandLineResult refused = check("bad.edn", "torn.edn", "-m", "register", "--quiet");
 
-    assertThat(found).isEqualTo(new Typed(1, "", ""));
+    assertThat(found).isEqualTo(new CommandLineResult(1, "", ""));
     assertThat(refused.exitCode()).isEqualTo(1);
     assertThat(refused.out()).isEmpty();
     assertThat(refused.err()).contains("torn.edn:2:4").hasLineCount(1);
@@ -234,10 +235,10 @@ final class CheckCommandTest {
   void reportsUnknownIfProcedureCannotDecide() throws IOException {
     write("reused.edn", GOOD + GOOD.replaceAll(":time ", ":time 1"));
 
-    Typed typed = check("reused.edn", "-m", "register", "--algorithm", "specialized");
+    CommandLineResult result = check("reused.edn", "-m", "register", "--algorithm", "specialized");
 
-    assertThat(typed.exitCode()).isEqualTo(2);
-    assertThat(typed.out()).startsWith("UNKNOWN");
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.out()).startsWith("UNKNOWN");
   }
 
   @ParameterizedTest
@@ -251,9 +252,9 @@ final class CheckCommandTest {
   void escapesControlCharactersInHistory() throws IOException {
     write("evil.edn", GOOD.replace(":write", ":wr\u001b[2Jite").replace("1", "\"\u009b31m\""));
 
-    Typed typed = check("evil.edn", "-m", "register");
+    CommandLineResult result = check("evil.edn", "-m", "register");
 
-    assertThat(typed.out() + typed.err()).doesNotContain("\u001b").doesNotContain("\u009b");
+    assertThat(result.out() + result.err()).doesNotContain("\u001b").doesNotContain("\u009b");
   }
 
   @Test
@@ -301,11 +302,11 @@ final class CheckCommandTest {
 
   @Test
   void reportsInternalErrorWithHint() {
-    Typed typed = failing("check", "-", "-m", "register");
-    Typed traced = failing("check", "-", "-m", "register", "--debug");
+    CommandLineResult result = failing("check", "-", "-m", "register");
+    CommandLineResult traced = failing("check", "-", "-m", "register", "--debug");
 
-    assertThat(typed.exitCode()).isEqualTo(70);
-    assertThat(typed.err())
+    assertThat(result.exitCode()).isEqualTo(70);
+    assertThat(result.err())
         .startsWith("labrys: -: internal error: IllegalStateException: boom\n")
         .contains("--debug", "LABRYS_DEBUG=1")
         .hasLineCount(2);
@@ -315,14 +316,14 @@ final class CheckCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"--timeout=3", "--memory=1", "--memory=1K", "--threads=0", "--keys=some"})
   void invalidValuesAreUsageErrors(String option) {
-    Typed typed = check("good.edn", "-m", "register", option);
+    CommandLineResult result = check("good.edn", "-m", "register", option);
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).startsWith("labrys: ");
-    assertThat(typed.out()).isEmpty();
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).startsWith("labrys: ");
+    assertThat(result.out()).isEmpty();
   }
 
-  private Typed failing(String... arguments) {
+  private CommandLineResult failing(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     InputStream broken =
@@ -338,12 +339,12 @@ final class CheckCommandTest {
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
     int exitCode = Labrys.run(new Terminal(streams, Set.of(), directory), arguments);
-    return new Typed(
+    return new CommandLineResult(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  private Typed check(String... arguments) {
-    return Typed.in(directory, command(arguments));
+  private CommandLineResult check(String... arguments) {
+    return CommandLineResult.in(directory, command(arguments));
   }
 
   private static String[] command(String... arguments) {

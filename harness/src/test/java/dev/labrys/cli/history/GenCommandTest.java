@@ -2,7 +2,7 @@ package dev.labrys.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.synthetic.Adversary;
 import dev.labrys.synthetic.Corruption;
 import dev.labrys.synthetic.ObjectKind;
@@ -24,12 +24,13 @@ final class GenCommandTest {
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
   void everyKindHasExpectedVerdict(ObjectKind kind) {
-    Typed made = gen("--model", kind.label(), "--ops", "60", "--seed", "3", "-o", "run.jsonl");
+    CommandLineResult made =
+        gen("--model", kind.label(), "--ops", "60", "--seed", "3", "-o", "run.jsonl");
 
     assertThat(made.exitCode()).isZero();
     assertThat(made.out())
         .contains("run.jsonl: " + kind.label(), "60 operations", "seed 3", "valid by construction");
-    assertThat(Typed.in(directory, "check", "run.jsonl").exitCode()).isZero();
+    assertThat(CommandLineResult.in(directory, "check", "run.jsonl").exitCode()).isZero();
   }
 
   @ParameterizedTest
@@ -37,7 +38,7 @@ final class GenCommandTest {
   void describesEveryCorruption(Corruption corruption) {
     for (ObjectKind kind : ObjectKind.values()) {
       if (corruption.appliesTo(kind)) {
-        Typed made = firstPossible(kind, corruption);
+        CommandLineResult made = firstPossible(kind, corruption);
 
         assertThat(made.out())
             .contains("invalid by construction (%s): ".formatted(corruption.label()));
@@ -46,9 +47,9 @@ final class GenCommandTest {
   }
 
   /// Not every corruption applies to every history.
-  private Typed firstPossible(ObjectKind kind, Corruption corruption) {
+  private CommandLineResult firstPossible(ObjectKind kind, Corruption corruption) {
     for (int seed = 1; seed <= 50; seed++) {
-      Typed made =
+      CommandLineResult made =
           gen(
               "-m %s -n 100 -s %d --corrupt %s -o bad.jsonl"
                   .formatted(kind.label(), seed, corruption.label())
@@ -72,27 +73,29 @@ final class GenCommandTest {
   void corruptedHistoryIsInvalid(String kind, String corruption) {
     gen("-m", kind, "-n", "60", "-s", "3", "--corrupt", corruption, "-o", "bad.edn");
 
-    assertThat(Typed.in(directory, "check", "bad.edn").exitCode()).isOne();
+    assertThat(CommandLineResult.in(directory, "check", "bad.edn").exitCode()).isOne();
   }
 
   @ParameterizedTest
   @EnumSource(Adversary.class)
   void everyAdversaryHasExpectedVerdict(Adversary adversary) {
-    Typed made = gen("--adversary", adversary.label(), "--size", "4", "-s", "1", "-o", "a.jsonl");
+    CommandLineResult made =
+        gen("--adversary", adversary.label(), "--size", "4", "-s", "1", "-o", "a.jsonl");
 
     assertThat(made.exitCode()).isZero();
     assertThat(made.out()).contains(adversary.label(), "size 4", "by construction");
-    assertThat(Typed.in(directory, "check", "a.jsonl").exitCode())
+    assertThat(CommandLineResult.in(directory, "check", "a.jsonl").exitCode())
         .isEqualTo(adversary.isLinearizable() ? 0 : 1);
   }
 
   @Test
   void writesOnlyHistoryToStandardOutput() {
-    Typed made = gen("--model", "set", "--ops", "5", "--seed", "9");
+    CommandLineResult made = gen("--model", "set", "--ops", "5", "--seed", "9");
 
     assertThat(made.out()).startsWith("{\"labrys-history\":1}\n").hasLineCount(13);
     assertThat(made.err()).contains("set, 5 operations", "seed 9", "valid by construction");
-    assertThat(Typed.withInput(directory, made.out(), "check", "-").exitCode()).isZero();
+    assertThat(CommandLineResult.withInput(directory, made.out(), "check", "-").exitCode())
+        .isZero();
   }
 
   @Test
@@ -103,7 +106,7 @@ final class GenCommandTest {
 
   @Test
   void printsGeneratedSeed() {
-    Typed made = gen("-m", "kv");
+    CommandLineResult made = gen("-m", "kv");
     String seed = made.err().lines().findFirst().orElseThrow().replaceFirst(".*seed ", "");
 
     assertThat(gen("-m", "kv", "-s", seed).out()).isEqualTo(made.out());
@@ -167,7 +170,7 @@ final class GenCommandTest {
         "-m kv --keys 3 -o kv.log"
       })
   void invalidRecipeIsUsageError(String arguments) {
-    Typed made = gen(arguments.isEmpty() ? new String[0] : arguments.split(" "));
+    CommandLineResult made = gen(arguments.isEmpty() ? new String[0] : arguments.split(" "));
 
     assertThat(made.exitCode()).isEqualTo(64);
     assertThat(made.err()).startsWith("labrys: ");
@@ -175,9 +178,9 @@ final class GenCommandTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  private Typed gen(String... arguments) {
+  private CommandLineResult gen(String... arguments) {
     List<String> all = new ArrayList<>(List.of("gen"));
     all.addAll(List.of(arguments));
-    return Typed.in(directory, all.toArray(String[]::new));
+    return CommandLineResult.in(directory, all.toArray(String[]::new));
   }
 }

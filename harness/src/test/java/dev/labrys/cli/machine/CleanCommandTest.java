@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.AbandonedRun;
 import dev.labrys.cli.terminal.CleanedRun;
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.history.Seed;
@@ -26,13 +26,13 @@ import org.junit.jupiter.api.parallel.Isolated;
 final class CleanCommandTest {
   @TempDir private Path folder;
 
-  private Typed clean(String... more) {
+  private CommandLineResult clean(String... more) {
     String[] all =
         Stream.concat(
                 Stream.of("clean", "--deploy", "processes", "--registry", "registry"),
                 Stream.of(more))
             .toArray(String[]::new);
-    return Typed.in(folder, all);
+    return CommandLineResult.in(folder, all);
   }
 
   private List<Path> notes() throws IOException {
@@ -47,8 +47,8 @@ final class CleanCommandTest {
 
   @Test
   void doesNothingIfRegistryIsEmpty() {
-    assertThat(clean()).isEqualTo(new Typed(0, "nothing to clean up\n", ""));
-    assertThat(clean("--dry-run")).isEqualTo(new Typed(0, "nothing to clean up\n", ""));
+    assertThat(clean()).isEqualTo(new CommandLineResult(0, "nothing to clean up\n", ""));
+    assertThat(clean("--dry-run")).isEqualTo(new CommandLineResult(0, "nothing to clean up\n", ""));
   }
 
   @Test
@@ -59,13 +59,13 @@ final class CleanCommandTest {
       List<ProcessHandle> alive = living.children().toList();
       kill(killed);
 
-      Typed dry = clean("--dry-run");
+      CommandLineResult dry = clean("--dry-run");
       assertThat(dry.exitCode()).isZero();
       assertThat(dry.out().lines()).hasSize(2).allMatch(line -> line.startsWith("would remove "));
       assertThat(notes()).hasSize(4);
-      Typed actualRun = clean();
+      CommandLineResult actualRun = clean();
       assertThat(actualRun)
-          .isEqualTo(new Typed(0, dry.out().replace("would remove", "removed"), ""));
+          .isEqualTo(new CommandLineResult(0, dry.out().replace("would remove", "removed"), ""));
 
       assertThat(notes()).hasSize(2);
       assertThat(clean().out()).isEqualTo("nothing to clean up\n");
@@ -110,37 +110,40 @@ final class CleanCommandTest {
     Process killed = AbandonedRun.start(run.resolve("nodes"), folder.resolve("registry"), "disks");
     kill(killed);
 
-    Typed typed = Typed.in(folder, "runs", "prune", "--keep", "0");
+    CommandLineResult result = CommandLineResult.in(folder, "runs", "prune", "--keep", "0");
 
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
+    assertThat(result.exitCode()).as(result.err()).isZero();
     assertThat(run).doesNotExist();
     assertThat(clean().out()).doesNotContain("disk");
   }
 
   @Test
   void cleaningContainersRequiresEngine() {
-    Typed typed = Typed.in(folder, "clean", "--deploy", "containers", "--dry-run");
+    CommandLineResult result =
+        CommandLineResult.in(folder, "clean", "--deploy", "containers", "--dry-run");
 
     try {
       Engine.probe();
-      assertThat(typed.exitCode()).isZero();
+      assertThat(result.exitCode()).isZero();
     } catch (ContainersUnavailable reason) {
-      assertThat(typed).isEqualTo(new Typed(69, "", "labrys: " + reason.getMessage() + "\n"));
+      assertThat(result)
+          .isEqualTo(new CommandLineResult(69, "", "labrys: " + reason.getMessage() + "\n"));
     }
   }
 
   @Test
   void skipsContainersWithoutEngine() {
-    Typed typed = Typed.in(folder, "clean", "--registry", "registry", "--dry-run");
+    CommandLineResult result =
+        CommandLineResult.in(folder, "clean", "--registry", "registry", "--dry-run");
 
-    assertThat(typed.exitCode()).isZero();
+    assertThat(result.exitCode()).isZero();
     try {
       Engine.probe();
-      assertThat(typed.err()).isEmpty();
+      assertThat(result.err()).isEmpty();
     } catch (ContainersUnavailable reason) {
-      assertThat(typed)
+      assertThat(result)
           .isEqualTo(
-              new Typed(
+              new CommandLineResult(
                   0,
                   "nothing to clean up\n",
                   "labrys: skipping containers: " + reason.getMessage() + "\n"));
@@ -153,30 +156,32 @@ final class CleanCommandTest {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
       url = server.url();
-      assertThat(clean("--toxiproxy", url)).isEqualTo(new Typed(0, "nothing to clean up\n", ""));
+      assertThat(clean("--toxiproxy", url))
+          .isEqualTo(new CommandLineResult(0, "nothing to clean up\n", ""));
       assertThat(clean("--toxiproxy", "here").exitCode()).isEqualTo(64);
     }
-    Typed typed = clean("--toxiproxy", url);
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.err()).contains("cannot reach the Toxiproxy server at");
+    CommandLineResult result = clean("--toxiproxy", url);
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.err()).contains("cannot reach the Toxiproxy server at");
   }
 
   @Test
   void simulationLeavesNothing() {
-    Typed typed = Typed.in(folder, "clean", "--deploy", "simulation");
+    CommandLineResult result = CommandLineResult.in(folder, "clean", "--deploy", "simulation");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("processes or containers").hasLineCount(1);
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("processes or containers").hasLineCount(1);
   }
 
   @Test
   void rejectsFileAsRegistry() throws IOException {
     Files.createFile(folder.resolve("registry"));
 
-    Typed typed = clean();
+    CommandLineResult result = clean();
 
-    assertThat(typed)
-        .isEqualTo(new Typed(64, "", "labrys: --registry: registry is not a directory\n"));
+    assertThat(result)
+        .isEqualTo(
+            new CommandLineResult(64, "", "labrys: --registry: registry is not a directory\n"));
   }
 
   @Test
@@ -189,18 +194,19 @@ final class CleanCommandTest {
     Files.writeString(
         bad, text.replaceAll("(?m)^node.*\\n", "").stripTrailing() + "\nnetwork=none\n");
 
-    Typed typed = clean();
+    CommandLineResult result = clean();
 
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.out().lines())
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.out().lines())
         .hasSize(2)
         .allMatch(line -> line.startsWith("removed registry entry"));
-    assertThat(typed.err()).contains("invalid network ID: none").hasLineCount(1);
+    assertThat(result.err()).contains("invalid network ID: none").hasLineCount(1);
     assertThat(notes()).containsExactly(bad);
   }
 
   @Test
   void unknownDeploymentIsUsageError() {
-    assertThat(Typed.in(folder, "clean", "--deploy", "clouds").exitCode()).isEqualTo(64);
+    assertThat(CommandLineResult.in(folder, "clean", "--deploy", "clouds").exitCode())
+        .isEqualTo(64);
   }
 }

@@ -3,8 +3,8 @@ package dev.labrys.cli.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.Labrys;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.cli.terminal.Typed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,7 +29,7 @@ final class ToxiproxyCommandTest {
   @Test
   void printsAddressAndStopsOnInterrupt() throws Exception {
     Lines out = new Lines();
-    Terminal terminal = Typed.terminal(HERE, "", out, new ByteArrayOutputStream());
+    Terminal terminal = CommandLineResult.terminal(HERE, "", out, new ByteArrayOutputStream());
     CompletableFuture<Integer> exitCode =
         CompletableFuture.supplyAsync(() -> Labrys.run(terminal, "toxiproxy", "--port", "0"));
     URI version = URI.create(out.first().replaceFirst(".* listening on ", "") + "/version");
@@ -53,11 +53,11 @@ final class ToxiproxyCommandTest {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(taken.getLocalPort());
 
-      Typed typed = Typed.in(HERE, "toxiproxy", "--port", port);
+      CommandLineResult result = CommandLineResult.in(HERE, "toxiproxy", "--port", port);
 
-      assertThat(typed.exitCode()).isEqualTo(69);
-      assertThat(typed.out()).isEmpty();
-      assertThat(typed.err())
+      assertThat(result.exitCode()).isEqualTo(69);
+      assertThat(result.out()).isEmpty();
+      assertThat(result.err())
           .startsWith("labrys: cannot listen on 127.0.0.1:" + port)
           .contains("choose another --port")
           .hasLineCount(1);
@@ -66,16 +66,17 @@ final class ToxiproxyCommandTest {
 
   @Test
   void reportsInvalidHostOnOneLine() {
-    Typed typed = Typed.in(HERE, "toxiproxy", "--host", "no.such.host.invalid");
+    CommandLineResult result =
+        CommandLineResult.in(HERE, "toxiproxy", "--host", "no.such.host.invalid");
 
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.err()).isEqualTo("labrys: --host: unknown host no.such.host.invalid\n");
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.err()).isEqualTo("labrys: --host: unknown host no.such.host.invalid\n");
   }
 
   @Test
   void invalidPortIsUsageError() {
-    assertThat(Typed.in(HERE, "toxiproxy", "--port", "65536").exitCode()).isEqualTo(64);
-    assertThat(Typed.in(HERE, "toxiproxy", "--port", "x").exitCode()).isEqualTo(64);
+    assertThat(CommandLineResult.in(HERE, "toxiproxy", "--port", "65536").exitCode()).isEqualTo(64);
+    assertThat(CommandLineResult.in(HERE, "toxiproxy", "--port", "x").exitCode()).isEqualTo(64);
   }
 
   /// Captures output, and allows waiting for its first line.

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,12 +32,12 @@ final class ClusterCommandTest {
   void invalidFileIsUsageError(String right, String wrong, String message) throws IOException {
     Files.writeString(folder.resolve("bad.yaml"), FILE.replace(right, wrong));
 
-    Typed checked = Typed.in(folder, "cluster", "check", "bad.yaml");
-    Typed cleaned = Typed.in(folder, "clean", "--cluster", "bad.yaml");
+    CommandLineResult checked = CommandLineResult.in(folder, "cluster", "check", "bad.yaml");
+    CommandLineResult cleaned = CommandLineResult.in(folder, "clean", "--cluster", "bad.yaml");
 
-    for (Typed typed : List.of(checked, cleaned)) {
-      assertThat(typed.exitCode()).as(typed.err()).isEqualTo(64);
-      assertThat(typed.err()).contains(message).doesNotContain("internal error");
+    for (CommandLineResult result : List.of(checked, cleaned)) {
+      assertThat(result.exitCode()).as(result.err()).isEqualTo(64);
+      assertThat(result.err()).contains(message).doesNotContain("internal error");
     }
   }
 }

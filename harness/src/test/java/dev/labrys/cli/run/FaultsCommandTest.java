@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
@@ -21,17 +21,17 @@ final class FaultsCommandTest {
 
   @Test
   void listsEveryFaultByOptionName() {
-    Typed typed = Typed.in(HERE, "faults", "--deploy", "processes");
+    CommandLineResult result = CommandLineResult.in(HERE, "faults", "--deploy", "processes");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.err()).isEmpty();
-    assertThat(typed.out()).hasLineCount(FaultKind.values().length);
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.err()).isEmpty();
+    assertThat(result.out()).hasLineCount(FaultKind.values().length);
     for (FaultKind kind : List.of(FaultKind.ISOLATE, FaultKind.KILL, FaultKind.PAUSE)) {
-      assertThat(typed.out())
+      assertThat(result.out())
           .contains("processes   %-15s yes             %s".formatted(kind, kind.description()));
     }
-    assertThat(typed.out()).contains("processes   stall-timers    system support  Prevents");
-    assertThat(typed.out()).doesNotContain("clock-jump      yes");
+    assertThat(result.out()).contains("processes   stall-timers    system support  Prevents");
+    assertThat(result.out()).doesNotContain("clock-jump      yes");
   }
 
   /// A fault that needs root or a package is either available, or listed with the reason.
@@ -40,7 +40,7 @@ final class FaultsCommandTest {
     Optional<String> reason =
         MachineConditions.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
 
-    String out = Typed.in(HERE, "faults", "--deploy", "processes").out();
+    String out = CommandLineResult.in(HERE, "faults", "--deploy", "processes").out();
 
     assertThat(out)
         .contains(
@@ -51,31 +51,32 @@ final class FaultsCommandTest {
 
   @Test
   void simulationHasNoPacketOrWallClockFaults() {
-    Typed typed = Typed.in(HERE, "faults", "--deploy", "simulation");
+    CommandLineResult result = CommandLineResult.in(HERE, "faults", "--deploy", "simulation");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out().lines().filter(line -> line.contains(" no  ")))
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out().lines().filter(line -> line.contains(" no  ")))
         .extracting(line -> line.split(" +")[1])
         .containsExactly("lose-packets", "clock-jump", "clock-drift", "clock-strobe");
   }
 
   @Test
   void explainsMissingEngine() {
-    Typed typed = Typed.in(HERE, "faults", "--deploy", "containers");
+    CommandLineResult result = CommandLineResult.in(HERE, "faults", "--deploy", "containers");
 
     try {
       Engine.find();
-      assertThat(typed.exitCode()).isZero();
+      assertThat(result.exitCode()).isZero();
     } catch (ContainersUnavailable missing) {
-      assertThat(typed.exitCode()).isEqualTo(69);
-      assertThat(typed.err()).contains(missing.getMessage());
+      assertThat(result.exitCode()).isEqualTo(69);
+      assertThat(result.err()).contains(missing.getMessage());
     }
   }
 
   @Test
   @Tag("full")
   void doesNotListFaultThatSystemRejects() {
-    Typed listed = Typed.in(HERE, "faults", "--system", "etcd", "--deploy", "processes");
+    CommandLineResult listed =
+        CommandLineResult.in(HERE, "faults", "--system", "etcd", "--deploy", "processes");
 
     assertThat(listed.exitCode()).as(listed.err()).isZero();
     assertThat(listed.out())
@@ -84,9 +85,9 @@ final class FaultsCommandTest {
 
   @Test
   void unknownSystemIsUsageError() {
-    Typed typed = Typed.in(HERE, "faults", "--system", "etdc");
+    CommandLineResult result = CommandLineResult.in(HERE, "faults", "--system", "etdc");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("unknown system 'etdc'");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("unknown system 'etdc'");
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.scenario.Scenarios;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class HuntCommandTest {
   @TempDir private Path folder;
 
-  private Typed hunt(String options) {
-    return Typed.in(folder, ("hunt " + options).split(" "));
+  private CommandLineResult hunt(String options) {
+    return CommandLineResult.in(folder, ("hunt " + options).split(" "));
   }
 
   @Test
@@ -41,7 +41,7 @@ final class HuntCommandTest {
   void namesTheScenarioOfAFindingAndItsFolder() {
     assertThat(
             hunt("--scenario failover --set mutant=commit-without-majority --nodes 3 --fail-fast"
-                     + " --seed 1 --for 10m")
+                    + " --seed 1 --for 10m")
                 .out())
         .containsPattern("1\\. .*, in run \\d+ \\(failover\\)")
         .containsPattern("folder +runs/\\w+-hunt-failover")
@@ -50,17 +50,17 @@ final class HuntCommandTest {
 
   @Test
   void rejectsUnknownScenarios() {
-    Typed typed = hunt("--scenario failover,storm-typo");
+    CommandLineResult result = hunt("--scenario failover,storm-typo");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("unknown scenario 'storm-typo'", "isolated-leader");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("unknown scenario 'storm-typo'", "isolated-leader");
   }
 
   @Test
   void rejectsScenariosThatDoNotApply() {
-    Typed typed = hunt("--scenario failover --nodes 1");
+    CommandLineResult result = hunt("--scenario failover --nodes 1");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("needs at least 3 nodes", "choose from: mixed");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("needs at least 3 nodes", "choose from: mixed");
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -42,34 +42,36 @@ final class LabCommandTest {
     "TestMissing, 1m, 64, no test matches 'TestMissing'"
   })
   void eachOutcomeHasItsExitCode(String tests, String cpuLimit, int exitCode, String text) {
-    Typed typed = Typed.in(tree, "lab", ".", tests, "--runs", "2", "--cpu-limit", cpuLimit);
+    CommandLineResult result =
+        CommandLineResult.in(tree, "lab", ".", tests, "--runs", "2", "--cpu-limit", cpuLimit);
 
-    assertThat(typed.out() + typed.err()).contains(text);
-    assertThat(typed.exitCode()).isEqualTo(exitCode);
+    assertThat(result.out() + result.err()).contains(text);
+    assertThat(result.exitCode()).isEqualTo(exitCode);
   }
 
   @Test
   void stalledHeartbeatStopsCommitsOnlyUntilTheNextCommand() {
-    Typed typed = Typed.in(tree, "repro", "sleep-stall", ".");
+    CommandLineResult result = CommandLineResult.in(tree, "repro", "sleep-stall", ".");
 
-    assertThat(typed.exitCode()).as(typed.err()).isZero();
-    assertThat(typed.out()).contains("\nstalled: ", "\nAFFECTED");
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    assertThat(result.out()).contains("\nstalled: ", "\nAFFECTED");
   }
 
   @Test
   void printedCommandReplaysAFailure() {
-    Typed typed = Typed.in(tree, "lab", ".", "2B", "--runs", "20", "--seed", "1");
+    CommandLineResult result =
+        CommandLineResult.in(tree, "lab", ".", "2B", "--runs", "20", "--seed", "1");
     MatchResult failure =
         Pattern.compile("(raft_test.go:\\d+: drew \\d+)\n +labrys (.*)")
-            .matcher(typed.out())
+            .matcher(result.out())
             .results()
             .toList()
             .getLast();
 
-    Typed replay = Typed.in(tree, failure.group(2).split(" ", -1));
+    CommandLineResult replay = CommandLineResult.in(tree, failure.group(2).split(" ", -1));
 
-    assertThat(typed.exitCode()).isOne();
-    assertThat(typed.out()).containsPattern("TestFlaky2B +[1-9]\\d* +[1-9]");
+    assertThat(result.exitCode()).isOne();
+    assertThat(result.out()).containsPattern("TestFlaky2B +[1-9]\\d* +[1-9]");
     assertThat(replay.exitCode()).isOne();
     assertThat(replay.out()).contains("TestFlaky2B\ndrawing\n    " + failure.group(1) + "\n");
   }

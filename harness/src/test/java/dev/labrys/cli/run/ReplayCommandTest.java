@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.running.ClusterFile;
@@ -38,10 +38,10 @@ final class ReplayCommandTest {
 
   @ParameterizedTest
   @CsvSource({"--name plain, 0", "--set reads=local --fail-fast, 1"})
-  void aSimulatedRunIsRepeatedByteForByte(String options, int exitCode) throws IOException {
-    Typed first = labrys(RUN + options);
+  void replaysSimulatedRunByteForByte(String options, int exitCode) throws IOException {
+    CommandLineResult first = labrys(RUN + options);
 
-    Typed second = labrys("replay a/" + only("a").name() + " -o b");
+    CommandLineResult second = labrys("replay a/" + only("a").name() + " -o b");
 
     assertThat(first.out()).contains("labrys replay " + only("a").path() + "\n");
     assertThat(second.exitCode()).as(second.err()).isEqualTo(first.exitCode()).isEqualTo(exitCode);
@@ -52,7 +52,7 @@ final class ReplayCommandTest {
   void exactFaultsAreTakenFromTheHistory() throws IOException {
     labrys(RUN + "-f kill:target=leader");
 
-    Typed second = labrys("replay a/" + only("a").name() + " --exact-faults -o b");
+    CommandLineResult second = labrys("replay a/" + only("a").name() + " --exact-faults -o b");
 
     assertThat(second.exitCode()).as(second.err()).isZero();
     assertThat(only("b").schedule()).content().contains("kill").doesNotContain("leader");
@@ -76,10 +76,10 @@ final class ReplayCommandTest {
                 "etcd", Deployment.CONTAINERS, 3, List.of(setting), LinkPlan.parse(links), image));
     Files.writeString(file, Files.readString(file).replace("\"etcd\"", '"' + system + '"'));
 
-    Typed typed = labrys("replay theirs");
+    CommandLineResult result = labrys("replay theirs");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains(listed, "--trust");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains(listed, "--trust");
     assertThat(folder.resolve("runs")).doesNotExist();
   }
 
@@ -94,17 +94,17 @@ final class ReplayCommandTest {
     settings.add("pre-vote=$(evil)");
     store(drawn.with(3, settings));
 
-    Typed typed = labrys("replay theirs");
+    CommandLineResult result = labrys("replay theirs");
 
     assertThat(drawn.settings()).isNotEmpty();
     assertThat(UntrustedOptions.of(drawn)).isEmpty();
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err())
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err())
         .endsWith("code:\n  --set pre-vote=$(evil)\nIf you trust them, add --trust.\n");
   }
 
   @Test
-  void aSystemFileIsStoredWithItsAbsolutePath() throws IOException {
+  void systemFileIsStoredWithItsAbsolutePath() throws IOException {
     Path system =
         Files.writeString(
             folder.resolve("mine.yaml"), "name: mine\nsimulate: node\nelection-timeout: 1s\n");
@@ -116,23 +116,23 @@ final class ReplayCommandTest {
   }
 
   @Test
-  void aTrustedRunIsChecked() throws IOException {
+  void trustedRunIsChecked() throws IOException {
     store(new ClusterPlan("etcd", Deployment.PROCESSES, 3, List.of("unknown=1")));
 
-    Typed typed = labrys("replay theirs --trust");
+    CommandLineResult result = labrys("replay theirs --trust");
 
-    assertThat(typed.exitCode()).isEqualTo(69);
-    assertThat(typed.err()).contains("unknown=1").doesNotContain("--trust");
+    assertThat(result.exitCode()).isEqualTo(69);
+    assertThat(result.err()).contains("unknown=1").doesNotContain("--trust");
   }
 
   @Test
-  void theStoredClusterFileIsNeverUsed() throws IOException {
+  void storedClusterFileIsNeverUsed() throws IOException {
     String cluster = "name: staging\nsystem: etcd\nnodes:\n  n1: {client: \"127.0.0.1:1\"}\n";
     Path mine = Files.writeString(folder.resolve("mine.yaml"), cluster);
     store(ClusterPlan.of(ClusterFile.parse(mine, cluster + "max-rate: 9999\n"), List.of()));
 
-    Typed withoutFile = labrys("replay theirs --trust");
-    Typed withFile = labrys("replay theirs --cluster mine.yaml");
+    CommandLineResult withoutFile = labrys("replay theirs --trust");
+    CommandLineResult withFile = labrys("replay theirs --cluster mine.yaml");
 
     assertThat(withoutFile.exitCode()).isEqualTo(64);
     assertThat(withoutFile.err()).contains("--cluster FILE");
@@ -151,8 +151,8 @@ final class ReplayCommandTest {
     return file;
   }
 
-  private Typed labrys(String line) {
-    return Typed.in(folder, line.split(" ", -1));
+  private CommandLineResult labrys(String line) {
+    return CommandLineResult.in(folder, line.split(" ", -1));
   }
 
   private RunFolder only(String parent) throws IOException {

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.experiment.store.RunFolder;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class RunCommandTest {
   @TempDir private Path folder;
 
-  private Typed run(String... more) {
+  private CommandLineResult run(String... more) {
     String[] defaults = {
       "run",
       "--deploy",
@@ -38,7 +38,7 @@ final class RunCommandTest {
       "-r",
       "40"
     };
-    return Typed.in(
+    return CommandLineResult.in(
         folder, Stream.concat(Stream.of(defaults), Stream.of(more)).toArray(String[]::new));
   }
 
@@ -50,14 +50,14 @@ final class RunCommandTest {
 
   @Test
   void correctRaftIsValid() throws IOException {
-    Typed typed = run();
+    CommandLineResult result = run();
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out())
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out())
         .startsWith("VALID  register on 5 nodes of labrys-raft in simulation")
         .contains(
             "linearizable register", "recovery", "availability", "report.html", "labrys replay");
-    assertThat(typed.err()).contains("seed 1");
+    assertThat(result.err()).contains("seed 1");
     assertThat(kept())
         .isDirectoryContaining("glob:**/report.html")
         .isDirectoryContaining("glob:**/results.json")
@@ -66,17 +66,17 @@ final class RunCommandTest {
 
   @Test
   void staleReadsAreInvalid() {
-    Typed typed = run("--set", "reads=local", "--fail-fast");
+    CommandLineResult result = run("--set", "reads=local", "--fail-fast");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out()).startsWith("INVALID").contains("linearizable register");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out()).startsWith("INVALID").contains("linearizable register");
   }
 
   @Test
   void quietPrintsNothing() {
-    Typed typed = run("--quiet");
+    CommandLineResult result = run("--quiet");
 
-    assertThat(typed).isEqualTo(new Typed(0, "", ""));
+    assertThat(result).isEqualTo(new CommandLineResult(0, "", ""));
   }
 
   @Test
@@ -84,7 +84,8 @@ final class RunCommandTest {
     run();
     String first = kept().getFileName().toString();
 
-    Typed again = run("--replay-faults", "runs/" + first, "-o", "again", "--name", "again");
+    CommandLineResult again =
+        run("--replay-faults", "runs/" + first, "-o", "again", "--name", "again");
 
     assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
     Path other;
@@ -110,25 +111,25 @@ final class RunCommandTest {
     run();
     String name = kept().getFileName().toString();
 
-    Typed judged = Typed.in(folder, "check", "runs/" + name);
+    CommandLineResult judged = CommandLineResult.in(folder, "check", "runs/" + name);
     assertThat(judged.exitCode()).isZero();
     assertThat(judged.out()).startsWith("VALID  register");
-    assertThat(Typed.in(folder, "check", "runs/" + name, "--json").out())
+    assertThat(CommandLineResult.in(folder, "check", "runs/" + name, "--json").out())
         .contains("\"verdict\" : \"valid\"");
 
-    Typed listed = Typed.in(folder, "runs");
+    CommandLineResult listed = CommandLineResult.in(folder, "runs");
     assertThat(listed.out()).contains("valid", "register", name);
 
     Files.writeString(kept().resolve("history.jsonl"), "\n", StandardOpenOption.APPEND);
-    assertThat(Typed.in(folder, "runs").out()).startsWith("outdated");
-    assertThat(Typed.in(folder, "check", "runs/" + name, "-q").exitCode()).isZero();
-    assertThat(Typed.in(folder, "runs").out()).startsWith("valid");
+    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("outdated");
+    assertThat(CommandLineResult.in(folder, "check", "runs/" + name, "-q").exitCode()).isZero();
+    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("valid");
 
-    assertThat(Typed.in(folder, "runs", "prune", "--keep", "0", "--dry-run").out())
+    assertThat(CommandLineResult.in(folder, "runs", "prune", "--keep", "0", "--dry-run").out())
         .endsWith("1 of 1 runs would be removed\n");
-    assertThat(Typed.in(folder, "runs", "prune", "--keep", "0").exitCode()).isZero();
+    assertThat(CommandLineResult.in(folder, "runs", "prune", "--keep", "0").exitCode()).isZero();
     assertThat(folder.resolve("runs")).isEmptyDirectory();
-    assertThat(Typed.in(folder, "runs").out()).startsWith("no runs in runs");
+    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("no runs in runs");
   }
 
   @Test
@@ -136,10 +137,10 @@ final class RunCommandTest {
     run("-q");
     run("-q", "--set", "reads=local");
 
-    Typed typed = Typed.in(folder, "check", "runs/");
+    CommandLineResult result = CommandLineResult.in(folder, "check", "runs/");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(1);
-    assertThat(typed.out().lines())
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out().lines())
         .satisfiesExactly(
             line -> assertThat(line).startsWith("VALID  "),
             line -> assertThat(line).startsWith("INVALID  "));
@@ -149,10 +150,11 @@ final class RunCommandTest {
   void checkRespectsTimeLimit() throws IOException {
     run("-q");
 
-    Typed typed = Typed.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1ms");
+    CommandLineResult result =
+        CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1ms");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isEqualTo(2);
-    assertThat(typed.out()).startsWith("UNKNOWN");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(2);
+    assertThat(result.out()).startsWith("UNKNOWN");
   }
 
   @Test
@@ -166,11 +168,12 @@ final class RunCommandTest {
           "{\"place\":\"%s\",\"pid\":%d,\"started\":\"%s\"}"
               .formatted(known.place(), known.pid(), known.started()));
 
-      Typed judged = Typed.in(folder, "check", "runs/" + kept().getFileName());
+      CommandLineResult judged =
+          CommandLineResult.in(folder, "check", "runs/" + kept().getFileName());
       assertThat(judged.exitCode()).isEqualTo(69);
       assertThat(judged.err()).contains("is still in progress");
-      assertThat(Typed.in(folder, "runs").out()).startsWith("running");
-      assertThat(Typed.in(folder, "runs", "prune", "--keep", "0").out())
+      assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("running");
+      assertThat(CommandLineResult.in(folder, "runs", "prune", "--keep", "0").out())
           .isEqualTo("0 of 1 runs removed\n");
     } finally {
       maker.destroyForcibly().onExit().join();
@@ -180,10 +183,10 @@ final class RunCommandTest {
 
   @Test
   void warnsAboutClusterThatToleratesNoFailure() {
-    Typed typed = run("--nodes", "2", "--faults", "none", "--time", "2s");
+    CommandLineResult result = run("--nodes", "2", "--faults", "none", "--time", "2s");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out()).contains("remark        two nodes have no minority");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("remark        two nodes have no minority");
   }
 
   @ParameterizedTest
@@ -217,10 +220,10 @@ final class RunCommandTest {
   void rejectsInvalidOptionsOnOneLine(String option, String message) {
     String[] words = ("run " + option).split(" ", -1);
 
-    Typed typed = Typed.in(folder, words);
+    CommandLineResult result = CommandLineResult.in(folder, words);
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).startsWith("labrys: ").contains(message);
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).startsWith("labrys: ").contains(message);
     assertThat(folder.resolve("runs")).doesNotExist();
   }
 
@@ -229,10 +232,10 @@ final class RunCommandTest {
     Files.writeString(
         folder.resolve("bad.txt"), "1s..2s kill:target=one\n3s..2s kill:target=one\n");
 
-    Typed typed = run("--schedule", "bad.txt");
+    CommandLineResult result = run("--schedule", "bad.txt");
 
-    assertThat(typed.exitCode()).isEqualTo(64);
-    assertThat(typed.err()).contains("line 2");
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("line 2");
   }
 
   @Test
@@ -263,19 +266,19 @@ final class RunCommandTest {
             for: 1s
         """);
 
-    Typed typed = run("--schedule", "plan.yaml");
+    CommandLineResult result = run("--schedule", "plan.yaml");
 
-    assertThat(typed.exitCode()).isEqualTo(4);
-    assertThat(typed.out()).contains("the fault plan did not finish");
+    assertThat(result.exitCode()).isEqualTo(4);
+    assertThat(result.out()).contains("the fault plan did not finish");
   }
 
   @Test
   void rejectsOrSkipsUnsupportedFaults() {
-    Typed refused = run("--faults", "lose-packets");
+    CommandLineResult refused = run("--faults", "lose-packets");
     assertThat(refused.exitCode()).isEqualTo(69);
     assertThat(refused.err()).contains("lose-packets", "--faults auto");
 
-    Typed leftOut = run("--faults", "auto", "-o", "auto");
+    CommandLineResult leftOut = run("--faults", "auto", "-o", "auto");
     assertThat(leftOut.out()).contains("left out: lose-packets");
     assertThat(leftOut.err()).contains("labrys: left out: lose-packets").doesNotContain("bug");
   }
@@ -283,8 +286,9 @@ final class RunCommandTest {
   /// Dropping packets in one direction stalls TCP in both, on any deployment.
   @Test
   void rejectsUnsupportedFaultsBeforeStarting() {
-    Typed refused =
-        Typed.in(folder, "run", "--links", "kernel", "--faults", "isolate:direction=inbound");
+    CommandLineResult refused =
+        CommandLineResult.in(
+            folder, "run", "--links", "kernel", "--faults", "isolate:direction=inbound");
 
     assertThat(refused.exitCode()).isEqualTo(69);
     assertThat(refused.err())
@@ -295,32 +299,32 @@ final class RunCommandTest {
 
   @Test
   void listsWorkloadsAndFaults() {
-    Typed typed = Typed.in(folder, "run", "--list");
+    CommandLineResult result = CommandLineResult.in(folder, "run", "--list");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).contains("  mixed ", "  list-append ", "  partition ", "isolate");
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out()).contains("  mixed ", "  list-append ", "  partition ", "isolate");
   }
 
   @Test
   void doctorRunsAllChecks() {
-    Typed typed = Typed.in(folder, "doctor");
+    CommandLineResult result = CommandLineResult.in(folder, "doctor");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out().lines().map(line -> line.split(" ", 2)[0]))
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out().lines().map(line -> line.split(" ", 2)[0]))
         .contains("java", "ports", "disk", "state", "clock", "engine", "faketime");
   }
 
   @Test
   void traceListsMessagesAndDoesNotChangeTheRun() throws IOException {
-    Typed.in(
+    CommandLineResult.in(
         folder,
         "run --deploy simulation -w register -f kill -t 10s -r 20 --seed 1 -q".split(" ", -1));
     Path original = Files.move(kept(), folder.resolve("original"));
 
-    Typed text = Typed.in(folder, "replay", "original", "--trace");
+    CommandLineResult text = CommandLineResult.in(folder, "replay", "original", "--trace");
     assertThat(kept().resolve("history.jsonl"))
         .hasSameBinaryContentAs(original.resolve("history.jsonl"));
-    Typed json = Typed.in(folder, "replay", "original", "--json");
+    CommandLineResult json = CommandLineResult.in(folder, "replay", "original", "--json");
 
     assertThat(text.out()).contains("n1 start", "kind=append-request", "apply index=1", "-- fault");
     assertThat(text.err()).contains("report");
@@ -332,7 +336,7 @@ final class RunCommandTest {
 
   @Test
   void listsSettingsOfLabrysRaft() {
-    assertThat(Typed.in(folder, "run", "--list").out()).contains("election-min=400ms");
+    assertThat(CommandLineResult.in(folder, "run", "--list").out()).contains("election-min=400ms");
   }
 
   @Test
@@ -340,10 +344,10 @@ final class RunCommandTest {
     String command =
         "run --deploy simulation -n 1 -w register -f none -t 1s --recovery 1s"
             + " --set election-min=1000s --set election-max=2000s";
-    Typed typed = Typed.in(directory, command.split(" ", -1));
-    Path report = directory.resolve(typed.out().replaceFirst("(?s).*  report  (\\S+).*", "$1"));
+    CommandLineResult result = CommandLineResult.in(directory, command.split(" ", -1));
+    Path report = directory.resolve(result.out().replaceFirst("(?s).*  report  (\\S+).*", "$1"));
 
-    assertThat(typed.out()).contains("on 1 node of", " 0 ok").doesNotContain("latency");
+    assertThat(result.out()).contains("on 1 node of", " 0 ok").doesNotContain("latency");
     assertThat(Files.readString(report)).doesNotContain(">0 ns<");
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import java.io.IOException;
@@ -24,8 +24,8 @@ final class ShrinkCommandTest {
 
   @TempDir private Path folder;
 
-  private Typed labrys(String command) {
-    return Typed.in(folder, command.split(" "));
+  private CommandLineResult labrys(String command) {
+    return CommandLineResult.in(folder, command.split(" "));
   }
 
   private RunFolder onlyRunIn(String parent) throws IOException {
@@ -38,7 +38,7 @@ final class ShrinkCommandTest {
 
   private RunFolder fail(String deployment, String faults) throws IOException {
     Files.writeString(folder.resolve("faults.txt"), faults);
-    Typed run = labrys(STALE + " --deploy " + deployment);
+    CommandLineResult run = labrys(STALE + " --deploy " + deployment);
     assertThat(run.exitCode()).as("%s", run).isEqualTo(1);
     return onlyRunIn("failed");
   }
@@ -56,7 +56,7 @@ final class ShrinkCommandTest {
                 for: 1s
             """);
 
-    Typed shrink = labrys("shrink " + failed.path() + " --parallel 1");
+    CommandLineResult shrink = labrys("shrink " + failed.path() + " --parallel 1");
 
     assertThat(shrink.exitCode()).as("%s", shrink).isZero();
     assertThat(shrink.err()).contains("faults 0");
@@ -69,7 +69,7 @@ final class ShrinkCommandTest {
   void limitThatAllowsNoRunIsInconclusive() throws IOException {
     RunFolder failed = fail("simulation", "30s..31s kill:target=leader\n");
 
-    Typed shrink = labrys("shrink " + failed.path() + " --for 1ms");
+    CommandLineResult shrink = labrys("shrink " + failed.path() + " --for 1ms");
 
     assertThat(shrink.exitCode()).as("%s", shrink).isEqualTo(4);
     assertThat(shrink.err()).contains("increase --for");
@@ -79,7 +79,8 @@ final class ShrinkCommandTest {
   void huntTimeLimitAbortsRealRunsWithoutCountingThem() {
     long start = System.nanoTime();
 
-    Typed hunt = labrys("hunt --deploy processes --nodes 1 --parallel 1 --seed 1 --for 2s");
+    CommandLineResult hunt =
+        labrys("hunt --deploy processes --nodes 1 --parallel 1 --seed 1 --for 2s");
 
     // Such a run is planned for more than half a minute.
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));

@@ -3,9 +3,9 @@ package dev.labrys.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.Labrys;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.cli.terminal.Typed;
 import dev.labrys.cluster.host.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,10 +34,11 @@ final class SleepStallCommandTest {
 
   @Test
   void reproducesTheStallAndComparesTheFixes() {
-    Typed typed = Typed.in(folder, "repro", "sleep-stall", "--deploy", "simulation");
+    CommandLineResult result =
+        CommandLineResult.in(folder, "repro", "sleep-stall", "--deploy", "simulation");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out().replaceAll(" +", " "))
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out().replaceAll(" +", " "))
         .containsSubsequence(
             "its timers don't fire",
             " stall-timers:target=n",
@@ -68,33 +69,35 @@ final class SleepStallCommandTest {
 
   private void assertStalls(String deployment) {
     String line = "repro sleep-stall --set no-op=false --set reads=log --deploy " + deployment;
-    Typed typed = Typed.in(folder, line.split(" ", -1));
+    CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out()).contains("\nstalled: ", "\nAFFECTED");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("\nstalled: ", "\nAFFECTED");
   }
 
   @Test
   void reportsThatASystemWithNoOpEntriesIsNotAffected() {
-    Typed typed = Typed.in(folder, "repro", "sleep-stall", "labrys-raft", "--deploy", "simulation");
+    CommandLineResult result =
+        CommandLineResult.in(
+            folder, "repro", "sleep-stall", "labrys-raft", "--deploy", "simulation");
 
-    assertThat(typed.exitCode()).as(typed.out() + typed.err()).isZero();
-    assertThat(typed.out()).contains("\ncommitted: ", "\nNOT AFFECTED");
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("\ncommitted: ", "\nNOT AFFECTED");
   }
 
   @Test
   void isVacuousIfTheStallCausesNoElection() {
     String line = "repro sleep-stall labrys-raft --deploy simulation --stall 10ms";
-    Typed typed = Typed.in(folder, line.split(" ", -1));
+    CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
 
-    assertThat(typed.exitCode()).as(typed.out()).isEqualTo(ExitCode.VACUOUS.code());
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(ExitCode.VACUOUS.code());
   }
 
   @Test
   void stopsTheNodesWhenInterrupted() throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Terminal terminal = Typed.terminal(folder, "", out, err);
+    Terminal terminal = CommandLineResult.terminal(folder, "", out, err);
     FutureTask<Integer> play = new FutureTask<>(() -> Labrys.run(terminal, "repro", "sleep-stall"));
     Thread.ofPlatform().name("sleep-stall").start(play);
     await(() -> !nodes().isEmpty() || play.isDone());
@@ -139,17 +142,17 @@ final class SleepStallCommandTest {
         "doctor --stalls 721h                    | --stalls must be at most 720h",
       })
   void rejectsIncompatibleOptions(String line, String message) {
-    Typed typed = Typed.in(folder, line.split(" ", -1));
+    CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
 
-    assertThat(typed.exitCode()).isEqualTo(ExitCode.USAGE.code());
-    assertThat(typed.err()).contains(message);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE.code());
+    assertThat(result.err()).contains(message);
     assertThat(folder.resolve("runs")).doesNotExist();
   }
 
   @Test
   void printsMeasurementsOnInterrupt() throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Terminal terminal = Typed.terminal(folder, "", out, new ByteArrayOutputStream());
+    Terminal terminal = CommandLineResult.terminal(folder, "", out, new ByteArrayOutputStream());
     FutureTask<Integer> measuring =
         new FutureTask<>(() -> Labrys.run(terminal, "doctor", "--stalls", "10m"));
     Thread.ofPlatform().name("measure-stalls").start(measuring);
@@ -165,17 +168,17 @@ final class SleepStallCommandTest {
 
   @Test
   void requiresBugName() {
-    Typed typed = Typed.in(folder, "repro");
+    CommandLineResult result = CommandLineResult.in(folder, "repro");
 
-    assertThat(typed.exitCode()).isEqualTo(ExitCode.USAGE.code());
-    assertThat(typed.err()).contains("missing scenario; expected: sleep-stall");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE.code());
+    assertThat(result.err()).contains("missing scenario; expected: sleep-stall");
   }
 
   @Test
   void lateSleepsAreMeasured() {
-    Typed typed = Typed.in(folder, "doctor", "--stalls", "200ms");
+    CommandLineResult result = CommandLineResult.in(folder, "doctor", "--stalls", "200ms");
 
-    assertThat(typed.exitCode()).isZero();
-    assertThat(typed.out()).contains("sleeps of 1 ms in 0.", "p99 < ", "the host ");
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out()).contains("sleeps of 1 ms in 0.", "p99 < ", "the host ");
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.Typed;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.suite.NightlyRun;
 import dev.labrys.suite.Suite;
 import java.io.IOException;
@@ -33,8 +33,8 @@ final class SuiteCommandTest {
 
   @TempDir private Path folder;
 
-  private Typed labrys(String... arguments) {
-    return Typed.in(folder, arguments);
+  private CommandLineResult labrys(String... arguments) {
+    return CommandLineResult.in(folder, arguments);
   }
 
   private List<Path> nights(String parent) throws IOException {
@@ -47,7 +47,7 @@ final class SuiteCommandTest {
   void reportsViolationUntilAccepted() throws IOException {
     Files.writeString(folder.resolve("nightly.yaml"), SUITE);
 
-    Typed first = labrys("suite", "run", "nightly.yaml");
+    CommandLineResult first = labrys("suite", "run", "nightly.yaml");
 
     assertThat(first.exitCode()).as(first.err()).isEqualTo(1);
     assertThat(first.out())
@@ -58,7 +58,7 @@ final class SuiteCommandTest {
     assertThat(labrys("suite", "why", name.group(), "nightly.yaml").out())
         .contains("labrys replay ", "labrys shrink ");
 
-    Typed accepted =
+    CommandLineResult accepted =
         labrys(
             "suite",
             "accept",
@@ -70,7 +70,7 @@ final class SuiteCommandTest {
             "nightly.yaml");
 
     assertThat(accepted.exitCode()).as(accepted.err()).isZero();
-    Typed second = labrys("suite", "run", "nightly.yaml", "--parallel", "2");
+    CommandLineResult second = labrys("suite", "run", "nightly.yaml", "--parallel", "2");
     assertThat(second.exitCode()).as(second.out() + second.err()).isZero();
     assertThat(second.out())
         .startsWith("nightly: All 2 combinations are as expected.")
@@ -88,8 +88,8 @@ final class SuiteCommandTest {
     String one = folder.relativize(nights("one").getFirst()).toString();
     String two = folder.relativize(nights("two").getFirst()).toString();
 
-    Typed whole = labrys("suite", "merge", "nightly.yaml", one, two);
-    Typed half = labrys("suite", "merge", "nightly.yaml", one, "--out", "half");
+    CommandLineResult whole = labrys("suite", "merge", "nightly.yaml", one, two);
+    CommandLineResult half = labrys("suite", "merge", "nightly.yaml", one, "--out", "half");
 
     assertThat(whole.exitCode()).as(whole.out() + whole.err()).isEqualTo(1);
     assertThat(half.exitCode()).as(half.out()).isEqualTo(4);
@@ -111,7 +111,7 @@ final class SuiteCommandTest {
             folder.resolve("one"), Suite.read(shorter, Optional.empty()), Instant.now());
     shard.end();
 
-    Typed merged = labrys("suite", "merge", "nightly.yaml", shard.folder().toString());
+    CommandLineResult merged = labrys("suite", "merge", "nightly.yaml", shard.folder().toString());
 
     assertThat(merged.exitCode()).isEqualTo(64);
     assertThat(merged.err()).contains("ran a different version of nightly.yaml");
@@ -122,7 +122,7 @@ final class SuiteCommandTest {
     Files.writeString(
         folder.resolve("nightly.yaml"), SUITE.replace("time: 5s", "time: 1s\ndisk: 0B"));
 
-    Typed run = labrys("suite", "run", "nightly.yaml");
+    CommandLineResult run = labrys("suite", "run", "nightly.yaml");
 
     assertThat(run.exitCode()).as(run.err()).isEqualTo(1);
     assertThat(nights("suite-runs").getFirst().resolve("runs")).isEmptyDirectory();
@@ -130,7 +130,7 @@ final class SuiteCommandTest {
 
   @Test
   void createsStarterSuite() throws IOException {
-    Typed written = labrys("suite", "init", "mine.yaml");
+    CommandLineResult written = labrys("suite", "init", "mine.yaml");
 
     assertThat(written.exitCode()).as(written.err()).isZero();
     assertThat(folder.resolve("mine.yaml")).content().contains("suite: mine");

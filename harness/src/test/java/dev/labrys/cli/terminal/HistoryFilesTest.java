@@ -55,7 +55,7 @@ final class HistoryFilesTest {
 
   private HistoryFiles files(String... arguments) throws IOException {
     ByteArrayOutputStream nothing = new ByteArrayOutputStream();
-    Terminal terminal = Typed.terminal(directory, "", nothing, nothing);
+    Terminal terminal = CommandLineResult.terminal(directory, "", nothing, nothing);
     return HistoryFiles.of(terminal, List.of(arguments));
   }
 

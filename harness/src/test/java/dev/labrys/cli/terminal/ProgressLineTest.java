@@ -54,6 +54,6 @@ final class ProgressLineTest {
   }
 
   private Terminal terminal(Set<Terminal.Feature> features) {
-    return new Terminal(Typed.streams("", out, err), features, Path.of(""));
+    return new Terminal(CommandLineResult.streams("", out, err), features, Path.of(""));
   }
 }

@@ -167,9 +167,9 @@ public final class Soak {
   }
 
   private void requireSuccess(String... arguments) throws IOException {
-    Typed typed = Typed.in(machine, arguments);
-    if (typed.exitCode() != 0) {
-      throw new IOException("%s: %s".formatted(List.of(arguments), typed));
+    CommandLineResult result = CommandLineResult.in(machine, arguments);
+    if (result.exitCode() != 0) {
+      throw new IOException("%s: %s".formatted(List.of(arguments), result));
     }
   }
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Whole runs on real processes.
+/// Tests complete runs on real processes.
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 final class ProcessRunTest {
@@ -80,7 +80,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  void aGoodRaftIsValidAndLeavesNothingBehind() throws IOException {
+  void correctRaftIsValidAndLeavesNothingBehind() throws IOException {
     Experiment experiment = experiment("mixed", Duration.ofSeconds(15));
     RunFolder made = make(experiment);
 
@@ -90,7 +90,7 @@ final class ProcessRunTest {
     assertThat(report.faults()).hasSize(3);
     assertThat(report.faults())
         .extracting(RunReport.Fault::outcome)
-        // Nobody may lead when the leader is looked for.
+        // There may be no leader when the target is resolved.
         .contains(RunReport.FaultOutcome.HEALED)
         .doesNotContain(RunReport.FaultOutcome.FAILED, RunReport.FaultOutcome.LASTED);
     assertThat(report.nodes()).hasSize(3).allSatisfy(node -> assertThat(node.log()).isNotEmpty());
@@ -103,7 +103,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  void aNodeThatSomebodyElseKillsIsNoPass() throws IOException {
+  void externallyKilledNodeDoesNotPass() throws IOException {
     Experiment defaults = experiment("register", Duration.ofSeconds(4));
     Experiment experiment =
         new Experiment(
@@ -147,10 +147,10 @@ final class ProcessRunTest {
     }
   }
 
-  /// Skipped where nodes can't have disks that lose power.
+  /// Skipped where disks that can lose power are unavailable.
   @Test
   @Tag("full")
-  void whatSimulationFindsHappensOnProcessesAndBack() throws IOException {
+  void replaysViolationBetweenSimulationAndProcesses() throws IOException {
     Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
     String schedule =
         """
@@ -168,10 +168,10 @@ final class ProcessRunTest {
     nothingIsLeft();
   }
 
-  /// Has a Raft that syncs nothing lose what it acknowledged. What was lost shows wherever a read
-  /// comes before the next write, which it does with one of many objects.
+  /// Makes a Raft without fsync lose acknowledged writes. A loss is visible if a read precedes the
+  /// next write, which is likely for one of many objects.
   ///
-  /// @return what was really done
+  /// @return the faults that were actually injected
   private String loseAcknowledgedWrites(Deployment deployment, String schedule) throws IOException {
     Experiment other = experiment("register:keys=50", Duration.ofSeconds(12));
     Experiment experiment =
@@ -192,10 +192,10 @@ final class ProcessRunTest {
     return made.injectedFaults().text();
   }
 
-  /// Nobody can lead before the time of the load is over, and nobody is too late.
+  /// No leader can be elected before the planned end of the load, but recovery is within its bound.
   @Test
   @Tag("full")
-  void theLoadLastsUntilItIsKnownWhetherTheClusterRecovers() throws IOException {
+  void extendsLoadUntilRecoveryIsDecided() throws IOException {
     Experiment experiment =
         Samples.recoveringLate(Deployment.PROCESSES, 1, "election-min=3s", "election-max=4s");
     RunFolder made = make(experiment);
@@ -212,7 +212,7 @@ final class ProcessRunTest {
 
   @Test
   @Tag("full")
-  void aRunAtAServerOfOthersHealsAndLeavesNothingThere() throws IOException {
+  void healsAndCleansUpExternalToxiproxy() throws IOException {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
       LinkPlan.Server links = LinkPlan.Server.of(server.url());
@@ -230,7 +230,7 @@ final class ProcessRunTest {
 
   @Test
   @Tag("full")
-  void aRunOnTheKernelsLinksHealsAndLeavesNothing() throws IOException {
+  void healsAndCleansUpKernelLinks() throws IOException {
     KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS).ifPresent(Assumptions::abort);
     LinkPlan links = LinkPlan.parse("kernel");
     Experiment defaults = experiment("register", Duration.ofSeconds(15), links);
@@ -260,7 +260,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  void aViolationEndsTheRunIfThatIsWanted() throws IOException {
+  void stopsAtViolationOnRequest() throws IOException {
     Experiment experiment = experiment("register", Duration.ofMinutes(4), "reads=local");
     RunFolder made = make(experiment);
 
@@ -273,14 +273,13 @@ final class ProcessRunTest {
 
   @Test
   @Tag("full")
-  void aRunWhoseRunnerIsKilledIsJudgedAndLeavesNothingBehind()
-      throws IOException, InterruptedException {
+  void runOfKilledRunnerIsCheckedAndLeavesNothingBehind() throws IOException, InterruptedException {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
       LinkPlan.Server links = LinkPlan.Server.of(server.url());
       judgeKilled(links);
       ProxyLeftovers proxies = new ProxyLeftovers(links.api());
-      // Two ways between each two of three nodes, and one to each for clients.
+      // Two links for each pair of the three nodes, and one to each node for clients.
       assertThat(proxies.remove(CleanupScope.ORPHANS)).hasSize(9);
       assertThat(proxies.find(CleanupScope.ALL)).isEmpty();
     }
@@ -318,7 +317,7 @@ final class ProcessRunTest {
     nothingIsLeft();
   }
 
-  /// How much a short run proves depends on who leads when.
+  /// The coverage of a short run depends on the timing of elections.
   private static void requireHealed(RunReport report) {
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())
@@ -333,7 +332,7 @@ final class ProcessRunTest {
     assertThat(new ProcessLeftovers(registry()).find(CleanupScope.ALL)).isEmpty();
   }
 
-  /// Until clients have been at work, and somebody has looked at the machine.
+  /// Waits until clients have run, and the host monitor has written a heartbeat.
   private static void awaitHeartbeat(Path file, Process runner) throws IOException {
     boolean inTime =
         Await.until(

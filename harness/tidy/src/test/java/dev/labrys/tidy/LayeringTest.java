@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The arrows of ARCHITECTURE.md, and what a module must not do even with the JDK alone.
+/// Enforces the dependencies in ARCHITECTURE.md, and restricts the use of the JDK in some modules.
 final class LayeringTest {
   static final JavaClasses CLASSES = new ClassFileImporter().importPackages("dev.labrys");
 
@@ -198,7 +198,7 @@ final class LayeringTest {
   private static final Pattern ARTIFACT =
       Pattern.compile("<artifactId>(labrys-[^<]+)</artifactId>");
 
-  /// They put things together, and may use what they like; nobody may use them.
+  /// The top-level components, which may depend on anything, and which nothing may depend on.
   private static final Set<String> ON_TOP = Set.of("cli", "bench", "tidy");
 
   private static Map.Entry<String, List<String>> may(String name, String... used) {
@@ -212,13 +212,13 @@ final class LayeringTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> arrowsGoOneWay() {
+  Stream<DynamicTest> dependenciesAreAllowed() {
     return ARROWS.keySet().stream()
         .map(name -> DynamicTest.dynamicTest(name, () -> arrows(name).check(CLASSES)));
   }
 
   @Test
-  void everyModuleIsOnTheMap() {
+  void everyModuleIsDeclared() {
     assertThat(CLASSES)
         .extracting(LayeringTest::component)
         .allMatch(name -> ARROWS.containsKey(name) || ON_TOP.contains(name));
@@ -242,7 +242,7 @@ final class LayeringTest {
   }
 
   @Test
-  void noTopFolderUsesALaterOne() {
+  void topFoldersDependOnlyOnLowerLayers() {
     List<String> order =
         List.of("histories", "checker", "target-cluster", "workload", "nemesis", "harness");
     Map<String, Integer> ranks = new TreeMap<>();
@@ -277,7 +277,7 @@ final class LayeringTest {
   }
 
   @Test
-  void nobodyNamesASystemUnderTest() {
+  void noComponentDependsOnConcreteSystem() {
     noClasses()
         .that()
         .resideOutsideOfPackage("dev.labrys.system..")
@@ -301,7 +301,7 @@ final class LayeringTest {
   }
 
   @Test
-  void everyModuleIsRead() {
+  void importsEveryModule() {
     String root = Checkout.text(Checkout.ROOT.resolve("pom.xml")).orElseThrow();
     String tidy = Checkout.text(Checkout.ROOT.resolve("harness/tidy/pom.xml")).orElseThrow();
 
@@ -317,7 +317,7 @@ final class LayeringTest {
   }
 
   @Test
-  void theCheckerOnlyComputes() {
+  void checkerPerformsNoIo() {
     onlyComputes("checker").check(CLASSES);
     onlyComputes("checker.run").check(CLASSES);
     onlyComputes("synthetic").check(CLASSES);
@@ -338,7 +338,7 @@ final class LayeringTest {
   }
 
   @Test
-  void anArrowAgainstTheMapIsNoticed(@TempDir Path folder) throws IOException {
+  void rejectsForbiddenDependency(@TempDir Path folder) throws IOException {
     JavaClasses wrong =
         Sample.compile(
             "package dev.labrys.history; class Bad { dev.labrys.checker.Verdict v; }", folder);
@@ -347,7 +347,7 @@ final class LayeringTest {
   }
 
   @Test
-  void anUnplannedLibraryIsNoticed(@TempDir Path folder) throws IOException {
+  void rejectsUndeclaredLibrary(@TempDir Path folder) throws IOException {
     JavaClasses wrong =
         Sample.compile(
             "package dev.labrys.checker; class Bad { org.junit.jupiter.api.Test t; }", folder);
@@ -366,7 +366,7 @@ final class LayeringTest {
         "new java.io.FileReader(\"x\").close()",
         "java.nio.channels.FileChannel.open(java.nio.file.Path.of(\"x\"))"
       })
-  void touchingTheWorldIsNoticed(String statement, @TempDir Path folder) throws IOException {
+  void rejectsIoInChecker(String statement, @TempDir Path folder) throws IOException {
     JavaClasses wrong = Sample.compile(inChecker(statement), folder);
 
     assertThat(violations(onlyComputes("checker"), wrong)).isNotEmpty();
@@ -385,7 +385,7 @@ final class LayeringTest {
         "java.util.random.RandomGeneratorFactory.of(\"Random\").create(1)",
         "java.util.Collections.shuffle(new java.util.ArrayList<String>())"
       })
-  void randomnessFromElsewhereIsNoticed(String statement, @TempDir Path folder) throws IOException {
+  void rejectsUnseededRandomness(String statement, @TempDir Path folder) throws IOException {
     JavaClasses wrong = Sample.compile(inChecker(statement), folder);
 
     assertThat(violations(randomOnlyFromSeed(), wrong)).isNotEmpty();
@@ -422,7 +422,7 @@ final class LayeringTest {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("java.net..", "java.nio.channels..", "java.nio.file..")
-                // The name of a file opens none.
+                // A path by itself opens no file.
                 .and(not(type(Path.class)))
                 .or(type(ProcessBuilder.class))
                 .or(type(Process.class))

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Disks of real servers that fail, by the server's own doing on any machine, and really where
-/// there is root. What takes root is skipped without, saying why.
+/// Tests disk faults on real servers: simulated by the server on any machine, and on real devices
+/// as root. The latter tests are skipped without root.
 @Tag("full")
 @ParameterizedClass
 @MethodSource("places")
@@ -43,8 +43,8 @@ final class DiskFaultsTest {
 
   @Parameter private Place place;
 
-  /// A server that is left alone then writes down a new term now and then, which is how it finds
-  /// out about its disk.
+  /// Without Pre-Vote, an isolated server keeps persisting new terms, and so notices that its disk
+  /// has failed.
   private static final List<String> WITHOUT_PRE_VOTE = List.of("--set", "pre-vote=false");
 
   @TempDir private static Path parent;
@@ -72,8 +72,8 @@ final class DiskFaultsTest {
     }
   }
 
-  /// Processes and containers, with and without disks, each once; with `-Dnightly=containers` all
-  /// four pairs.
+  /// Covers processes and containers, and both kinds of disks, once each; with
+  /// `-Dnightly=containers`, all four combinations.
   static List<Place> places() {
     return RealCluster.isContainerNight()
         ? List.of(Place.values())
@@ -108,7 +108,7 @@ final class DiskFaultsTest {
 
   /// Skips the test on real disks: faults that the server simulates don't depend on them.
   private void assumeNoDisks() {
-    Assumptions.assumeFalse(place.hasDisks, "this has nothing to do with the disk");
+    Assumptions.assumeFalse(place.hasDisks, "independent of the kind of disk");
   }
 
   private void assertThatAllHave(int value) {
@@ -118,13 +118,13 @@ final class DiskFaultsTest {
   }
 
   private boolean isAcknowledged() {
-    // Each is asked, though one would do: it may not be known yet who leads.
+    // Try every node, because the leader may not be known yet.
     return nodes.stream().filter(node -> three.raft().isWritten(node, LONG_VALUE)).count() > 0;
   }
 
-  /// All servers end when they next write, saying why, and acknowledge nothing.
+  /// Asserts that all servers exit with the reason on their next write, and acknowledge nothing.
   ///
-  /// @param writes that are acknowledged at most, as there is space that files have got already
+  /// @param writes the number of writes that may still fit in preallocated space
   private void assertThatAllEnd(String fault, String reason, int writes) throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. " + fault);
@@ -135,7 +135,7 @@ final class DiskFaultsTest {
         acknowledged++;
       }
       assertThat(acknowledged).isLessThanOrEqualTo(writes);
-      // Elections go on until each has had to write.
+      // Elections continue until every server has had to write.
       for (NodeId each : nodes) {
         RaftNodes.until(
             each + " has ended", () -> three.cluster().state(each) == NodeState.STOPPED);
@@ -150,24 +150,24 @@ final class DiskFaultsTest {
   }
 
   @Test
-  void aFullDiskEndsServersThatSaySoAndNothingIsLost() throws IOException {
+  void fullDiskStopsServersWithoutDataLoss() throws IOException {
     assertThatAllEnd("disk-full:target=all", "No space left on device", place.hasDisks ? 10 : 0);
   }
 
   @Test
-  void aFailedSyncEndsServersThatSaySoAndNothingIsLost() throws IOException {
+  void failedSyncStopsServersWithoutDataLoss() throws IOException {
     assumeNoDisks();
     assertThatAllEnd("disk-error:target=all", "Input/output error", 0);
   }
 
   @Test
-  void aReadOnlyDiskEndsServersThatSaySoAndNothingIsLost() throws IOException {
+  void readOnlyDiskStopsServersWithoutDataLoss() throws IOException {
     assumeNoDisks();
     assertThatAllEnd("disk-read-only:target=all", "Read-only file system", 0);
   }
 
   @Test
-  void whileDisksOfAMajorityStandStillNothingIsAcknowledged() throws IOException {
+  void acknowledgesNothingWhileMajorityOfDisksStall() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. disk-stall:target=majority");
       ordeal.await(Incident.Phase.IN_FORCE, 1);
@@ -181,7 +181,7 @@ final class DiskFaultsTest {
     assertThatAllHave(3);
   }
 
-  /// Nor does a stall keep anybody from being killed and paused.
+  /// A stalled disk does not prevent killing or pausing a node.
   @Test
   void aStallOverlapsWithOtherFaults() throws IOException {
     assumeNoDisks();
@@ -196,10 +196,10 @@ final class DiskFaultsTest {
   }
 
   @Test
-  void aSlowDiskMakesWritesTakeLonger() throws IOException {
+  void slowDiskDelaysWrites() throws IOException {
     assumeNoDisks();
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      // Short enough for elections, as a busy machine may cost the leader its place.
+      // Short enough to allow elections, since a busy machine may depose the leader.
       ordeal.play("0s.. disk-slow:target=all,delay=100ms");
       ordeal.await(Incident.Phase.IN_FORCE, 1);
 

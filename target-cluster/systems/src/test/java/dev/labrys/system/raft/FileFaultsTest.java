@@ -27,8 +27,8 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Files of real servers that change while they are down. Where this user may not change what an
-/// engine keeps, that is skipped, saying so.
+/// Tests changes to the files of real servers while they are down. Skipped if the user may not
+/// modify the engine's volumes.
 @Tag("full")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
@@ -80,19 +80,19 @@ final class FileFaultsTest {
     return said().lines().filter(line -> line.contains("\"event\":\"start\"")).toList().getLast();
   }
 
-  /// Lets something happen to n2, which must be down then, and be healed, whereupon it serves.
+  /// Injects a fault that stops n2, heals it, and waits until n2 serves again.
   ///
-  /// @return what is said about the healing
+  /// @return the details of the healing
   private String ordeal(String fault) throws IOException {
     return ordeal(fault, () -> {});
   }
 
-  /// What a test does once the nemesis is done.
+  /// An action to run after the nemesis has finished.
   private interface Afterwards {
     void happens() throws IOException;
   }
 
-  /// A leader does not tell a member again what that has told to have.
+  /// A leader does not resend entries that a follower has already acknowledged.
   private void changeTheLeader() throws IOException {
     NodeId old = three.raft().leader(nodes);
     three.cluster().act(NodeAction.KILL, old);
@@ -115,7 +115,7 @@ final class FileFaultsTest {
   }
 
   @Test
-  void aFlippedBitIsRefusedWhereverItIsAndTheSoundFileServes() throws IOException {
+  void rejectsAnyBitFlipAndServesOnceRestored() throws IOException {
     assertThat(ordeal("damage:target=n2,file=log,how=flipped"))
         .contains("log is corrupt at offset 0");
     assertThat(ordeal("damage:target=n2,file=vote,how=flipped")).contains("state is corrupt at");
@@ -124,12 +124,12 @@ final class FileFaultsTest {
   }
 
   @Test
-  void halfAFileIsRefused() throws IOException {
+  void rejectsTruncatedFile() throws IOException {
     assertThat(ordeal("damage:target=n2,file=snapshot,how=cut")).contains("snapshot is corrupt at");
   }
 
   @Test
-  void aTornLastWriteIsCutOff() throws IOException {
+  void truncatesTornLastWrite() throws IOException {
     assertThat(ordeal("damage:target=n2,file=log,how=torn")).isEmpty();
 
     assertThat(said()).contains("the last write was incomplete");
@@ -143,7 +143,7 @@ final class FileFaultsTest {
   }
 
   @Test
-  void anOldBackUpIsWhatTheNodeWasLastStartedWith() throws IOException {
+  void rollbackRestoresFilesOfLastStart() throws IOException {
     three.cluster().act(NodeAction.KILL, N2);
     three.cluster().act(NodeAction.START, N2);
     assertThat(ordeal("roll-back:target=n2", this::changeTheLeader)).isEmpty();
@@ -151,9 +151,9 @@ final class FileFaultsTest {
     assertThat(lastStart()).doesNotContain("\"stored-term\":0");
   }
 
-  /// The harm that comes first counts, and the files from before it are those that are kept.
+  /// The first damage wins, and the files from before it are the ones that are preserved.
   @Test
-  void harmOverlapsWithOtherFaults() throws IOException {
+  void damageOverlapsWithOtherFaults() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play(
           "0s..600ms damage:target=n2,file=vote,how=flipped",

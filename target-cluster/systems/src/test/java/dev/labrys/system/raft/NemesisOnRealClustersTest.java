@@ -28,8 +28,8 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The nemesis against three of our own servers as processes and in containers, with proxies
-/// between them. More rounds of random faults with `-Dnightly`.
+/// Tests the nemesis on three labrys-raft servers, as processes and in containers, with proxies
+/// between them. `-Dnightly` runs more rounds of random faults.
 @Tag("full")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
@@ -101,7 +101,7 @@ final class NemesisOnRealClustersTest {
   }
 
   @Test
-  void aLeaderWhoIsCutOffIsReplacedAndFollowsAfterwards() throws IOException {
+  void isolatedLeaderIsReplacedAndBecomesFollower() throws IOException {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     List<NodeId> rest = nodes.stream().filter(node -> !node.equals(old)).toList();
@@ -137,7 +137,7 @@ final class NemesisOnRealClustersTest {
   }
 
   @Test
-  void aLeaderWhoseTimersStallIsReplacedThoughItAnswers() throws IOException {
+  void responsiveLeaderWithStalledTimersIsReplaced() throws IOException {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     long term = cluster.status(old).orElseThrow().term();
@@ -154,7 +154,7 @@ final class NemesisOnRealClustersTest {
   }
 
   @Test
-  void timersGoAsFastAsTheyShould() throws IOException {
+  void timersRunAtConfiguredRate() throws IOException {
     NodeId n2 = nodes.get(1);
     assertThatTimersGo(n2, 1);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
@@ -168,7 +168,7 @@ final class NemesisOnRealClustersTest {
     assertThatTimersGo(n2, 1);
   }
 
-  /// By two looks at its clock, so far apart that it does not matter how long they took.
+  /// Compares two clock readings that are far enough apart to make their latency negligible.
   private void assertThatTimersGo(NodeId node, double rate) {
     ClockLook first = ClockLook.at(raft, node);
     ClockLook last =
@@ -182,7 +182,7 @@ final class NemesisOnRealClustersTest {
         .isBetween(rate * last.minSince(first) - 1e6, rate * last.maxSince(first) + 1e6);
   }
 
-  /// What the timers of a node go by, as it was seen between two moments.
+  /// A reading of a node's timer clock, taken between two instants.
   private record ClockLook(long before, long shown, long after) {
     static ClockLook at(RaftNodes raft, NodeId node) {
       return RaftNodes.found(
@@ -204,7 +204,7 @@ final class NemesisOnRealClustersTest {
     }
   }
 
-  /// Greetings and pings pass, so its connections are as they were.
+  /// Handshakes and pings still pass, so the connections stay open.
   @Test
   void aLeaderWhoseMessagesAreLostIsReplaced() throws IOException {
     raft.write(nodes, 1);
@@ -223,7 +223,7 @@ final class NemesisOnRealClustersTest {
   }
 
   @Test
-  void whoIsRemovedIsNoMemberUntilThatIsHealed() throws IOException {
+  void removedNodeRejoinsWhenHealed() throws IOException {
     raft.write(nodes, 1);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. remove:target=leader");
@@ -241,7 +241,7 @@ final class NemesisOnRealClustersTest {
   }
 
   @Test
-  void leadershipGoesToWhomItIsHandedOver() throws IOException {
+  void transfersLeadershipToTarget() throws IOException {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     NodeId next = nodes.stream().filter(node -> !node.equals(old)).findFirst().orElseThrow();
@@ -262,9 +262,9 @@ final class NemesisOnRealClustersTest {
     }
   }
 
-  /// A command takes a message to a follower and one back: one of the two is late.
+  /// A command needs a round trip to a follower, and one direction is delayed.
   @Test
-  void latencyIsAddedToWhatACommandTakes() throws IOException {
+  void latencyDelaysCommands() throws IOException {
     raft.write(nodes, 1);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. latency:target=followers,delay=40ms,jitter=0s");

@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/// A real cluster in the hands of the nemesis, in real time.
+/// Runs the nemesis on a real cluster, in real time.
 final class Ordeal implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 120;
 
@@ -48,7 +48,7 @@ final class Ordeal implements AutoCloseable {
         new Nemesis(cluster, nodes, timeline, seed.stream("nemesis"), recorder, incidents::add);
   }
 
-  /// For links.
+  /// Returns the Toxiproxy server for the links.
   static Toxiproxy proxies() throws IOException {
     Seed seed = new Seed(1);
     return Toxiproxy.start(seed::stream);
@@ -62,7 +62,7 @@ final class Ordeal implements AutoCloseable {
     return timeline.nowNanos();
   }
 
-  /// Lets the faults of `lines` happen.
+  /// Injects the faults of the schedule in `lines`.
   void play(String... lines) {
     play(Schedule.parse(String.join("\n", lines)));
   }
@@ -71,9 +71,9 @@ final class Ordeal implements AutoCloseable {
     timeline.at(0, () -> nemesis.play(schedule));
   }
 
-  /// Lets `plan` happen.
+  /// Executes `plan`.
   ///
-  /// @param operations how many operations have been completed
+  /// @param operations the number of completed operations
   void play(Plan plan, LongSupplier operations) {
     timeline.at(0, () -> nemesis.play(plan, new Seed(7), operations, () -> isPlanOver.set(true)));
   }
@@ -113,17 +113,17 @@ final class Ordeal implements AutoCloseable {
     return incidents.stream().filter(each -> each.phase() == phase).map(Incident::detail).toList();
   }
 
-  /// Whom the first fault hits.
+  /// Returns the first fault, with its targets.
   String firstFault() {
     return begun().stream().findFirst().orElse("none");
   }
 
-  /// The one node that the first fault hits.
+  /// Returns the only target of the first fault.
   NodeId hitFirst() {
     return Fault.parse(firstFault()).nodes().getFirst();
   }
 
-  /// Ends all faults, and makes sure that nothing is left of them.
+  /// Heals all faults, and asserts that none remains.
   void heal() {
     CompletableFuture<List<String>> failures = new CompletableFuture<>();
     timeline.at(0, () -> nemesis.healAll(failures::complete));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Losses of power of real servers, which take root.
+/// Tests power loss on real servers, which requires root.
 @Tag("full")
 @Timeout(600)
 // Each test starts its own cluster first.
@@ -66,7 +66,7 @@ final class UnsyncedWritesTest {
   }
 
   @Test
-  void whoSyncsNothingLosesWhatItAcknowledged() throws IOException {
+  void losesAcknowledgedWritesWithoutFsync() throws IOException {
     start("--set", "fsync=never");
     three.raft().write(nodes, 1);
     actOnAll(NodeAction.CUT_POWER);
@@ -76,7 +76,7 @@ final class UnsyncedWritesTest {
   }
 
   @Test
-  void aLossOfPowerUndoesDamageIfThatIsOver() throws IOException {
+  void powerLossUndoesHealedDamage() throws IOException {
     start();
     NodeId down = nodes.getLast();
     three.raft().write(nodes, 1);
@@ -96,7 +96,7 @@ final class UnsyncedWritesTest {
     assertThat(three.raft().read(down)).isEqualTo(RaftNodes.found(1));
     assertThat(three.cluster().takeRemarks()).isEmpty();
 
-    // Damage that lasts is done again after a loss of power.
+    // Active damage is reapplied after a power loss.
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, new Seed(20_270))) {
       ordeal.play(
           "0s.. damage:target=%s,file=log,how=flipped".formatted(down),

@@ -13,30 +13,30 @@ import java.util.Set;
 /// @param exitCode the exit code
 /// @param out standard output
 /// @param err standard error
-public record Typed(int exitCode, String out, String err) {
+public record CommandLineResult(int exitCode, String out, String err) {
   private static final int MAX_REPETITIONS = 5;
 
   /// Runs `labrys arguments...` in `directory`.
-  public static Typed in(Path directory, String... arguments) {
+  public static CommandLineResult in(Path directory, String... arguments) {
     return withInput(directory, "", arguments);
   }
 
   /// Runs `labrys arguments...` in `directory`, and retries if it reports that the machine was
   /// overloaded.
-  public static Typed retryingIfOverloaded(Path directory, String... arguments) {
-    Typed typed = in(directory, arguments);
-    for (int left = MAX_REPETITIONS; left > 0 && typed.err().contains("too busy"); left--) {
-      typed = in(directory, arguments);
+  public static CommandLineResult retryingIfOverloaded(Path directory, String... arguments) {
+    CommandLineResult result = in(directory, arguments);
+    for (int left = MAX_REPETITIONS; left > 0 && result.err().contains("too busy"); left--) {
+      result = in(directory, arguments);
     }
-    return typed;
+    return result;
   }
 
   /// Runs `labrys arguments...` in `directory`, with `input` as its standard input.
-  public static Typed withInput(Path directory, String input, String... arguments) {
+  public static CommandLineResult withInput(Path directory, String input, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     int exitCode = Labrys.run(terminal(directory, input, out, err), arguments);
-    return new Typed(
+    return new CommandLineResult(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
