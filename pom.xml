@@ -24,7 +24,7 @@
     <module>histories/synthetic</module>
     <module>histories/record</module>
     <module>checker</module>
-    <module>checker/runs</module>
+    <module>checker/run</module>
     <module>nemesis/toxiproxy</module>
     <module>target-cluster</module>
     <module>target-cluster/systems/labrys-raft</module>
@@ -183,6 +183,11 @@
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
+        <version>${version.jackson}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.datatype</groupId>
+        <artifactId>jackson-datatype-jdk8</artifactId>
         <version>${version.jackson}</version>
       </dependency>
       <dependency>

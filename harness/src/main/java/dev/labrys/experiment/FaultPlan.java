@@ -6,7 +6,6 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.experiment.judge.Crashes;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.history.Seed;
@@ -125,19 +124,6 @@ public sealed interface FaultPlan {
     Set<Capability> needs = EnumSet.noneOf(Capability.class);
     experiment.nemesis().faults().all().forEach(fault -> needs.addAll(fault.needs()));
     return needs;
-  }
-
-  /// Returns whether the faults may legitimately cause a node to exit.
-  static boolean mayCrashNodes(Experiment experiment) {
-    return experiment.nemesis().faults().all().stream().map(Fault::kind).anyMatch(Crashes::excuses);
-  }
-
-  /// Returns whether a fault may make a node forget what it has stored.
-  static boolean mayLoseData(RunContext context) {
-    return context.manual().isPresent()
-        || context.experiment().nemesis().faults().all().stream()
-            .map(Fault::kind)
-            .anyMatch(Crashes::losesData);
   }
 
   /// Returns how long the load continues after all faults are healed.

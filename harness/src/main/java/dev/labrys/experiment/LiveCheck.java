@@ -6,7 +6,7 @@ import dev.labrys.checker.Violation;
 import dev.labrys.checker.model.Models;
 import dev.labrys.history.Event;
 import dev.labrys.history.Value;
-import dev.labrys.workload.OperationRecorder;
+import dev.labrys.record.RunHistory;
 import dev.labrys.workload.Workload;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -193,7 +193,7 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   }
 
   private String modelOf(Event.Invoked invoked) {
-    return invoked.extras().entries().get(OperationRecorder.MODEL)
+    return invoked.extras().entries().get(RunHistory.MODEL)
             instanceof Value.Text(String declaredModel)
         ? declaredModel
         : defaultModel;

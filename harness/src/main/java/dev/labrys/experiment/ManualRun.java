@@ -3,13 +3,14 @@ package dev.labrys.experiment;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.experiment.judge.Crashes;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Schedule;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.RecordedFault;
 import dev.labrys.report.RunReport;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -111,11 +112,6 @@ public final class ManualRun {
     return isFinished;
   }
 
-  /// Returns whether an injected fault may legitimately cause a node to exit.
-  boolean mayCrashNodes() {
-    return faults.stream().map(Fault::kind).anyMatch(Crashes::excuses);
-  }
-
   /// Returns the cluster, for inspection only.
   public Cluster cluster() {
     return started.join().cluster();
@@ -167,26 +163,15 @@ public final class ManualRun {
     faults.add(fault);
     active.add(entry);
     Incident incident = result(started.join().nemesis().inject(entry, fault));
-    if (fault.isEvent() || incident.phase() == Incident.Phase.MISSED) {
+    if (fault.isEvent() || incident.phase() == FaultPhase.MISSED) {
       active.removeLast();
     }
-    require(Incident.Phase.IN_FORCE, incident);
+    require(FaultPhase.IN_FORCE, incident);
   }
 
-  /// Returns a schedule of the faults as they were requested.
-  ///
-  /// @param incidents the incidents of this run
-  Schedule schedule(List<Incident> incidents) {
-    return Schedule.replay(
-        incidents.stream()
-            .map(incident ->
-                new Incident(
-                    incident.timeNanos(),
-                    incident.entry(),
-                    incident.phase(),
-                    faults.get((int) incident.entry()),
-                    incident.detail()))
-            .toList());
+  /// Returns a schedule of the faults of this run as they were requested.
+  Schedule schedule(List<RecordedFault> recorded) {
+    return Schedule.replay(recorded, fault -> faults.get((int) fault.id()));
   }
 
   /// Heals all faults and waits for completion.
@@ -198,11 +183,11 @@ public final class ManualRun {
       results.add(result(started.join().nemesis().heal(active.removeLast())));
     }
     for (Incident incident : results) {
-      require(Incident.Phase.HEALED, incident);
+      require(FaultPhase.HEALED, incident);
     }
   }
 
-  private static void require(Incident.Phase expected, Incident incident) throws IOException {
+  private static void require(FaultPhase expected, Incident incident) throws IOException {
     if (incident.phase() != expected) {
       throw new IOException("%s: %s".formatted(incident.fault(), incident.detail()));
     }

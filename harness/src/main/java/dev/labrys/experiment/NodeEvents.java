@@ -1,71 +1,51 @@
 package dev.labrys.experiment;
 
-import dev.labrys.checker.run.raft.Invariants;
+import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.store.RunFolder;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.record.node.EventFile;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Observer;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.protocol.EventStreams;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
-/// Checks Raft's invariants on the events that real nodes write, and saves them for the story.
+/// Records the events that real nodes write, and stops a fail-fast run if they violate an
+/// invariant.
 final class NodeEvents implements Closeable {
   private static final long POLL_MILLIS = 20;
 
   private final RunContext context;
-  private final RunFolder folder;
-  private final Recorder recorder;
+  private final RunRecorder recorder;
   private final boolean areExpected;
   private final EventStreams streams;
   private final ScheduledExecutorService poller =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("node events").factory());
-  private Optional<EventFile> file = Optional.empty();
-  private Optional<Invariants> invariants = Optional.empty();
   private boolean isOver;
 
   /// Starts to follow the files of all nodes.
   ///
   /// @param areExpected whether every node should write events
-  NodeEvents(RunContext context, RunFolder folder, Recorder recorder, boolean areExpected) {
+  NodeEvents(RunContext context, RunFolder folder, RunRecorder recorder, boolean areExpected) {
     this.areExpected = areExpected;
     this.context = context;
-    this.folder = folder;
     this.recorder = recorder;
     this.streams =
         new EventStreams(
-            context.experiment().cluster().nodeNames().stream()
-                .map(node -> folder.nodes().resolve(node.name() + ".events"))
+            recorder.events().setup().nodes().stream()
+                .map(node -> folder.nodes().resolve(node + ".events"))
                 .toList(),
-            this::observers);
+            features ->
+                List.of(
+                    recorder.nodeEvents(features),
+                    new RaftCheck(recorder.events(), features, true)));
     var _ = poller.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  private List<Observer> observers(Set<Feature> features) throws IOException {
-    int size = context.experiment().cluster().nodes();
-    file = Optional.of(new EventFile(folder.events(), features));
-    if (FaultPlan.mayLoseData(context)) {
-      Notes.remark(
-          recorder, "the nodes' events were not checked, because a fault may erase their data");
-      return List.of(file.get());
-    }
-    invariants =
-        Optional.of(
-            new Invariants(features, IntStream.rangeClosed(1, size).boxed().toList(), size));
-    return List.of(file.get(), invariants.get());
   }
 
   private void poll() {
@@ -73,17 +53,19 @@ final class NodeEvents implements Closeable {
       return;
     }
     try {
-      streams.poll(System.nanoTime());
-    } catch (ViolationException e) {
-      isOver = true;
-      Notes.violated(recorder, e);
-      context.onViolation();
+      try {
+        streams.poll(System.nanoTime());
+      } catch (ViolationException _) {
+        isOver = true;
+        recorder.flushNodeEvents();
+        context.onViolation();
+      }
     } catch (IOException | RuntimeException e) {
       isOver = true;
-      Notes.deviation(
-          recorder,
-          "the nodes' events could not be checked: "
-              + Objects.toString(e.getMessage(), e.toString()));
+      recorder.record(
+          new Entry.Deviation(
+              "the nodes' events could not be checked: "
+                  + Objects.toString(e.getMessage(), e.toString())));
     }
   }
 
@@ -94,17 +76,11 @@ final class NodeEvents implements Closeable {
     poller.execute(this::poll);
     poller.close();
     if (areExpected && !isOver && !streams.silentNodes().isEmpty()) {
-      Notes.remark(
-          recorder,
-          "no invariants were checked for %s, which wrote no step that ends with 'done' to {events}"
-              .formatted(streams.silentNodes().stream().map(NodeId::numbered).toList()));
+      recorder.record(
+          new Entry.Remark(
+              "no invariants were checked for %s, which wrote no step that ends with 'done' to {events}"
+                  .formatted(streams.silentNodes().stream().map(NodeId::numbered).toList())));
     }
-    invariants.ifPresent(
-        checked -> checked.describeCoverage().forEach(text -> Notes.remark(recorder, text)));
-    try (streams) {
-      if (file.isPresent()) {
-        file.get().close();
-      }
-    }
+    streams.close();
   }
 }

@@ -1,21 +1,21 @@
 package dev.labrys.experiment;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.RealTimeline;
-import dev.labrys.cluster.SystemUnderTest;
-import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.host.HostMonitor;
 import dev.labrys.experiment.host.StallCause;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Event;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
 import dev.labrys.record.NodeStatus;
-import dev.labrys.record.node.ViolationException;
+import dev.labrys.record.RunFiles;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.workload.ClientPool;
 import java.io.Closeable;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class RealRun {
   /// The cluster; cleared by the thread that closes it.
   private final AtomicReference<@Nullable StartedCluster> openCluster = new AtomicReference<>();
 
-  private volatile Optional<Recorder> recording = Optional.empty();
+  private volatile Optional<RunRecorder> recording = Optional.empty();
   private volatile long originNanos = System.nanoTime();
   private volatile boolean isTestFinished;
   private boolean isCleaningUp;
@@ -146,17 +146,23 @@ final class RealRun {
   void recordTimeout(String reason) throws IOException {
     Path notes = folder.path().resolve("timeout.jsonl");
     long now = System.nanoTime() - originNanos;
-    try (Recorder recorder = Recorder.toFile(notes, () -> now)) {
+    try (RunRecorder recorder =
+        RunRecorder.toFiles(
+            new RunFiles(notes, folder.files().nodeEvents()),
+            context.setup(),
+            () -> now,
+            _ -> {})) {
       if (!isRecording()) {
-        Notes.origin(recorder, new Notes.Note.Origin(originNanos, System.currentTimeMillis()));
+        recorder.record(new Entry.Origin(originNanos, System.currentTimeMillis()));
       }
       if (!isTestFinished) {
         // It is unknown when the runner blocked, so no outage can be blamed on the system.
         HostMonitor.record(recorder, 0, now, StallCause.RUNNER);
       }
-      Notes.deviation(recorder, reason);
+      recorder.record(new Entry.Deviation(reason));
     }
-    int header = Files.exists(folder.history()) ? 1 : 0;
+    // A history has one header and one setup.
+    int header = Files.exists(folder.history()) ? 2 : 0;
     Files.write(
         folder.history(),
         Files.readAllLines(notes).stream().skip(header).toList(),
@@ -218,19 +224,18 @@ final class RealRun {
     Optional<String> version = recordVersion(started);
     long origin = System.nanoTime();
     originNanos = origin;
-    try (Recorder recorder =
-        Recorder.toFile(folder.history(), () -> System.nanoTime() - origin, listener)) {
-      Notes.origin(recorder, new Notes.Note.Origin(origin, System.currentTimeMillis()));
+    try (RunRecorder recorder =
+        RunRecorder.toFiles(
+            folder.files(), context.setup(), () -> System.nanoTime() - origin, listener)) {
+      recorder.record(new Entry.Origin(origin, System.currentTimeMillis()));
       recording = Optional.of(recorder);
-      version.ifPresent(tested -> Notes.remark(recorder, "tested " + tested));
-      recordExclusions(recorder);
+      version.ifPresent(tested -> recorder.record(new Entry.Remark("tested " + tested)));
+      stopAtInvalidStatus(recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ =
               new NodeEvents(context, folder, recorder, started.program().writesEvents());
-          HostMonitor _ =
-              new HostMonitor(
-                  started.cluster(), folder.history(), recorder, origin, context.stalls()::add)) {
-        RunPhases course =
+          HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
+        RunPhases phases =
             new RunPhases(
                 context,
                 started.cluster(),
@@ -245,59 +250,64 @@ final class RealRun {
                 clients(started),
                 experiment.load().timeout(),
                 timeline,
-                course.operations(),
-                course)) {
-          drive(course, plan, clients, started);
+                phases.operations(),
+                phases)) {
+          drive(phases, plan, clients, started);
         } catch (IOException | RuntimeException e) {
-          course.heal();
+          phases.heal();
           throw e;
         }
       }
-      if (!FaultPlan.mayCrashNodes(experiment)
-          && context.manual().filter(ManualRun::mayCrashNodes).isEmpty()) {
-        recordLoggedCrashes(started, recorder);
-      }
-      started.trimmedLogs().forEach(remark -> Notes.remark(recorder, remark));
-      started.program().malformedStatuses().forEach(reason -> Notes.deviation(recorder, reason));
+      started.recordLoggedCrashes(recorder);
+      remarkOnMissingStatuses(recorder);
+      started.trimmedLogs().forEach(remark -> recorder.record(new Entry.Remark(remark)));
+      started
+          .program()
+          .malformedStatuses()
+          .forEach(reason -> recorder.record(new Entry.Deviation(reason)));
       if (bug.get() != null) {
-        Notes.deviation(recorder, "the harness failed: " + bug.get());
+        recorder.record(new Entry.Deviation("the harness failed: " + bug.get()));
       }
       if (isTestFinished) {
-        Notes.began(recorder, Notes.Phase.OVER);
+        recorder.finish();
       } else if (context.isCancelled()) {
-        Notes.deviation(recorder, FaultPlan.ENDED_EARLY);
+        recorder.record(new Entry.Deviation(FaultPlan.ENDED_EARLY));
       }
     }
   }
 
-  private static void recordLoggedCrashes(StartedCluster started, Recorder recorder)
-      throws IOException {
-    started
-        .loggedCrashes()
-        .forEach((node, line) ->
-            Notes.violated(
-                recorder,
-                ViolationException.NO_CRASH,
-                Violation.Kind.CRASH,
-                List.of(node.name()),
-                "%s logged a crash: %s".formatted(node, line)));
+  private void stopAtInvalidStatus(RunRecorder recorder) {
+    StatusCheck statuses = new StatusCheck(recorder.events());
+    recorder.listen(entry -> {
+      statuses.accept(entry);
+      if (statuses.finding().flatMap(Finding::violation).isPresent()) {
+        context.onViolation();
+      }
+    });
   }
 
-  private void recordExclusions(Recorder recorder) {
-    SystemUnderTest system = experiment.cluster().tested();
-    system.exclusions().ifPresent(text -> Notes.remark(recorder, text));
-    system.notTolerated().stream().sorted().forEach(hazard -> Notes.notTolerated(recorder, hazard));
+  private void remarkOnMissingStatuses(RunRecorder recorder) {
+    List<String> silent =
+        recorder.events().setup().nodes().stream()
+            .filter(node -> !recorder.events().hasReportedStatus(node))
+            .toList();
+    if (!silent.isEmpty() && experiment.cluster().tested().reportsStatus()) {
+      recorder.record(
+          new Entry.Remark(
+              "no status checks were made for %s, which never answered 'status'"
+                  .formatted(silent)));
+    }
   }
 
-  private void drive(RunPhases course, FaultPlan plan, ClientPool clients, StartedCluster started)
+  private void drive(RunPhases phases, FaultPlan plan, ClientPool clients, StartedCluster started)
       throws IOException, InterruptedException {
     try {
-      course.run(plan, clients);
+      phases.run(plan, clients);
       endTest();
     } catch (InterruptedException e) {
       // If the run started the cluster, shutting it down also removes all faults.
       if (started.isExternal()) {
-        course.heal();
+        phases.heal();
       }
     }
   }

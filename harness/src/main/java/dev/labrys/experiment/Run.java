@@ -3,16 +3,14 @@ package dev.labrys.experiment;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunnerMarker;
 import dev.labrys.history.Event;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.record.node.EventFile;
-import dev.labrys.record.node.Feature;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
 import java.io.Closeable;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -32,6 +29,7 @@ public final class Run {
   private final RunFolder folder;
   private final Path registry;
   private boolean keepsData;
+  private volatile Optional<Trial> trial = Optional.empty();
   private Optional<Consumer<Trace.Line>> trace = Optional.empty();
 
   Run(Experiment experiment, RunFolder folder, Path registry, Optional<ManualRun> manual) {
@@ -91,12 +89,6 @@ public final class Run {
     return this;
   }
 
-  /// Passes the result of each status poll to `listener`, on any thread.
-  public Run watchingStatuses(Consumer<PolledStatus> listener) {
-    context.setStatusListener(listener);
-    return this;
-  }
-
   public RunFolder folder() {
     return folder;
   }
@@ -143,22 +135,27 @@ public final class Run {
         // Store the injected faults as a schedule, so that the run can be replayed.
         write(
             experiment.playing(
-                context.manual().get().schedule(folder.incidents()),
+                context.manual().get().schedule(RunRecord.read(folder.files()).events().faults()),
                 progress.snapshot().loadNanos()));
       }
       if (!keepsData) {
         folder.deleteNodeData();
       }
       progress.step("judging");
-      RunReport report =
-          isSimulated ? RunChecker.check(folder) : watchdog.judge(() -> RunChecker.check(folder));
-      if (report.violations().isEmpty()) {
-        Files.deleteIfExists(folder.events());
-      }
-      return report;
+      RunChecker.Result result =
+          isSimulated
+              ? RunChecker.checkOwn(folder)
+              : watchdog.judge(() -> RunChecker.checkOwn(folder));
+      trial = Optional.of(result.trial());
+      return result.report();
     } finally {
       progress.step("");
     }
+  }
+
+  /// Returns the record and the findings of this run, once it has been performed.
+  public Trial trial() {
+    return trial.orElseThrow(() -> new IllegalStateException("the run has not been performed"));
   }
 
   /// Writes the experiment and the replay command to the folder.
@@ -173,17 +170,16 @@ public final class Run {
 
   private void simulate(LiveCheck live) throws IOException {
     PrintedLines printed = new PrintedLines();
-    Set<Feature> features = context.experiment().cluster().simulated().orElseThrow().features();
-    try (EventFile events = new EventFile(folder.events(), features)) {
-      new SimulatedRun(context)
-          .perform(
-              clock -> Recorder.toFile(folder.history(), clock, live.andThen(this::traceFault)),
-              simulation -> {
-                simulation.observe(printed);
-                simulation.observe(events);
-                trace.ifPresent(lines -> simulation.observe(new Trace(lines)));
-              });
-    }
+    SimulatedRun.Result _ =
+        new SimulatedRun(context)
+            .perform(
+                (setup, clock) ->
+                    RunRecorder.toFiles(
+                        folder.files(), setup, clock, live.andThen(this::traceFault)),
+                simulation -> {
+                  simulation.observe(printed);
+                  trace.ifPresent(lines -> simulation.observe(new Trace(lines)));
+                });
     printed.save(folder.nodes());
   }
 

@@ -1,12 +1,18 @@
 package dev.labrys.experiment;
 
-import dev.labrys.experiment.events.Notes;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.Faults;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.record.Setup;
 import dev.labrys.workload.Workload;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 
 /// The shared state of a run: its experiment, its progress, and whether it should stop early.
 public final class RunContext {
@@ -14,13 +20,11 @@ public final class RunContext {
   private final Workload workload;
   private final Progress progress = new Progress();
   private final Optional<ManualRun> manual;
-  private final Queue<Notes.Note.Stalled> stalls = new ConcurrentLinkedQueue<>();
   private volatile boolean isConfirmingOutage;
   private volatile boolean isStopped;
   private volatile boolean isCancelled;
   private volatile boolean isViolated;
   private volatile boolean endsAtViolation;
-  private volatile Consumer<PolledStatus> statusListener = _ -> {};
 
   RunContext(Experiment experiment) {
     this(experiment, Optional.empty());
@@ -45,21 +49,52 @@ public final class RunContext {
     return workload;
   }
 
+  /// Returns what the checks must know about this run.
+  Setup setup() {
+    Experiment.ClusterPlan cluster = experiment.cluster();
+    Setup.FaultSource source =
+        manual.isPresent()
+            ? Setup.FaultSource.MANUAL
+            : experiment.nemesis().isAny() ? Setup.FaultSource.NEMESIS : Setup.FaultSource.NONE;
+    return new Setup(
+        cluster.nodeNames().stream().map(NodeId::name).toList(),
+        workload.checkers().stream()
+            .map(spec -> new Setup.ModelCheck(spec.model(), spec.checker()))
+            .toList(),
+        cluster.deployment() == Deployment.SIMULATION,
+        experiment.nemesis().recovery().toNanos(),
+        cluster.electionTimeout().toNanos(),
+        source,
+        requestedFaults(),
+        !cluster.tested().notTolerated().contains(Hazard.POWER_LOSS),
+        cluster.isOnKubernetes());
+  }
+
+  private Map<String, List<String>> requestedFaults() {
+    Faults faults = experiment.nemesis().faults();
+    Map<String, List<String>> requested = new HashMap<>();
+    if (faults instanceof Faults.Random random) {
+      random.kinds().forEach(group -> requested.put(group.name(), recordedKinds(group.faults())));
+    } else {
+      faults
+          .all()
+          .forEach(fault -> requested.put(fault.kind().toString(), recordedKinds(List.of(fault))));
+    }
+    return requested;
+  }
+
+  private static List<String> recordedKinds(List<Fault> faults) {
+    // A split is recorded as the links that it cuts.
+    return faults.stream()
+        .map(Fault::kind)
+        .map(kind -> kind == FaultKind.SPLIT ? FaultKind.CUT : kind)
+        .distinct()
+        .map(FaultKind::toString)
+        .toList();
+  }
+
   Progress progress() {
     return progress;
-  }
-
-  /// Returns the host stalls so far. Thread-safe.
-  Queue<Notes.Note.Stalled> stalls() {
-    return stalls;
-  }
-
-  void setStatusListener(Consumer<PolledStatus> listener) {
-    statusListener = listener;
-  }
-
-  void onPolled(PolledStatus polled) {
-    statusListener.accept(polled);
   }
 
   boolean isConfirmingOutage() {

@@ -1,26 +1,21 @@
 package dev.labrys.experiment;
 
+import dev.labrys.checker.run.liveness.QuietPeriod;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.experiment.events.LivenessVerdict;
-import dev.labrys.experiment.events.Notes;
-import dev.labrys.experiment.host.HostMonitor;
-import dev.labrys.experiment.judge.HostStalls;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.nemesis.Evidence;
-import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.record.Entry;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.OperationEffects;
-import dev.labrys.record.node.Event;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;
@@ -55,6 +50,9 @@ final class RunPhases implements ClientPool.Listener {
 
   private static final long CONFIRMATION_STEP_NANOS = Duration.ofMillis(250).toNanos();
 
+  /// The minimum quiet period of a run whose faults are injected manually.
+  private static final long MANUAL_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final RunContext context;
   private final Cluster cluster;
   private final List<NodeId> nodes;
@@ -62,13 +60,12 @@ final class RunPhases implements ClientPool.Listener {
   private final Progress progress;
   private final Seed seed;
   private final Timeline timeline;
-  private final Recorder recorder;
+  private final RunRecorder recorder;
   private final Clock clock;
   private final Nemesis nemesis;
-  private final LoadDeadline end;
+  private final QuietPeriod quiet;
   private final ClusterMonitor monitor;
   private volatile boolean isPlanFinished;
-  private volatile boolean isQuiet;
 
   /// Advances time by sleeping or by simulation.
   @FunctionalInterface
@@ -77,7 +74,7 @@ final class RunPhases implements ClientPool.Listener {
   }
 
   RunPhases(
-      RunContext context, Cluster cluster, Timeline timeline, Recorder recorder, Clock clock) {
+      RunContext context, Cluster cluster, Timeline timeline, RunRecorder recorder, Clock clock) {
     this.context = context;
     this.cluster = cluster;
     this.nodes = cluster.nodes();
@@ -89,17 +86,27 @@ final class RunPhases implements ClientPool.Listener {
     this.clock = clock;
     this.nemesis =
         new Nemesis(
-            cluster, cluster.nodes(), timeline, seed.stream("nemesis"), recorder, this::onIncident);
-    this.end =
+            cluster,
+            cluster.nodes(),
+            timeline,
+            seed.stream("nemesis"),
+            recorder::record,
+            progress::onIncident);
+    this.quiet =
         context.manual().isPresent()
-            ? LoadDeadline.withShortQuietPeriod(experiment)
-            : new LoadDeadline(experiment);
-    this.monitor = new ClusterMonitor(context, cluster, timeline, recorder);
+            ? new QuietPeriod(recorder.events(), 0, MANUAL_QUIET_NANOS)
+            : new QuietPeriod(
+                recorder.events(),
+                experiment.load().time().toNanos(),
+                FaultPlan.quietNanos(experiment));
+    this.monitor = new ClusterMonitor(cluster, timeline, recorder);
+    recorder.listen(quiet::accept);
   }
 
   /// Returns the recorder for the operations of the clients.
   OperationRecorder operations() {
-    return new OperationRecorder(recorder, context.workload().hasSeveralModels(), assignNodes());
+    return new OperationRecorder(
+        recorder.operations(), context.workload().hasSeveralModels(), assignNodes());
   }
 
   /// Assigns nodes to clients round-robin. A client keeps its node when its process number changes.
@@ -117,17 +124,7 @@ final class RunPhases implements ClientPool.Listener {
   @Override
   public void completed(Action action, long timeNanos, Reply reply) {
     progress.count(reply.outcome());
-    end.completed(action, timeNanos, reply);
-  }
-
-  /// Receives a state that a simulated node reports.
-  void onStateChange(NodeId node, Event.State state) {
-    monitor.onStateChange(node, state);
-  }
-
-  private void onIncident(Incident incident) {
-    monitor.onIncident(incident);
-    progress.onIncident(incident);
+    quiet.completed(timeNanos, action.model(), action.function(), action.input(), reply.outcome());
   }
 
   /// Performs all phases.
@@ -137,25 +134,27 @@ final class RunPhases implements ClientPool.Listener {
     try (monitor) {
       progress.step("testing");
       progress.startLoad(monitor::leader);
-      cluster.onTriggeredCrash(node -> Evidence.TriggeredCrash.record(recorder, node.name()));
+
       remarkOnWorkload();
-      plan.omitted().forEach(remark -> Notes.remark(recorder, remark));
+      experiment
+          .cluster()
+          .tested()
+          .exclusions()
+          .ifPresent(text -> recorder.record(new Entry.Remark(text)));
+      plan.omitted().forEach(remark -> recorder.record(new Entry.Remark(remark)));
       if (context.manual().isPresent()) {
-        Notes.flag(recorder, Notes.Flag.MANUAL_FAULTS);
+        recorder.record(new Entry.Remark("the faults were injected manually"));
       }
-      Notes.began(recorder, Notes.Phase.LOAD);
+      recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
       monitor.start();
       load(plan, clients);
       progress.step("performing the final reads");
-      Notes.began(recorder, Notes.Phase.CLOSING);
+      recorder.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
       CompletableFuture<Void> finalReads = clients.run(finalReads(clients), seed.stream("closing"));
       timeline.at(timeline.nowNanos() + FINAL_READS_TIMEOUT_NANOS, clients::stop);
       await(() -> finalReads.isDone() || context.isStopped());
       timeline.at(timeline.nowNanos() + SHORT_FINAL_READS_TIMEOUT_NANOS, clients::stop);
       finish(finalReads);
-      if (monitor.liveness().orElse(null) instanceof LivenessVerdict.Violated violation) {
-        Notes.stuck(recorder, violation);
-      }
     }
   }
 
@@ -163,10 +162,10 @@ final class RunPhases implements ClientPool.Listener {
     String workload = context.workload().name();
     if (!experiment.cluster().tested().hasNativeWorkloads()
         && !KEY_VALUE_WORKLOADS.contains(workload)) {
-      Notes.remark(
-          recorder,
-          "the client implements the workload '%s' on a key/value store, so it only exercises get, put and compare-and-set"
-              .formatted(workload));
+      recorder.record(
+          new Entry.Remark(
+              "the client implements the workload '%s' on a key/value store, so it only exercises get, put and compare-and-set"
+                  .formatted(workload)));
     }
   }
 
@@ -198,24 +197,24 @@ final class RunPhases implements ClientPool.Listener {
     await(() ->
         shouldStop.getAsBoolean()
             || isFinished.getAsBoolean()
-            || (isQuiet && mayEndEarly())
+            || (quiet.hasStarted() && mayEndEarly())
             || timeline.nowNanos() >= experiment.quietNanos());
     if (!isPlanFinished) {
       if (!(plan instanceof FaultPlan.Fixed) && !isFinished.getAsBoolean()) {
-        Notes.deviation(recorder, FaultPlan.PLAN_UNFINISHED);
+        recorder.record(new Entry.Deviation(FaultPlan.PLAN_UNFINISHED));
       }
       heal();
     }
-    await(() -> shouldStop.getAsBoolean() || isQuiet);
+    await(() -> shouldStop.getAsBoolean() || quiet.hasStarted());
     await(() ->
-        shouldStop.getAsBoolean() || timeline.nowNanos() >= end.latestNanos() || mayEndEarly());
+        shouldStop.getAsBoolean() || timeline.nowNanos() >= quiet.endNanos() || mayEndEarly());
     confirmOutage(shouldStop);
     if (context.isStopped()) {
       progress.step("stopping early");
       if (context.isViolated()) {
-        Notes.flag(recorder, Notes.Flag.ENDED_AT_VIOLATION);
+        recorder.record(new Entry.Remark("ended at the first violation"));
       } else {
-        Notes.deviation(recorder, FaultPlan.ENDED_EARLY);
+        recorder.record(new Entry.Deviation(FaultPlan.ENDED_EARLY));
       }
     }
     // Heal the permanent faults too.
@@ -224,13 +223,12 @@ final class RunPhases implements ClientPool.Listener {
     finish(load);
   }
 
-  /// Continues the load while the cluster has not recovered, but host stalls would excuse that.
-  /// Otherwise no liveness bug could be reported on a busy machine.
+  /// Continues the load while host stalls leave its liveness undecided.
   private void confirmOutage(BooleanSupplier shouldStop) throws InterruptedException {
     long limitNanos = timeline.nowNanos() + MAX_CONFIRMATION_NANOS;
     while (!shouldStop.getAsBoolean()
         && timeline.nowNanos() < limitNanos
-        && hasUnconfirmedOutage()) {
+        && quiet.isUndecided(timeline.nowNanos())) {
       context.setConfirmingOutage(true);
       progress.step("extending the run: host stalls leave it unclear whether all nodes recover");
       clock.advance(CONFIRMATION_STEP_NANOS);
@@ -238,37 +236,10 @@ final class RunPhases implements ClientPool.Listener {
     context.setConfirmingOutage(false);
   }
 
-  private boolean hasUnconfirmedOutage() {
-    if (context.stalls().isEmpty()) {
-      return false;
-    }
-    if (timeline.nowNanos() - end.servedUntilNanos() > experiment.nemesis().recovery().toNanos()) {
-      return isExcusedSince(end.servedUntilNanos());
-    }
-    // A permanent fault explains why a node does not catch up.
-    if (experiment.nemesis().faults() instanceof Faults.Planned(Plan plan)
-        && !plan.ending().stays().isEmpty()) {
-      return false;
-    }
-    return switch (monitor.liveness().orElse(null)) {
-      case LivenessVerdict.Undecided _ -> true;
-      case LivenessVerdict.Violated stuck ->
-          stuck.isReplicationFailure() && isExcusedSince(end.quietStartNanos());
-      case null, default -> false;
-    };
-  }
-
-  private boolean isExcusedSince(long nanos) {
-    long boundNanos = experiment.nemesis().recovery().toNanos();
-    return !HostStalls.of(List.copyOf(context.stalls()))
-        .hasStallFreeInterval(boundNanos, nanos, timeline.nowNanos() - HostMonitor.INTERVAL_NANOS);
-  }
-
   private boolean mayEndEarly() {
     return experiment.nemesis().faults() instanceof Faults.Planned(Plan plan)
         && plan.ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED
-        && end.hasServedEnough()
-        && monitor.hasConverged();
+        && quiet.hasRecovered(timeline.nowNanos() - 2 * ClusterMonitor.INTERVAL_NANOS);
   }
 
   private void onPlanFinished() {
@@ -283,11 +254,8 @@ final class RunPhases implements ClientPool.Listener {
   }
 
   private void startQuietPeriod() {
-    if (!isQuiet) {
-      Notes.began(recorder, Notes.Phase.QUIET);
-      monitor.startQuietPeriod();
-      end.startQuietPeriod(timeline.nowNanos());
-      isQuiet = true;
+    if (!quiet.hasStarted()) {
+      recorder.record(new Entry.PhaseStarted(Entry.Phase.QUIET));
     }
   }
 

@@ -1,13 +1,18 @@
 package dev.labrys.experiment;
 
-import dev.labrys.checker.run.raft.Invariants;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
-import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
+import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RunRecorder;
+import dev.labrys.record.Setup;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
@@ -21,38 +26,41 @@ import dev.labrys.sim.Simulation;
 import dev.labrys.workload.ClientPool;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/// A run in the simulator. In addition to the history, it checks every invariant that the system's
-/// events allow.
+/// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses.
 final class SimulatedRun {
-
   private final RunContext context;
   private final Experiment experiment;
   private final SimulatedSystem system;
-
-  private BiConsumer<NodeId, Event.State> onStateChange = (_, _) -> {};
-
-  /// Forwards the states that nodes report.
-  private final class StateObserver implements Observer {
-    private final List<NodeId> nodes = experiment.cluster().nodeNames();
-
-    @Override
-    public void output(long nanos, int node, Output output) {
-      if (output instanceof Event.State state) {
-        onStateChange.accept(nodes.get(node - 1), state);
-      }
-    }
-  }
 
   /// Opens the recorder of a run.
   @FunctionalInterface
   interface Recording {
     /// Opens a recorder whose `clock` returns the time since the start of the run.
-    Recorder open(LongSupplier clock) throws IOException;
+    RunRecorder open(Setup setup, LongSupplier clock) throws IOException;
+  }
+
+  /// The closed recorder of a run, and the check that has consumed the events of its nodes.
+  record Result(RunRecorder recorder, RaftCheck raft) {}
+
+  /// Records the states that start or end a leader's term.
+  private record RoleObserver(RunRecorder recorder) implements Observer {
+    @Override
+    public void output(long nanos, int number, Output output) {
+      if (output instanceof Event.State state) {
+        String node = recorder.events().setup().nodes().get(number - 1);
+        boolean isLeader = state.role() == Event.Role.LEADER;
+        Optional<NodePeriod> leadership =
+            recorder.events().current(node).filter(NodePeriod::isLeader);
+        if (leadership.map(before -> !isLeader || before.term() != state.term()).orElse(isLeader)) {
+          recorder.record(new Entry.RoleChanged(node, isLeader, state.term()));
+        }
+      }
+    }
   }
 
   SimulatedRun(RunContext context) {
@@ -65,42 +73,48 @@ final class SimulatedRun {
   ///
   /// @param setup receives the simulation before its nodes start
   /// @throws IOException if the adapter can't be started
-  void perform(Recording recording, Consumer<Simulation> setup) throws IOException {
+  Result perform(Recording recording, Consumer<Simulation> setup) throws IOException {
     int nodes = experiment.cluster().nodes();
     try (Simulation simulation = new Simulation(system, nodes, nodes, new Seed(experiment.seed()));
-        Recorder recorder = recording.open(simulation::nowNanos)) {
+        RunRecorder recorder = recording.open(context.setup(), simulation::nowNanos)) {
+      RaftCheck raft = new RaftCheck(recorder.events(), simulation.features(), true);
       setup.accept(simulation);
-      // This comes first, so that a state is recorded even if it violates an invariant.
-      simulation.observe(new StateObserver());
-      Invariants invariants = new Invariants(simulation.features(), simulation.members(), nodes);
-      simulation.observe(invariants);
-      Notes.origin(recorder, new Notes.Note.Origin(0, 0));
+      // The check comes last, so that the event that violates an invariant is recorded.
+      simulation.observe(recorder.nodeEvents(simulation.features()));
+      simulation.observe(new RoleObserver(recorder));
+      simulation.observe(raft);
+      simulation.onCrash((node, reason) -> onCrash(recorder, node, reason));
       try {
         run(simulation, recorder);
-      } catch (ViolationException e) {
-        Notes.violated(recorder, e);
+      } catch (ViolationException _) {
+        // The record shows it.
       } catch (AdapterException e) {
-        Notes.deviation(recorder, "the adapter failed: " + e.getMessage());
-        Notes.flag(recorder, Notes.Flag.ADAPTER_FAILED);
+        recorder.record(new Entry.AdapterFailed("the adapter failed: " + e.getMessage()));
       }
-      experiment.cluster().tested().exclusions().ifPresent(text -> Notes.remark(recorder, text));
       if (simulation.features().contains(Feature.INEXACT)) {
-        Notes.remark(recorder, Feature.INEXACT_REPLAY);
+        recorder.record(new Entry.Remark(Feature.INEXACT_REPLAY));
       }
-      invariants.describeCoverage().forEach(sentence -> Notes.remark(recorder, sentence));
-      Notes.began(recorder, Notes.Phase.OVER);
+      recorder.finish();
+      return new Result(recorder, raft);
     } catch (InterruptedException e) {
       throw new IllegalStateException("a simulation never waits", e);
     }
   }
 
-  private void run(Simulation simulation, Recorder recorder)
+  private static void onCrash(RunRecorder recorder, int node, String reason) {
+    recorder.record(new Entry.Panicked(NodeId.numbered(node).name(), reason));
+    if (!Finding.violations(Crashes.check(recorder.events())).isEmpty()) {
+      throw new ViolationException(Violation.NO_CRASH, List.of(node), reason);
+    }
+  }
+
+  private void run(Simulation simulation, RunRecorder recorder)
       throws IOException, InterruptedException {
     SimCluster cluster = new SimCluster(simulation);
     FaultPlan plan = FaultPlan.of(context, cluster);
     simulation.start();
-    SimTimeline timeline = new SimTimeline(simulation, 0);
-    RunPhases course =
+    SimTimeline timeline = new SimTimeline(simulation);
+    RunPhases phases =
         new RunPhases(
             context,
             cluster,
@@ -110,10 +124,9 @@ final class SimulatedRun {
               context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
               simulation.run(nanos);
             });
-    onStateChange = course::onStateChange;
     try (ClientPool clients =
-        ClientPool.simulated(clients(simulation), timeline, course.operations(), course)) {
-      course.run(plan, clients);
+        ClientPool.simulated(clients(simulation), timeline, phases.operations(), phases)) {
+      phases.run(plan, clients);
     }
   }
 

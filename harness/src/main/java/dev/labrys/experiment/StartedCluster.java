@@ -27,6 +27,8 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.LinkPlan;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunRecorder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +38,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -242,22 +243,20 @@ public final class StartedCluster implements AutoCloseable {
         .reduce((version, name) -> version + ", " + name);
   }
 
-  /// Returns the first crash message in each node's log.
-  Map<NodeId, String> loggedCrashes() throws IOException {
-    Map<NodeId, String> crashes = new LinkedHashMap<>();
-    if (program.crashTexts().isEmpty()) {
-      return crashes;
-    }
+  /// Records the first crash message in each log that could not be followed during the run.
+  void recordLoggedCrashes(RunRecorder recorder) throws IOException {
     for (NodeId node : cluster.nodes()) {
-      Optional<NodeLog> log =
-          cluster
-              .liveLog(node)
-              .or(() -> cluster.log(node).map(file -> new NodeLog(file, program.crashTexts())));
-      if (log.isPresent()) {
-        log.get().crashLine().ifPresent(line -> crashes.put(node, LogTail.truncateLine(line)));
+      if (!program.crashTexts().isEmpty() && cluster.liveLog(node).isEmpty()) {
+        Optional<Path> file = cluster.log(node);
+        if (file.isPresent()) {
+          new NodeLog(file.get(), program.crashTexts())
+              .takeCrashLine()
+              .ifPresent(line ->
+                  recorder.record(
+                      new Entry.CrashLogged(node.name(), LogTail.truncateLine(line), 0)));
+        }
       }
     }
-    return crashes;
   }
 
   Program program() {

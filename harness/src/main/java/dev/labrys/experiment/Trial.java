@@ -1,19 +1,16 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.SearchBudget;
-import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Conclusion;
 import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.finding.Violation;
-import dev.labrys.experiment.events.Coverage;
-import dev.labrys.experiment.events.RunEvents;
-import dev.labrys.experiment.judge.Findings;
-import dev.labrys.experiment.judge.RunChecker;
-import dev.labrys.experiment.judge.RunHistory;
+import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.History;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.record.node.Observer;
 import dev.labrys.sim.Simulation;
 import java.io.IOException;
@@ -24,16 +21,13 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// The result of an in-memory simulated run, for callers that perform many runs.
+/// The record of a run and its findings, for callers that perform many runs.
 ///
-/// It has the same phases as any run of the same experiment, and is judged by the same checkers.
+/// A simulated trial stays in memory. It has the same phases as any run of the same experiment, and
+/// the same checks.
 ///
 /// @param conclusion the worst of all findings
-/// @param findings the findings of each checker
-/// @param history the operations, faults and notes
-
-public record Trial(
-    Conclusion conclusion, List<Finding> findings, History history, Coverage coverage) {
+public record Trial(Conclusion conclusion, List<Finding> findings, RunRecord record) {
   /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
   /// other runs.
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
@@ -52,11 +46,17 @@ public record Trial(
     return violations().stream().filter(violation -> violation.id().equals(id)).findFirst();
   }
 
+  public History history() {
+    return record.history().whole();
+  }
+
+  public Coverage coverage() {
+    return Coverage.of(record.events());
+  }
+
   /// Returns how the adapter of a simulated system failed, if it did.
   public Optional<String> adapterFailure() {
-    return conclusion.status() == Status.VALID
-        ? Optional.empty()
-        : RunEvents.of(history).adapterFailure();
+    return record.events().adapterFailure();
   }
 
   /// Performs a run of `experiment` and judges it.
@@ -89,28 +89,21 @@ public record Trial(
   /// @throws IOException if the adapter can't be started
   public static Trial observed(Experiment experiment, Consumer<Simulation> setup)
       throws IOException {
-    RunContext context = new RunContext(experiment);
-
-    RunHistory.Reading reading = new RunHistory.Reading(context.workload(), "");
-    new SimulatedRun(context)
-        .perform(clock -> Recorder.to(event -> reading.add(event, 0), clock), setup);
-    return of(context.experiment(), reading.done());
+    SimulatedRun.Result run =
+        new SimulatedRun(new RunContext(experiment)).perform(RunRecorder::inMemory, setup);
+    RunRecord record = run.recorder().toRecord();
+    return of(record, RunCheck.of(record, Optional.of(run.raft()), BUDGET));
   }
 
   /// Checks the run in `folder` without modifying it.
   ///
   /// @throws IOException if it can't be read
   public static Trial of(RunFolder folder) throws IOException {
-    Experiment experiment = folder.readExperiment();
-
-    return of(experiment, RunHistory.read(folder.history(), new RunContext(experiment).workload()));
+    RunRecord record = RunRecord.read(folder.files());
+    return of(record, RunCheck.of(record, BUDGET));
   }
 
-  private static Trial of(Experiment experiment, RunHistory read) {
-    RunEvents events = RunEvents.of(read.whole());
-    List<Finding> findings =
-        RunChecker.findings(read, BUDGET, new Findings(experiment, read.whole(), events));
-    return new Trial(
-        RunChecker.conclusion(findings), findings, read.whole(), Coverage.of(read.whole(), events));
+  static Trial of(RunRecord record, RunCheck check) {
+    return new Trial(check.conclusion(), check.findings(), record);
   }
 }

@@ -1,7 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.finding.Violation;
-import dev.labrys.experiment.judge.RunChecker;
+import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;

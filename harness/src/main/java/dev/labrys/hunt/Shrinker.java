@@ -11,7 +11,6 @@ import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.Experiment.Load;
 import dev.labrys.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.experiment.spec.Faults;
-import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Schedule;
 import java.io.IOException;
 import java.time.Duration;
@@ -83,7 +82,7 @@ public final class Shrinker {
           .map(violation ->
               new Sample(
                   experiment,
-                  Schedule.replay(Incident.of(trial.history())),
+                  Schedule.replay(trial.record().events().faults()),
                   violation.timeNanos()));
     }
   }

@@ -6,8 +6,6 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
-import dev.labrys.experiment.events.Coverage;
-import dev.labrys.experiment.events.RunEvents;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
@@ -86,12 +84,7 @@ public final class Trials {
     try {
       RunReport report = run.perform();
       version = folder.readVersion();
-      Trial trial =
-          new Trial(
-              report.conclusion(),
-              report.findings(),
-              report.history(),
-              Coverage.of(report.history(), RunEvents.of(report.history())));
+      Trial trial = run.trial();
       // A violation is kept first, because its folder may be requested as soon as it is passed on.
       isKept = report.conclusion().status() == Status.INVALID;
       if (isKept) {

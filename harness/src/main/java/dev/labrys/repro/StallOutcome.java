@@ -3,8 +3,8 @@ package dev.labrys.repro;
 import static dev.labrys.repro.StallTimeline.committed;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.PolledStatus;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.Timed;
 import dev.labrys.report.RunReport;
 import java.util.Collection;
 import java.util.Map;
@@ -87,8 +87,8 @@ public sealed interface StallOutcome {
         unaided != null
             && unaided.term() > stalled.getValue().term()
             && timeline.polls().stream()
-                .filter(poll -> poll.node().equals(leader))
-                .flatMap(poll -> poll.status().stream())
+                .filter(poll -> poll.entry().node().equals(leader.name()))
+                .flatMap(poll -> poll.entry().status().stream())
                 .filter(earlier -> earlier.term() <= stalled.getValue().term())
                 .allMatch(earlier -> committed(earlier) < committed(unaided));
     return hasAdvanced
@@ -103,9 +103,10 @@ public sealed interface StallOutcome {
     for (NodeId node : timeline.nodes()) {
       OptionalLong first =
           timeline.polls().stream()
-              .filter(poll -> poll.node().equals(node))
-              .filter(poll -> poll.status().filter(it -> committed(it) >= entry).isPresent())
-              .mapToLong(PolledStatus::nanos)
+              .filter(poll -> poll.entry().node().equals(node.name()))
+              .filter(
+                  poll -> poll.entry().status().filter(it -> committed(it) >= entry).isPresent())
+              .mapToLong(Timed::nanos)
               .findFirst();
       if (first.isEmpty()) {
         return first;

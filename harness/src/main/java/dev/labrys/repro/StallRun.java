@@ -4,7 +4,6 @@ import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.Tolerance;
-import dev.labrys.experiment.PolledStatus;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
@@ -14,12 +13,10 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.SleepStall;
 import dev.labrys.nemesis.Target;
+import dev.labrys.record.Entry;
 import dev.labrys.report.RunReport;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// A completed run of the sleep stall.
 public record StallRun(
@@ -53,13 +50,12 @@ public record StallRun(
   /// Performs `run`, whose experiment runs `stall` on `cluster`.
   public static StallRun perform(Run run, ClusterPlan cluster, SleepStall stall)
       throws IOException {
-    Queue<PolledStatus> polls = new ConcurrentLinkedQueue<>();
-    RunReport report = run.watchingStatuses(polls::add).perform();
+    RunReport report = run.perform();
     StallTimeline timeline =
         new StallTimeline(
             cluster.nodeNames(),
             report.faults(),
-            polls.stream().sorted(Comparator.comparingLong(PolledStatus::nanos)).toList());
+            run.trial().record().events().all(Entry.Polled.class));
     return new StallRun(cluster, stall, run.folder(), report, timeline);
   }
 

@@ -1,8 +1,9 @@
 package dev.labrys.repro;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.PolledStatus;
+import dev.labrys.record.Entry;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.Timed;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Seconds;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 ///
 /// @param polls the results of all polls, in chronological order
 public record StallTimeline(
-    List<NodeId> nodes, List<RunReport.Fault> faults, List<PolledStatus> polls) {
+    List<NodeId> nodes, List<RunReport.Fault> faults, List<Timed<Entry.Polled>> polls) {
   /// The interval at which nodes are polled.
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -54,7 +55,9 @@ public record StallTimeline(
     SortedMap<NodeId, NodeStatus> statuses = new TreeMap<>();
     polls.stream()
         .takeWhile(poll -> poll.nanos() <= nanos)
-        .forEach(poll -> statuses.compute(poll.node(), (_, _) -> poll.status().orElse(null)));
+        .forEach(poll ->
+            statuses.compute(
+                new NodeId(poll.entry().node()), (_, _) -> poll.entry().status().orElse(null)));
     return statuses;
   }
 

@@ -4,9 +4,8 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.experiment.Run;
+import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.Trial;
-import dev.labrys.experiment.events.RunEvents;
-import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.store.Replay;
@@ -68,7 +67,7 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     long start = System.nanoTime();
     try (Closeable _ = register(run::stop)) {
       RunReport report = run.perform();
-      return result(cell, folder, report, 1, start, "");
+      return result(cell, folder, report, run.trial(), 1, start, "");
     } catch (IOException | RuntimeException e) {
       return Result.failed(cell, seed, "the run failed: " + e.getMessage(), relative(folder), "");
     }
@@ -134,11 +133,18 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
               && !trials.isStopped()
               && System.nanoTime() - start < RUNS_PER_FINDING * time.toNanos();
           i++) {
-        Status status = trials.perform(experiment).conclusion().status();
+        Trial trial = trials.perform(experiment);
+        Status status = trial.conclusion().status();
         if (status == Status.INVALID) {
           RunFolder folder = trials.folder(experiment);
           return result(
-              finding.cell(), folder, RunChecker.check(folder), judged + 1, start, finding.id());
+              finding.cell(),
+              folder,
+              RunChecker.check(folder),
+              trial,
+              judged + 1,
+              start,
+              finding.id());
         }
         // A shrunk run is often too small to be valid.
         judged += status == Status.VALID || status == Status.VACUOUS ? 1 : 0;
@@ -235,7 +241,13 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
 
   /// @param start when the first of the runs started, as a value of [System#nanoTime]
   private static Result result(
-      Cell cell, RunFolder folder, RunReport report, long runs, long start, String rerunOf)
+      Cell cell,
+      RunFolder folder,
+      RunReport report,
+      Trial trial,
+      long runs,
+      long start,
+      String rerunOf)
       throws IOException {
     List<Result.Found> found = new ArrayList<>();
     for (Violation violation : report.violations()) {
@@ -253,11 +265,11 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
         folder.readExperiment().seed(),
         report.conclusion().status(),
         report.conclusion().reasons().getFirst(),
-        RunEvents.of(report.history()).adapterFailure().isPresent(),
+        trial.adapterFailure().isPresent(),
         found,
         runs,
         report.history().size(),
-        RunReport.LeaderTerm.changes(report.leaderTerms()),
+        trial.coverage().leaderChanges(),
         System.nanoTime() - start,
         slowest,
         relative(folder),

@@ -2,13 +2,12 @@ package dev.labrys.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.experiment.events.Notes;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunRecorder;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /// Runs of 20 s, in which the leader can't hear the others from 2 s on, on a host that stalls.
@@ -32,13 +31,16 @@ final class OutageConfirmationTest {
                     Faults.parse(PLAN, Duration.ofSeconds(1)), Duration.ofSeconds(5)),
                 1,
                 "check-quorum=" + recovers));
-    context
-        .stalls()
-        .add(new Notes.Note.Stalled(0, Duration.ofSeconds(stalledSeconds).toNanos(), ""));
-    AtomicLong endNanos = new AtomicLong();
-    new SimulatedRun(context)
-        .perform(clock -> Recorder.to(event -> endNanos.set(event.time()), clock), _ -> {});
-    return Duration.ofNanos(endNanos.get()).toSeconds();
+    SimulatedRun.Recording stalled =
+        (setup, clock) -> {
+          RunRecorder recorder = RunRecorder.inMemory(setup, clock);
+          recorder.record(
+              new Entry.HostStalled(0, Duration.ofSeconds(stalledSeconds).toNanos(), ""));
+          return recorder;
+        };
+    return Duration.ofNanos(
+            new SimulatedRun(context).perform(stalled, _ -> {}).recorder().events().endNanos())
+        .toSeconds();
   }
 
   @Test

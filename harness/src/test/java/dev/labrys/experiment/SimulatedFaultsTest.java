@@ -6,7 +6,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
-import dev.labrys.nemesis.Evidence;
+import dev.labrys.record.Entry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,9 +28,8 @@ final class SimulatedFaultsTest {
   }
 
   private static List<String> crashed(Trial trial) {
-    return Evidence.of(trial.history()).stream()
-        .filter(Evidence.TriggeredCrash.class::isInstance)
-        .map(crash -> ((Evidence.TriggeredCrash) crash).node())
+    return trial.record().events().entries(Entry.TriggerFired.class).stream()
+        .map(Entry.TriggerFired::node)
         .toList();
   }
 

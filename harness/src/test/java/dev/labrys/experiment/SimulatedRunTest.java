@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.experiment.events.RunEvents;
-import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
@@ -193,7 +191,7 @@ final class SimulatedRunTest {
 
     Trial trial = Trial.observed(experiment, simulation -> simulation.observe(oracle));
 
-    assertThat(RunEvents.of(trial.history()).leaderTerms())
+    assertThat(trial.record().events().leaderships())
         .extracting(term -> "%s in %d".formatted(term.node(), term.term()))
         .hasSizeGreaterThan(1)
         .hasSameElementsAs(elected);

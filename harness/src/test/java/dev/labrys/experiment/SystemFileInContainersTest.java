@@ -155,7 +155,8 @@ final class SystemFileInContainersTest {
     assertThat(report.faults())
         .extracting(RunReport.Fault::outcome)
         .containsExactly(RunReport.FaultOutcome.HEALED, RunReport.FaultOutcome.HEALED);
-    assertThat(RunReport.LeaderTerm.changes(report.leaderTerms())).isPositive();
+    assertThat(report.leaderTerms().stream().map(RunReport.LeaderTerm::term).distinct())
+        .hasSizeGreaterThan(1);
     assertThat(ExperimentFile.read(run.experiment()).versions().system())
         .matches("image localhost/labrys-built:\\w+ sha256:\\w{64}");
   }

@@ -8,7 +8,6 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.process.ProcessLeftovers;
-import dev.labrys.experiment.judge.RunChecker;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;

@@ -3,8 +3,10 @@ package dev.labrys.repro;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.PolledStatus;
+import dev.labrys.record.Entry;
+import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.Timed;
 import dev.labrys.report.RunReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +20,7 @@ final class StallOutcomeTest {
   private static final NodeId N2 = NodeId.numbered(2);
   private static final List<NodeId> NODES = List.of(N1, N2, NodeId.numbered(3));
 
-  private final List<PolledStatus> polls = new ArrayList<>();
+  private final List<Timed<Entry.Polled>> polls = new ArrayList<>();
 
   @Test
   void detectsAnEntryThatOnlyTheOldLeaderKnowsToBeCommitted() {
@@ -74,7 +76,10 @@ final class StallOutcomeTest {
   private void poll(long nanos, NodeId leader, long term, long... committed) {
     for (int i = 0; i < NODES.size(); i++) {
       NodeStatus status = new NodeStatus(NODES.get(i).equals(leader), term, committed[i]);
-      polls.add(new PolledStatus(nanos, NODES.get(i), Optional.of(status)));
+      polls.add(
+          new Timed<>(
+              nanos,
+              new Entry.Polled(NODES.get(i).name(), NodeState.RUNNING, Optional.of(status))));
     }
   }
 

@@ -2,12 +2,14 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
+import dev.labrys.record.Timed;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Records admin requests that fail, and the success that ends a series of failures.
 ///
@@ -17,13 +19,13 @@ final class AdminLog {
   private static final long MIN_INTERVAL_NANOS = 500_000_000;
 
   private final Timeline timeline;
-  private final Recorder recorder;
+  private final Consumer<Entry> recorder;
 
   /// The last recorded failure of each operation that has not succeeded since.
-  private final Map<AdminAttempt.Kind, AdminAttempt> failing =
-      new EnumMap<>(AdminAttempt.Kind.class);
+  private final Map<Entry.AdminOperation, Timed<Entry.AdminRequest>> failing =
+      new EnumMap<>(Entry.AdminOperation.class);
 
-  AdminLog(Timeline timeline, Recorder recorder) {
+  AdminLog(Timeline timeline, Consumer<Entry> recorder) {
     this.timeline = timeline;
     this.recorder = recorder;
   }
@@ -31,7 +33,7 @@ final class AdminLog {
   /// Records the result of a request sent at `fromNanos`. Unchecked exceptions are ignored, because
   /// they indicate a bug in the harness and not in the system.
   void completed(
-      AdminAttempt.Kind kind,
+      Entry.AdminOperation kind,
       Collection<NodeId> nodes,
       long fromNanos,
       Optional<Exception> failure) {
@@ -40,17 +42,17 @@ final class AdminLog {
     }
     List<String> names = nodes.stream().map(NodeId::name).toList();
     Optional<String> error = failure.map(cause -> String.valueOf(cause.getMessage()));
-    AdminAttempt attempt = new AdminAttempt(kind, names, fromNanos, timeline.nowNanos(), error);
-    AdminAttempt last = failing.get(kind);
+    Entry.AdminRequest request = new Entry.AdminRequest(kind, names, fromNanos, error);
+    Timed<Entry.AdminRequest> last = failing.get(kind);
     if (error.isEmpty()) {
       if (failing.remove(kind) != null) {
-        attempt.record(recorder);
+        recorder.accept(request);
       }
     } else if (last == null
-        || !last.nodes().equals(names)
-        || attempt.toNanos() - last.toNanos() >= MIN_INTERVAL_NANOS) {
-      failing.put(kind, attempt);
-      attempt.record(recorder);
+        || !last.entry().nodes().equals(names)
+        || timeline.nowNanos() - last.nanos() >= MIN_INTERVAL_NANOS) {
+      failing.put(kind, new Timed<>(timeline.nowNanos(), request));
+      recorder.accept(request);
     }
   }
 }

@@ -3,7 +3,7 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
 import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,17 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
-/// Observes a cluster during fault injection and records changes as [Evidence].
+/// Observes a cluster during fault injection and records what shows that faults took effect.
 ///
 /// Methods may block. They are called on the timeline lane of the node or the network.
 final class EvidenceRecorder {
   private final Cluster cluster;
-  private final Recorder recorder;
+  private final Consumer<Entry> recorder;
   private final Map<NodeId, NodeState> states = new ConcurrentHashMap<>();
   private final Set<DirectedLink> used = ConcurrentHashMap.newKeySet();
 
-  EvidenceRecorder(Cluster cluster, Recorder recorder) {
+  EvidenceRecorder(Cluster cluster, Consumer<Entry> recorder) {
     this.cluster = cluster;
     this.recorder = recorder;
   }
@@ -47,7 +48,7 @@ final class EvidenceRecorder {
 
   private void record(NodeId node, NodeState state) {
     if (states.put(node, state) != state) {
-      Evidence.ProcessState.record(recorder, node.name(), state);
+      recorder.accept(new Entry.ProcessChanged(node.name(), state));
     }
   }
 
@@ -66,7 +67,7 @@ final class EvidenceRecorder {
     used.addAll(now.get());
     // An empty record means that the links were monitored but carried no traffic.
     if (!added.isEmpty() || used.isEmpty()) {
-      Evidence.Traffic.record(recorder, added);
+      recorder.accept(new Entry.LinksUsed(added));
     }
   }
 }

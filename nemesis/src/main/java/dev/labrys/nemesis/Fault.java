@@ -12,6 +12,7 @@ import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodeState;
 import java.time.Duration;
@@ -230,15 +231,27 @@ public final class Fault {
     return find(LINKS).map(LinkSet::links).orElse(List.of());
   }
 
-  /// Returns the links that this fault impairs in a cluster of `all` nodes. The target must be
-  /// resolved.
-  public Set<DirectedLink> impairedLinks(List<NodeId> all) {
-    return isEvent() ? Set.of() : DesiredState.of(all, List.of(this)).links().keySet();
+  /// Returns this fault as the record of a run describes it.
+  ///
+  /// @param all the nodes of the cluster; empty if the fault was not injected, so that its target
+  ///   may be unresolved
+  public FaultDescription describe(List<NodeId> all) {
+    Set<DirectedLink> links =
+        isEvent() || all.isEmpty()
+            ? Set.of()
+            : DesiredState.of(all, List.of(this)).links().keySet();
+    return new FaultDescription(
+        toString(),
+        kind.toString(),
+        nodes().stream().map(NodeId::name).toList(),
+        links.stream().map(DirectedLink::toString).sorted().toList(),
+        effects,
+        longestDelayNanos());
   }
 
   /// Returns the maximum delay that this fault adds to a message or a sync. Its effects can outlast
   /// its healing by this much.
-  public long longestDelayNanos() {
+  long longestDelayNanos() {
     return find(DELAY).map(Duration::toNanos).orElse(0L)
         + find(JITTER).map(Duration::toNanos).orElse(0L)
         + find(DELAY_RANGE).map(TimeRange::maxNanos).orElse(0L);

@@ -5,10 +5,12 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Seed;
-import dev.labrys.history.Value;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,8 +40,12 @@ public final class Nemesis {
   private final Cluster cluster;
   private final List<NodeId> nodes;
   private final Timeline timeline;
-  private final Recorder recorder;
+  private final Consumer<Entry> recorder;
   private final Consumer<Incident> listener;
+
+  /// The faults that the record already describes.
+  private final BitSet recorded = new BitSet();
+
   private final TargetResolver targets;
   private final LeaderSearch leaders;
   private final AdminLog adminLog;
@@ -70,7 +76,7 @@ public final class Nemesis {
       List<NodeId> nodes,
       Timeline timeline,
       RandomGenerator random,
-      Recorder recorder,
+      Consumer<Entry> recorder,
       Consumer<Incident> listener) {
     this.cluster = cluster;
     this.nodes = List.copyOf(nodes);
@@ -167,7 +173,7 @@ public final class Nemesis {
               deadlineNanos,
               isMet -> {
                 if (isMet) {
-                  recorder.note("nemesis", "seen", Value.of(condition.toString()));
+                  recorder.accept(new Entry.ConditionMet(condition.toString()));
                 }
                 onResult.accept(isMet);
               });
@@ -176,7 +182,7 @@ public final class Nemesis {
     @Override
     public void skip(Plan.Step step, String reason) {
       for (Fault fault : Plan.faultsOf(step, capabilities())) {
-        report(entries++, Incident.Phase.MISSED, fault, reason);
+        report(entries++, FaultPhase.MISSED, fault, reason);
       }
     }
 
@@ -192,7 +198,7 @@ public final class Nemesis {
             .flatMap(need -> cluster.capabilities().unsupportedReason(need).stream())
             .toList();
     if (!unsupported.isEmpty()) {
-      report(entry, Incident.Phase.MISSED, fault, String.join("; ", unsupported));
+      report(entry, FaultPhase.MISSED, fault, String.join("; ", unsupported));
     } else if (fault.needsLeader()) {
       AtomicReference<Optional<NodeId>> leader = new AtomicReference<>(Optional.empty());
       timeline.perform(
@@ -207,7 +213,7 @@ public final class Nemesis {
 
   private void begin(int entry, Fault planned, Optional<NodeId> leader) {
     if (isOver || cancelled.remove(entry)) {
-      report(entry, Incident.Phase.MISSED, planned, "skipped: its end time had passed");
+      report(entry, FaultPhase.MISSED, planned, "skipped: its end time had passed");
       return;
     }
     try {
@@ -218,14 +224,14 @@ public final class Nemesis {
         begin(entry, fault);
       }
     } catch (MissedException e) {
-      report(entry, Incident.Phase.MISSED, planned, String.valueOf(e.getMessage()));
+      report(entry, FaultPhase.MISSED, planned, String.valueOf(e.getMessage()));
     }
   }
 
   /// Injects an instantaneous fault. If the cluster rejects it, it counts as missed and not as
   /// failed, because other faults may be the cause.
   private void injectEvent(int entry, Fault fault) {
-    report(entry, Incident.Phase.BEGINS, fault, "");
+    report(entry, FaultPhase.BEGINS, fault, "");
     long fromNanos = timeline.nowNanos();
     timeline.perform(
         "events",
@@ -234,14 +240,14 @@ public final class Nemesis {
         failure -> {
           if (fault.has(FaultEffect.TRANSFERS_LEADERSHIP)) {
             adminLog.completed(
-                AdminAttempt.Kind.LEADERSHIP_TRANSFER, fault.nodes(), fromNanos, failure);
+                Entry.AdminOperation.LEADERSHIP_TRANSFER, fault.nodes(), fromNanos, failure);
           }
           if (failure.isEmpty()) {
-            report(entry, Incident.Phase.IN_FORCE, fault, "");
+            report(entry, FaultPhase.IN_FORCE, fault, "");
           } else {
-            report(entry, Incident.Phase.MISSED, fault, String.valueOf(failure.get().getMessage()));
+            report(entry, FaultPhase.MISSED, fault, String.valueOf(failure.get().getMessage()));
           }
-          report(entry, Incident.Phase.HEALED, fault, "");
+          report(entry, FaultPhase.HEALED, fault, "");
         });
   }
 
@@ -270,7 +276,7 @@ public final class Nemesis {
               .formatted(cluster.minUntouched()));
     }
     inForce.put(entry, fault);
-    report(entry, Incident.Phase.BEGINS, fault, "");
+    report(entry, FaultPhase.BEGINS, fault, "");
     reconcile(failures -> afterInjection(entry, fault, failures));
   }
 
@@ -306,13 +312,13 @@ public final class Nemesis {
     if (!isOnTime && (fault.changesMembers() || !failures.isEmpty())) {
       report(
           entry,
-          Incident.Phase.MISSED,
+          FaultPhase.MISSED,
           fault,
           ("its end time passed before it was in force " + reason).strip());
     } else if (failures.isEmpty()) {
-      report(entry, Incident.Phase.IN_FORCE, fault, "");
+      report(entry, FaultPhase.IN_FORCE, fault, "");
     } else {
-      report(entry, Incident.Phase.FAILED, fault, reason);
+      report(entry, FaultPhase.FAILED, fault, reason);
     }
   }
 
@@ -326,7 +332,7 @@ public final class Nemesis {
       cancelled.add(entry);
       return;
     }
-    report(entry, Incident.Phase.HEALING, healed, "");
+    report(entry, FaultPhase.HEALING, healed, "");
     healing.put(entry, new Healing(healed, timeline.nowNanos()));
     reconcile(failures -> afterHealing(entry, healed, failures));
   }
@@ -335,10 +341,10 @@ public final class Nemesis {
     healing.remove(entry);
     if (failures.isEmpty()) {
       String remarks = String.join("; ", cluster.takeRemarks());
-      report(entry, Incident.Phase.HEALED, healed, remarks);
+      report(entry, FaultPhase.HEALED, healed, remarks);
     } else {
       unhealed.put(entry, healed);
-      report(entry, Incident.Phase.FAILED, healed, String.join("; ", failures));
+      report(entry, FaultPhase.FAILED, healed, String.join("; ", failures));
     }
   }
 
@@ -390,7 +396,7 @@ public final class Nemesis {
     SortedMap<Integer, Fault> ending = new TreeMap<>(inForce);
     inForce.clear();
     try {
-      ending.forEach((entry, fault) -> report(entry, Incident.Phase.HEALING, fault, ""));
+      ending.forEach((entry, fault) -> report(entry, FaultPhase.HEALING, fault, ""));
     } finally {
       reconciler.healAll(failures -> {
         // A healing that was already in progress may have failed in the meantime.
@@ -405,14 +411,16 @@ public final class Nemesis {
     }
   }
 
-  private void report(int entry, Incident.Phase phase, Fault fault, String detail) {
+  private void report(int entry, FaultPhase phase, Fault fault, String detail) {
     Incident incident = new Incident(timeline.nowNanos(), entry, phase, fault, detail);
-    incident.record(
-        recorder,
-        Value.sequence(
-            fault.nodes().stream().map(node -> Value.of(node.name())).toArray(Value[]::new)));
+    Optional<FaultDescription> description =
+        recorded.get(entry)
+            ? Optional.empty()
+            : Optional.of(fault.describe(phase == FaultPhase.BEGINS ? nodes : List.of()));
+    recorded.set(entry);
+    recorder.accept(new Entry.FaultChanged(entry, phase, description, detail));
     listener.accept(incident);
-    if (phase != Incident.Phase.BEGINS && phase != Incident.Phase.HEALING) {
+    if (phase != FaultPhase.BEGINS && phase != FaultPhase.HEALING) {
       Optional.ofNullable(awaited.remove(entry)).ifPresent(result -> result.complete(incident));
     }
   }

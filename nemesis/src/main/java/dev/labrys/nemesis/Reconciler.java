@@ -6,6 +6,7 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
+import dev.labrys.record.Entry.AdminOperation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -210,7 +211,7 @@ final class Reconciler {
               failure.isPresent() || isConfirmed.get()
                   ? failure
                   : Optional.of(new TimeoutException("the change was not confirmed"));
-          adminLog.completed(AdminAttempt.Kind.MEMBERSHIP_CHANGE, members, fromNanos, error);
+          adminLog.completed(AdminOperation.MEMBERSHIP_CHANGE, members, fromNanos, error);
           if (error.isEmpty() && members.equals(desired.members())) {
             notifyWaiting(Optional.empty());
           } else if (timeline.nowNanos() >= membersDeadline

@@ -2,14 +2,14 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.record.RecordedFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -134,31 +134,28 @@ public record Schedule(List<Entry> entries) {
     return new Schedule(all);
   }
 
-  /// Returns a schedule that repeats the faults that happened, at the same times and on the same
+  /// Returns the schedule that repeats the faults of a run, at the same times and on the same
   /// nodes.
-  ///
-  /// @param incidents the incidents of one run, in order
-  public static Schedule replay(List<Incident> incidents) {
-    Map<Long, Incident> started = new LinkedHashMap<>();
-    List<Entry> entries = new ArrayList<>();
-    for (Incident incident : incidents) {
-      switch (incident.phase()) {
-        case BEGINS -> started.put(incident.entry(), incident);
-        case HEALING -> {
-          Incident start = started.remove(incident.entry());
-          if (start != null) {
-            entries.add(entry(start, Math.max(incident.timeNanos(), start.timeNanos() + 1)));
-          }
-        }
-        case MISSED, IN_FORCE, HEALED, FAILED -> {}
-      }
-    }
-    started.values().forEach(start -> entries.add(entry(start, NEVER)));
-    return new Schedule(entries);
+  public static Schedule replay(List<RecordedFault> faults) {
+    return replay(faults, recorded -> Fault.parse(recorded.fault().text()));
   }
 
-  private static Entry entry(Incident start, long endNanos) {
-    return new Entry(start.timeNanos(), endNanos, start.fault());
+  /// Returns a schedule with the times of the faults of a run.
+  ///
+  /// @param replacement returns the fault to inject in place of each one
+  public static Schedule replay(
+      List<RecordedFault> faults, Function<RecordedFault, Fault> replacement) {
+    return new Schedule(
+        faults.stream()
+            .filter(RecordedFault::wasStarted)
+            .map(recorded ->
+                new Entry(
+                    recorded.startNanos(),
+                    recorded.healingNanos() == RecordedFault.NEVER
+                        ? NEVER
+                        : Math.max(recorded.healingNanos(), recorded.startNanos() + 1),
+                    replacement.apply(recorded)))
+            .toList());
   }
 
   /// Parses the format of [#text].

@@ -2,12 +2,12 @@ package dev.labrys.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.history.Event;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,21 +18,21 @@ final class AdminLogTest {
 
   private final Simulation simulation = Simulations.start(3, new Seed(11));
   private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
-  private final Recorder recorder = Recorder.inMemory(simulation::nowNanos);
+  private final List<Entry> recorded = new ArrayList<>();
 
-  private List<AdminAttempt> attemptsOf(String schedule) {
+  private List<Entry.AdminRequest> attemptsOf(String schedule) {
     new Nemesis(
             cluster,
             cluster.nodes(),
-            new SimTimeline(simulation, 0),
+            new SimTimeline(simulation),
             new Seed(12).stream("nemesis"),
-            recorder,
+            recorded::add,
             _ -> {})
         .play(Schedule.parse(schedule));
     simulation.run(15 * SECOND);
-    return recorder.history().annotations().stream()
-        .filter(Event.Note.class::isInstance)
-        .flatMap(note -> AdminAttempt.read((Event.Note) note).stream())
+    return recorded.stream()
+        .filter(Entry.AdminRequest.class::isInstance)
+        .map(Entry.AdminRequest.class::cast)
         .toList();
   }
 
@@ -40,10 +40,10 @@ final class AdminLogTest {
   void samplesRetriesOfMembershipChangeUntilSuccess() {
     cluster.refuse(30);
 
-    List<AdminAttempt> attempts = attemptsOf("5s.. remove:target=n3");
+    List<Entry.AdminRequest> attempts = attemptsOf("5s.. remove:target=n3");
 
     assertThat(attempts).hasSizeBetween(6, 9);
-    assertThat(attempts.getFirst().kind()).isEqualTo(AdminAttempt.Kind.MEMBERSHIP_CHANGE);
+    assertThat(attempts.getFirst().operation()).isEqualTo(Entry.AdminOperation.MEMBERSHIP_CHANGE);
     assertThat(attempts.getFirst().nodes()).containsExactly("n1", "n2");
     assertThat(attempts.getFirst().fromNanos()).isEqualTo(5 * SECOND);
     assertThat(attempts.getFirst().error()).hasValue("refused");
@@ -54,12 +54,12 @@ final class AdminLogTest {
   void recordsOnlyFirstSuccessfulTransferAfterFailure() {
     cluster.refuse(1);
 
-    List<AdminAttempt> attempts =
+    List<Entry.AdminRequest> attempts =
         attemptsOf("5s.. transfer:target=one\n7s.. transfer:target=one\n9s.. transfer:target=one");
 
     assertThat(attempts)
-        .allMatch(attempt -> attempt.kind() == AdminAttempt.Kind.LEADERSHIP_TRANSFER)
-        .extracting(AdminAttempt::error)
+        .allMatch(attempt -> attempt.operation() == Entry.AdminOperation.LEADERSHIP_TRANSFER)
+        .extracting(Entry.AdminRequest::error)
         .containsExactly(Optional.of("refused"), Optional.empty());
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
@@ -59,9 +58,9 @@ final class LinkFaultsTest {
     new Nemesis(
             cluster,
             cluster.nodes(),
-            new SimTimeline(simulation, 0),
+            new SimTimeline(simulation),
             new Seed(8).stream("nemesis"),
-            Recorder.inMemory(simulation::nowNanos),
+            _ -> {},
             incidents::add)
         .play(Schedule.parse("5s.. " + fault));
     // Messages that were sent before the fault still arrive.

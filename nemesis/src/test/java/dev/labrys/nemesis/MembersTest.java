@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.nemesis.Incident.Phase;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
@@ -25,12 +24,12 @@ final class MembersTest {
       new Nemesis(
           cluster,
           cluster.nodes(),
-          new SimTimeline(simulation, 0),
+          new SimTimeline(simulation),
           new Seed(12).stream("nemesis"),
-          Recorder.inMemory(simulation::nowNanos),
+          _ -> {},
           incidents::add);
 
-  private List<Phase> phases() {
+  private List<FaultPhase> phases() {
     return incidents.stream().map(Incident::phase).toList();
   }
 
@@ -50,7 +49,7 @@ final class MembersTest {
     NodeId before = leader();
     simulation.run(SECOND);
 
-    assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.HEALED);
+    assertThat(phases()).containsExactly(FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.HEALED);
     assertThat(incidents.getFirst().fault().toString()).isEqualTo("transfer:target=" + leader());
     assertThat(leader()).isNotEqualTo(before);
   }
@@ -62,7 +61,7 @@ final class MembersTest {
 
     simulation.run(2 * SECOND);
 
-    assertThat(phases()).containsExactly(Phase.MISSED, Phase.MISSED);
+    assertThat(phases()).containsExactly(FaultPhase.MISSED, FaultPhase.MISSED);
   }
 
   @Test
@@ -80,8 +79,8 @@ final class MembersTest {
     assertThat(voters.seenBy(leader())).containsExactly(3, 4, 5);
     simulation.run(6 * SECOND);
 
-    assertThat(phases()).filteredOn(Phase.IN_FORCE::equals).hasSize(2);
-    assertThat(phases()).filteredOn(Phase.HEALED::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.IN_FORCE::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(2);
     for (NodeId each : cluster.nodes()) {
       assertThat(voters.seenBy(each)).containsExactly(1, 2, 3, 4, 5);
     }
@@ -97,9 +96,9 @@ final class MembersTest {
         new Nemesis(
             four,
             four.nodes().subList(0, 3),
-            new SimTimeline(larger, 0),
+            new SimTimeline(larger),
             new Seed(14).stream("nemesis"),
-            Recorder.inMemory(larger::nowNanos),
+            _ -> {},
             incidents::add);
     larger.node(4).kill();
     replacing.play(
@@ -113,8 +112,8 @@ final class MembersTest {
     assertThat(ofLarger.seenBy(NodeId.numbered(2))).containsExactly(1, 2, 3);
     larger.run(10 * SECOND);
 
-    assertThat(phases()).filteredOn(Phase.IN_FORCE::equals).hasSize(3);
-    assertThat(phases()).filteredOn(Phase.HEALED::equals).hasSize(3);
+    assertThat(phases()).filteredOn(FaultPhase.IN_FORCE::equals).hasSize(3);
+    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(3);
     assertThat(incidents.getLast().detail()).isEqualTo("n3 is already a member");
   }
 
@@ -124,7 +123,9 @@ final class MembersTest {
 
     simulation.run(15 * SECOND);
 
-    assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.MISSED, Phase.MISSED);
+    assertThat(phases())
+        .containsExactly(
+            FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.MISSED, FaultPhase.MISSED);
     assertThat(voters.seenBy(leader())).containsExactly(4, 5);
   }
 
@@ -136,13 +137,13 @@ final class MembersTest {
         "5s..20s cut:links=n2<>n3+n2<>n4+n3<>n4");
 
     simulation.run(15 * SECOND);
-    assertThat(phases()).filteredOn(Phase.IN_FORCE::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.IN_FORCE::equals).hasSize(2);
     simulation.run(10 * SECOND);
-    assertThat(phases()).filteredOn(Phase.IN_FORCE::equals).hasSize(3);
+    assertThat(phases()).filteredOn(FaultPhase.IN_FORCE::equals).hasSize(3);
     assertThat(voters.seenBy(leader())).containsExactly(2, 3, 4, 5);
     simulation.run(10 * SECOND);
 
-    assertThat(phases()).filteredOn(Phase.HEALED::equals).hasSize(3);
+    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(3);
     assertThat(voters.seenBy(leader())).containsExactly(1, 2, 3, 4, 5);
   }
 
@@ -150,12 +151,14 @@ final class MembersTest {
   void missesChangeThatCannotCompleteInTime() {
     play("5s..30s pause:target=n2+n3+n4", "6s..9s remove:target=n1");
     simulation.run(15 * SECOND);
-    assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.BEGINS, Phase.HEALING);
+    assertThat(phases())
+        .containsExactly(
+            FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.BEGINS, FaultPhase.HEALING);
     simulation.run(20 * SECOND);
 
     assertThat(phases().subList(4, phases().size()))
-        .contains(Phase.MISSED, Phase.HEALED)
-        .doesNotContain(Phase.FAILED, Phase.IN_FORCE);
+        .contains(FaultPhase.MISSED, FaultPhase.HEALED)
+        .doesNotContain(FaultPhase.FAILED, FaultPhase.IN_FORCE);
     assertThat(voters.seenBy(leader())).containsExactly(1, 2, 3, 4, 5);
   }
 
@@ -170,7 +173,7 @@ final class MembersTest {
     simulation.run(20 * SECOND);
 
     assertThat(told).containsExactly(List.of());
-    assertThat(phases()).filteredOn(Phase.HEALED::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(2);
     assertThat(voters.seenBy(leader())).containsExactly(1, 2, 3, 4, 5);
   }
 
@@ -182,9 +185,9 @@ final class MembersTest {
     nemesis.setLeaderTimeout(3 * SECOND);
 
     simulation.run(2 * SECOND);
-    assertThat(phases()).doesNotContain(Phase.FAILED);
+    assertThat(phases()).doesNotContain(FaultPhase.FAILED);
     simulation.run(2 * SECOND);
-    assertThat(phases()).endsWith(Phase.FAILED);
+    assertThat(phases()).endsWith(FaultPhase.FAILED);
   }
 
   @Test
@@ -192,7 +195,9 @@ final class MembersTest {
     play("5s..200s pause:target=n2+n3+n4", "6s..190s remove:target=n1");
     simulation.run(100 * SECOND);
 
-    assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.BEGINS, Phase.FAILED);
+    assertThat(phases())
+        .containsExactly(
+            FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.BEGINS, FaultPhase.FAILED);
     simulation.run(110 * SECOND);
     assertThat(voters.seenBy(leader())).containsExactly(1, 2, 3, 4, 5);
   }

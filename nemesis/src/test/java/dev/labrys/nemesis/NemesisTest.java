@@ -8,13 +8,14 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.history.Event;
-import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Seed;
-import dev.labrys.history.Value;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.nemesis.Incident.Phase;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
+import dev.labrys.record.RunRecorder;
+import dev.labrys.record.Setup;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
@@ -22,7 +23,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -74,20 +77,27 @@ final class NemesisTest {
   private final Simulation simulation = Simulations.start(5, new Seed(3));
   private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
   private final List<Incident> incidents = new ArrayList<>();
-  private final Recorder recorder = Recorder.inMemory(simulation::nowNanos);
+  private final List<Entry> recorded = new ArrayList<>();
   private final Nemesis nemesis = nemesis(cluster);
 
   private Nemesis nemesis(Cluster hurt) {
     return new Nemesis(
         hurt,
         hurt.nodes(),
-        new SimTimeline(simulation, 0),
+        new SimTimeline(simulation),
         new Seed(8).stream("nemesis"),
-        recorder,
+        recorded::add,
         incidents::add);
   }
 
-  private List<Phase> phases() {
+  private static List<Entry.FaultChanged> changes(List<Entry> entries) {
+    return entries.stream()
+        .filter(Entry.FaultChanged.class::isInstance)
+        .map(Entry.FaultChanged.class::cast)
+        .toList();
+  }
+
+  private List<FaultPhase> phases() {
     return incidents.stream().map(Incident::phase).toList();
   }
 
@@ -115,9 +125,14 @@ final class NemesisTest {
 
   @Test
   void faultsDoNotPileUpBehindASlowRestart() {
-    Timeline slow = new SlowTimeline(new SimTimeline(simulation, 0));
+    Timeline slow = new SlowTimeline(new SimTimeline(simulation));
     new Nemesis(
-            cluster, cluster.nodes(), slow, new Seed(8).stream("nemesis"), recorder, incidents::add)
+            cluster,
+            cluster.nodes(),
+            slow,
+            new Seed(8).stream("nemesis"),
+            recorded::add,
+            incidents::add)
         .play(
             Schedule.parse(
                 """
@@ -131,7 +146,7 @@ final class NemesisTest {
     simulation.run(40 * SECOND);
 
     assertThat(incidents)
-        .filteredOn(incident -> incident.phase() == Phase.MISSED)
+        .filteredOn(incident -> incident.phase() == FaultPhase.MISSED)
         .extracting(incident -> incident.fault() + " at " + incident.timeNanos() / SECOND)
         .containsExactly("kill:target=n1 at 8");
   }
@@ -144,9 +159,9 @@ final class NemesisTest {
         new Nemesis(
             cluster,
             cluster.nodes(),
-            new SimTimeline(simulation, 0),
+            new SimTimeline(simulation),
             new Seed(8).stream("nemesis"),
-            recorder,
+            recorded::add,
             _ -> {
               if (isFull.get()) {
                 throw new UncheckedIOException(new IOException("no space left"));
@@ -177,17 +192,19 @@ final class NemesisTest {
 
     assertThat(incidents)
         .containsExactly(
-            new Incident(2 * SECOND, 0, Phase.BEGINS, Fault.parse("cut:links=n2>n1"), ""),
-            new Incident(2 * SECOND, 0, Phase.IN_FORCE, Fault.parse("cut:links=n2>n1"), ""),
-            new Incident(4 * SECOND, 0, Phase.HEALING, Fault.parse("cut:links=n2>n1"), ""),
-            new Incident(4 * SECOND, 0, Phase.HEALED, Fault.parse("cut:links=n2>n1"), ""));
-    assertThat(FaultInterval.of(recorder.history()))
-        .containsExactly(
-            new FaultInterval(
+            new Incident(2 * SECOND, 0, FaultPhase.BEGINS, Fault.parse("cut:links=n2>n1"), ""),
+            new Incident(2 * SECOND, 0, FaultPhase.IN_FORCE, Fault.parse("cut:links=n2>n1"), ""),
+            new Incident(4 * SECOND, 0, FaultPhase.HEALING, Fault.parse("cut:links=n2>n1"), ""),
+            new Incident(4 * SECOND, 0, FaultPhase.HEALED, Fault.parse("cut:links=n2>n1"), ""));
+    assertThat(changes(recorded).getFirst().fault())
+        .contains(
+            new FaultDescription(
                 "cut:links=n2>n1",
-                Value.sequence(Value.of("n1"), Value.of("n2")),
-                2 * SECOND,
-                4 * SECOND));
+                "cut",
+                List.of("n1", "n2"),
+                List.of("n2>n1"),
+                Set.of(FaultEffect.MAY_DEPOSE_LEADER),
+                0));
   }
 
   @Test
@@ -200,7 +217,7 @@ final class NemesisTest {
     String second = leader();
     simulation.run(SECOND);
 
-    assertThat(incidents.stream().filter(each -> each.phase() == Phase.BEGINS))
+    assertThat(incidents.stream().filter(each -> each.phase() == FaultPhase.BEGINS))
         .extracting(incident -> incident.fault().toString())
         .containsExactly("pause:target=" + first, "pause:target=" + second);
     assertThat(first).isNotEqualTo(second);
@@ -216,10 +233,12 @@ final class NemesisTest {
 
     simulation.run(3 * SECOND);
 
-    assertThat(phases()).containsExactly(Phase.MISSED, Phase.MISSED);
+    assertThat(phases()).containsExactly(FaultPhase.MISSED, FaultPhase.MISSED);
     assertThat(incidents).extracting(Incident::detail).element(0).isEqualTo("there is no leader");
     assertThat(incidents.getLast().detail()).contains("not packets");
-    assertThat(Incident.of(recorder.history())).isEqualTo(incidents);
+    assertThat(changes(recorded))
+        .extracting(Entry.FaultChanged::detail)
+        .isEqualTo(incidents.stream().map(Incident::detail).toList());
   }
 
   @Test
@@ -230,7 +249,7 @@ final class NemesisTest {
 
     simulation.run(6 * SECOND);
 
-    assertThat(phases()).doesNotContain(Phase.MISSED).contains(Phase.IN_FORCE);
+    assertThat(phases()).doesNotContain(FaultPhase.MISSED).contains(FaultPhase.IN_FORCE);
   }
 
   @Test
@@ -239,7 +258,7 @@ final class NemesisTest {
 
     simulation.run(3 * SECOND);
 
-    assertThat(phases()).containsExactly(Phase.MISSED, Phase.MISSED, Phase.MISSED);
+    assertThat(phases()).containsExactly(FaultPhase.MISSED, FaultPhase.MISSED, FaultPhase.MISSED);
     assertThat(incidents)
         .allMatch(each ->
             each.detail().equals("there is no node n9; the nodes are [n1, n2, n3, n4, n5]"));
@@ -288,8 +307,8 @@ final class NemesisTest {
     simulation.run(10 * SECOND);
 
     assertThat(failures).isEmpty();
-    assertThat(phases()).filteredOn(Phase.BEGINS::equals).hasSize(2);
-    assertThat(phases()).filteredOn(Phase.HEALED::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.BEGINS::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(2);
     assertHealthy();
   }
 
@@ -303,16 +322,16 @@ final class NemesisTest {
     simulation.run(SECOND);
     unreliable.refuse(2);
     simulation.run(SECOND);
-    assertThat(phases()).filteredOn(Phase.FAILED::equals).hasSize(2);
+    assertThat(phases()).filteredOn(FaultPhase.FAILED::equals).hasSize(2);
     assertThat(incidents.getLast().detail()).contains("refused");
-    assertThat(recorder.history().annotations()).noneMatch(Event.FaultHealed.class::isInstance);
+    assertThat(changes(recorded)).noneMatch(change -> change.phase() == FaultPhase.HEALED);
     unreliable.refuse(4);
     persistent.healAll(failures::addAll);
 
     assertThat(failures).isEmpty();
-    assertThat(phases()).filteredOn(Phase.HEALED::equals).hasSize(2);
-    assertThat(recorder.history().annotations())
-        .filteredOn(Event.FaultHealed.class::isInstance)
+    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(2);
+    assertThat(changes(recorded))
+        .filteredOn(change -> change.phase() == FaultPhase.HEALED)
         .hasSize(2);
     assertHealthy();
   }
@@ -327,12 +346,13 @@ final class NemesisTest {
     simulation.run(9 * SECOND);
     unreliable.refuse(1_000);
     simulation.run(2 * SECOND);
-    assertThat(phases()).containsExactly(Phase.BEGINS, Phase.IN_FORCE, Phase.HEALING);
+    assertThat(phases())
+        .containsExactly(FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.HEALING);
     persistent.healAll(failures::addAll);
     simulation.run(300 * SECOND);
 
     assertThat(failures).isEmpty();
-    assertThat(phases()).endsWith(Phase.FAILED, Phase.HEALED);
+    assertThat(phases()).endsWith(FaultPhase.FAILED, FaultPhase.HEALED);
     assertHealthy();
   }
 
@@ -340,7 +360,7 @@ final class NemesisTest {
   void callbackWaitsForPendingHealing() {
     UnreliableCluster unreliable = new UnreliableCluster(cluster);
     Nemesis patient = nemesis(unreliable);
-    List<Phase> seen = new ArrayList<>();
+    List<FaultPhase> seen = new ArrayList<>();
     patient.play(Schedule.parse("1s..10s remove:target=n2"));
 
     simulation.run(9 * SECOND);
@@ -350,7 +370,7 @@ final class NemesisTest {
     assertThat(seen).isEmpty();
     simulation.run(10 * SECOND);
 
-    assertThat(seen).endsWith(Phase.HEALED);
+    assertThat(seen).endsWith(FaultPhase.HEALED);
   }
 
   @Test
@@ -365,11 +385,11 @@ final class NemesisTest {
     simulation.run(2 * SECOND);
     unreliable.makeUnresponsive(N2);
     simulation.run(SECOND);
-    assertThat(phases()).last().isEqualTo(Phase.FAILED);
+    assertThat(phases()).last().isEqualTo(FaultPhase.FAILED);
     simulation.run(2 * SECOND + SECOND / 2);
     assertThat(cluster.state(N2)).isEqualTo(NodeState.STOPPED);
-    assertThat(phases()).filteredOn(Phase.FAILED::equals).hasSize(1);
-    assertThat(phases()).filteredOn(Phase.IN_FORCE::equals).hasSize(3);
+    assertThat(phases()).filteredOn(FaultPhase.FAILED::equals).hasSize(1);
+    assertThat(phases()).filteredOn(FaultPhase.IN_FORCE::equals).hasSize(3);
     persistent.healAll(failures::addAll);
 
     assertThat(failures).isEmpty();
@@ -397,13 +417,35 @@ final class NemesisTest {
 
   @Test
   void injectedFaultsCanBeReplayed() {
-    play(
-        "2s..4s kill:target=minority",
-        "3s..5s split:layout=halves",
-        "4s.. latency:target=majority,delay=20ms,jitter=1ms",
-        "6s..8s lose-packets:target=one,share=5%");
+    Setup setup =
+        new Setup(
+            List.of("n1"),
+            List.of(new Setup.ModelCheck("register", "linearizable")),
+            true,
+            1,
+            1,
+            Setup.FaultSource.NEMESIS,
+            Map.of(),
+            true,
+            false);
+    RunRecorder recorder = RunRecorder.inMemory(setup, simulation::nowNanos);
+    new Nemesis(
+            cluster,
+            cluster.nodes(),
+            new SimTimeline(simulation),
+            new Seed(8).stream("nemesis"),
+            recorder::record,
+            incidents::add)
+        .play(
+            Schedule.parse(
+                String.join(
+                    "\n",
+                    "2s..4s kill:target=minority",
+                    "3s..5s split:layout=halves",
+                    "4s.. latency:target=majority,delay=20ms,jitter=1ms",
+                    "6s..8s lose-packets:target=one,share=5%")));
     simulation.run(10 * SECOND);
-    Schedule replay = Schedule.replay(incidents);
+    Schedule replay = Schedule.replay(recorder.events().faults());
 
     Simulation again = Simulations.start(5, new Seed(3));
     List<Incident> repeated = new ArrayList<>();
@@ -412,16 +454,16 @@ final class NemesisTest {
         new Nemesis(
             second,
             second.nodes(),
-            new SimTimeline(again, 0),
+            new SimTimeline(again),
             new Seed(99).stream("nemesis"),
-            Recorder.inMemory(again::nowNanos),
+            _ -> {},
             repeated::add);
     replayed.play(Schedule.parse(replay.text()));
     again.run(10 * SECOND);
 
     assertThat(replay.entries()).hasSize(3);
     assertThat(repeated)
-        .isEqualTo(incidents.stream().filter(each -> each.phase() != Phase.MISSED).toList());
+        .isEqualTo(incidents.stream().filter(each -> each.phase() != FaultPhase.MISSED).toList());
   }
 
   private void assertHealthy() {
@@ -444,14 +486,13 @@ final class NemesisTest {
     private final Simulations.Voters voters = new Simulations.Voters();
     private final Simulation simulation;
     private final SimCluster cluster;
-    private final Recorder recorder;
+    private final List<Entry> recorded = new ArrayList<>();
     private final List<Incident> incidents = new ArrayList<>();
 
     Trial(int round) {
       seed = new Seed(round);
       simulation = Simulations.start(5, seed, voters);
       cluster = new SimCluster(simulation);
-      recorder = Recorder.inMemory(simulation::nowNanos);
     }
 
     String run() {
@@ -459,9 +500,9 @@ final class NemesisTest {
           new Nemesis(
               cluster,
               cluster.nodes(),
-              new SimTimeline(simulation, 0),
+              new SimTimeline(simulation),
               seed.stream("nemesis"),
-              recorder,
+              recorded::add,
               incidents::add);
       nemesis.play(schedule("one").and(schedule("other")));
       simulation.run(60 * SECOND);
@@ -471,12 +512,12 @@ final class NemesisTest {
       assertThat(simulation.runUntil(() -> !told.isEmpty(), 120 * SECOND)).isTrue();
       assertThat(told).containsExactly(List.of());
       assertThat(cluster.nodes()).allMatch(node -> cluster.state(node) == NodeState.RUNNING);
-      assertThat(count(Phase.BEGINS)).isPositive();
-      assertThat(count(Phase.HEALED)).isEqualTo(count(Phase.BEGINS));
-      assertThat(count(Phase.FAILED)).isZero();
-      assertThat(recorder.history().annotations())
-          .filteredOn(Event.FaultHealed.class::isInstance)
-          .hasSize((int) count(Phase.BEGINS));
+      assertThat(count(FaultPhase.BEGINS)).isPositive();
+      assertThat(count(FaultPhase.HEALED)).isEqualTo(count(FaultPhase.BEGINS));
+      assertThat(count(FaultPhase.FAILED)).isZero();
+      assertThat(changes(recorded))
+          .filteredOn(change -> change.phase() == FaultPhase.HEALED)
+          .hasSize((int) count(FaultPhase.BEGINS));
       assertThat(simulation.runUntil(() -> cluster.leader().isPresent(), 140 * SECOND)).isTrue();
       assertThat(voters.seenBy(cluster.leader().orElseThrow())).containsExactly(1, 2, 3, 4, 5);
       return text();
@@ -491,7 +532,7 @@ final class NemesisTest {
           .draw(seed.stream(name), 55 * SECOND);
     }
 
-    private long count(Phase phase) {
+    private long count(FaultPhase phase) {
       return incidents.stream().filter(each -> each.phase() == phase).count();
     }
 

@@ -3,13 +3,12 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.history.Event;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.nemesis.Incident.Phase;
 import dev.labrys.raft.sim.SimulatedRaft;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Observer;
@@ -54,14 +53,14 @@ final class PlanOnClusterTest {
         new Nemesis(
             scheduled.cluster,
             scheduled.cluster.nodes(),
-            new SimTimeline(scheduled.simulation, 0),
+            new SimTimeline(scheduled.simulation),
             new Seed(4).stream("nemesis"),
-            Recorder.inMemory(scheduled.simulation::nowNanos),
+            _ -> {},
             scheduled.incidents::add);
     nemesis.play(schedule);
     scheduled.run(60);
 
-    assertThat(played.times(Phase.BEGINS)).hasSizeGreaterThan(8);
+    assertThat(played.times(FaultPhase.BEGINS)).hasSizeGreaterThan(8);
     assertThat(scheduled.text()).isEqualTo(played.text());
     assertThat(played.ends).hasSize(1);
     assertThat(played.incidents.getLast().fault().toString()).startsWith("pause:target=n");
@@ -83,13 +82,11 @@ final class PlanOnClusterTest {
 
     trial.run(60);
 
-    assertThat(trial.times(Phase.IN_FORCE)).hasSize(3);
-    assertThat(trial.times(Phase.MISSED)).isEmpty();
-    assertThat(trial.times(Phase.BEGINS).getFirst()).isLessThan(SECOND);
-    assertThat(trial.ends).containsExactly(trial.times(Phase.HEALED).getLast());
-    assertThat(trial.recorder.history().annotations())
-        .filteredOn(event -> event instanceof Event.Note note && note.label().equals("seen"))
-        .hasSize(3);
+    assertThat(trial.times(FaultPhase.IN_FORCE)).hasSize(3);
+    assertThat(trial.times(FaultPhase.MISSED)).isEmpty();
+    assertThat(trial.times(FaultPhase.BEGINS).getFirst()).isLessThan(SECOND);
+    assertThat(trial.ends).containsExactly(trial.times(FaultPhase.HEALED).getLast());
+    assertThat(trial.recorded).filteredOn(Entry.ConditionMet.class::isInstance).hasSize(3);
     trial.assertHealed();
   }
 
@@ -125,7 +122,7 @@ final class PlanOnClusterTest {
 
     assertThat(tails.getLast()).isGreaterThanOrEqualTo(2);
     trial.run(30);
-    assertThat(trial.times(Phase.HEALED)).hasSize(2);
+    assertThat(trial.times(FaultPhase.HEALED)).hasSize(2);
     trial.assertHealed();
   }
 
@@ -150,7 +147,7 @@ final class PlanOnClusterTest {
     List<Long> completed = new ArrayList<>();
     trial.simulation.runUntil(
         () -> {
-          if (completed.size() < trial.times(Phase.BEGINS).size()) {
+          if (completed.size() < trial.times(FaultPhase.BEGINS).size()) {
             completed.add(trial.succeeded);
           }
           return completed.size() == 3;
@@ -163,7 +160,7 @@ final class PlanOnClusterTest {
         .anyMatch(
             node -> node.status().filter(status -> status.log().snapshot() >= 200).isPresent());
     trial.run(60);
-    assertThat(trial.times(Phase.BEGINS)).hasSize(5);
+    assertThat(trial.times(FaultPhase.BEGINS)).hasSize(5);
     trial.assertHealed();
   }
 
@@ -192,25 +189,25 @@ final class PlanOnClusterTest {
             new Incident(
                     3 * SECOND,
                     0,
-                    Phase.MISSED,
+                    FaultPhase.MISSED,
                     Fault.parse("kill:target=all"),
                     "operations=1000000 was not observed within 3s")
                 .toString(),
-            new Incident(3 * SECOND, 1, Phase.BEGINS, Fault.parse("pause:target=n1"), "")
+            new Incident(3 * SECOND, 1, FaultPhase.BEGINS, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(3 * SECOND, 1, Phase.IN_FORCE, Fault.parse("pause:target=n1"), "")
+            new Incident(3 * SECOND, 1, FaultPhase.IN_FORCE, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(4 * SECOND, 1, Phase.HEALING, Fault.parse("pause:target=n1"), "")
+            new Incident(4 * SECOND, 1, FaultPhase.HEALING, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(4 * SECOND, 1, Phase.HEALED, Fault.parse("pause:target=n1"), "")
+            new Incident(4 * SECOND, 1, FaultPhase.HEALED, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(6 * SECOND, 2, Phase.BEGINS, Fault.parse("pause:target=n3"), "")
+            new Incident(6 * SECOND, 2, FaultPhase.BEGINS, Fault.parse("pause:target=n3"), "")
                 .toString(),
-            new Incident(6 * SECOND, 2, Phase.IN_FORCE, Fault.parse("pause:target=n3"), "")
+            new Incident(6 * SECOND, 2, FaultPhase.IN_FORCE, Fault.parse("pause:target=n3"), "")
                 .toString(),
-            new Incident(7 * SECOND, 2, Phase.HEALING, Fault.parse("pause:target=n3"), "")
+            new Incident(7 * SECOND, 2, FaultPhase.HEALING, Fault.parse("pause:target=n3"), "")
                 .toString(),
-            new Incident(7 * SECOND, 2, Phase.HEALED, Fault.parse("pause:target=n3"), "")
+            new Incident(7 * SECOND, 2, FaultPhase.HEALED, Fault.parse("pause:target=n3"), "")
                 .toString());
     assertThat(trial.ends).containsExactly(7 * SECOND);
   }
@@ -237,9 +234,9 @@ final class PlanOnClusterTest {
       Trial one = new Trial(seed, ALL).run(60);
       Trial other = new Trial(seed, ALL).run(60);
 
-      assertThat(one.times(Phase.BEGINS)).hasSizeGreaterThan(10);
+      assertThat(one.times(FaultPhase.BEGINS)).hasSizeGreaterThan(10);
       assertThat(one.text()).isEqualTo(other.text());
-      assertThat(one.recorder.history()).isEqualTo(other.recorder.history());
+      assertThat(one.recorded).isEqualTo(other.recorded);
       assertThat(one.stepsHash).isEqualTo(other.stepsHash);
       assertThat(one.ends).containsExactly(55 * SECOND);
     }
@@ -263,7 +260,7 @@ final class PlanOnClusterTest {
     private final List<Long> ends = new ArrayList<>();
     private final Simulation simulation;
     private final UnreliableCluster cluster;
-    private final Recorder recorder;
+    private final List<Entry> recorded = new ArrayList<>();
     private final Nemesis nemesis;
     private long succeeded;
     private long stepsHash;
@@ -279,7 +276,7 @@ final class PlanOnClusterTest {
             }
           });
       cluster = new UnreliableCluster(new SimCluster(simulation));
-      recorder = Recorder.inMemory(simulation::nowNanos);
+
       for (int client = 0; client < 4; client++) {
         call(new SimClient(simulation, raft, client + 1, false, 5 * SECOND), client);
       }
@@ -287,9 +284,9 @@ final class PlanOnClusterTest {
           new Nemesis(
               cluster,
               cluster.nodes(),
-              new SimTimeline(simulation, 0),
+              new SimTimeline(simulation),
               new Seed(seed).stream("nemesis"),
-              recorder,
+              recorded::add,
               incidents::add);
       LongSupplier completed = () -> succeeded;
       nemesis.play(
@@ -310,7 +307,7 @@ final class PlanOnClusterTest {
       return this;
     }
 
-    List<Long> times(Phase phase) {
+    List<Long> times(FaultPhase phase) {
       return incidents.stream()
           .filter(each -> each.phase() == phase)
           .map(Incident::timeNanos)
@@ -327,7 +324,7 @@ final class PlanOnClusterTest {
       assertThat(told).containsExactly(List.of());
       assertThat(cluster.nodes()).allMatch(node -> cluster.state(node) == NodeState.RUNNING);
       assertThat(cluster.links()).isEmpty();
-      assertThat(times(Phase.HEALED)).hasSameSizeAs(times(Phase.BEGINS));
+      assertThat(times(FaultPhase.HEALED)).hasSameSizeAs(times(FaultPhase.BEGINS));
     }
   }
 }

@@ -87,6 +87,10 @@ public interface Cluster extends AutoCloseable {
   /// Sets the listener for each node that a [CrashTrigger] crashes. It may be called on any thread.
   default void onTriggeredCrash(Consumer<NodeId> listener) {}
 
+  /// Sets the listener for each node that has refused to start with damaged files. It is called on
+  /// any thread, after they have been restored and before the node is started again.
+  default void onRepair(Consumer<NodeId> listener) {}
+
   /// Returns the notes for the user that have accumulated since the last call. They describe events
   /// other than injected faults, for example that a node rejected corrupted files and had them
   /// restored.

@@ -73,9 +73,15 @@ public final class NodeLog {
     return ready.advance(Long.MAX_VALUE).isPresent();
   }
 
-  /// Returns the first line with a crash text, even if it has been removed since.
-  public synchronized Optional<String> crashLine() throws IOException {
-    return crash.advance(Long.MAX_VALUE);
+  /// Returns the first line with a crash text since the last call, even if it has been removed
+  /// since.
+  public synchronized Optional<String> takeCrashLine() throws IOException {
+    Optional<String> line = crash.advance(Long.MAX_VALUE);
+    if (line.isPresent()) {
+      crash.found = Optional.empty();
+      crash.position = size();
+    }
+    return line;
   }
 
   /// Returns the tail of the output since the last start, short enough for a message.

@@ -44,7 +44,7 @@ final class NodeLogTest {
     assertThat(kept.length()).isLessThan(NodeLog.MAX_BYTES / 2);
     assertThat(log.removedBytes()).isEqualTo(written - kept.length());
     assertThat(log.hasReadyLine()).isTrue();
-    assertThat(log.crashLine()).contains("12:00 panic: lost");
+    assertThat(log.takeCrashLine()).contains("12:00 panic: lost");
   }
 
   @Test
@@ -58,9 +58,10 @@ final class NodeLogTest {
 
     assertThat(log.tailWithStackTraces()).isEqualTo("again REA");
     assertThat(log.hasReadyLine()).isFalse();
-    assertThat(log.crashLine()).isEmpty();
+    assertThat(log.takeCrashLine()).isEmpty();
     append(log, "DY\npanic: late\n");
     assertThat(log.hasReadyLine()).isTrue();
-    assertThat(log.crashLine()).contains("panic: late");
+    assertThat(log.takeCrashLine()).contains("panic: late");
+    assertThat(log.takeCrashLine()).isEmpty();
   }
 }

@@ -4,6 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
+import dev.labrys.record.RunHistory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,20 +17,6 @@ import java.util.Map;
 /// @param nodes the node that each client contacts first, indexed by client; empty if clients route
 ///   requests to the leader
 public record OperationRecorder(Recorder recorder, boolean includesModel, List<String> nodes) {
-
-  /// The key of the invocation metadata field that names the model.
-  public static final Value MODEL = Value.keyword("model");
-
-  /// The key of the metadata field that names the node that is contacted first, or that answered.
-  public static final Value NODE = Value.keyword("node");
-
-  /// The key of the completion metadata field that gives the reason for a failed or unknown
-  /// outcome.
-  public static final Value ERROR = Value.keyword("error");
-
-  /// The key of the completion metadata field that is `true` if the reply violated the client
-  /// protocol.
-  public static final Value MALFORMED = Value.keyword("malformed");
 
   public OperationRecorder {
     nodes = List.copyOf(nodes);
@@ -44,10 +31,10 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
   void invoked(int process, Action action) {
     Map<Value, Value> extras = new LinkedHashMap<>();
     if (includesModel) {
-      extras.put(MODEL, Value.of(action.model()));
+      extras.put(RunHistory.MODEL, Value.of(action.model()));
     }
     if (!nodes.isEmpty()) {
-      extras.put(NODE, Value.of(nodes.get(process % nodes.size())));
+      extras.put(RunHistory.NODE, Value.of(nodes.get(process % nodes.size())));
     }
     recorder.invoke(
         process, action.function(), action.key(), action.input(), new Value.MapOf(extras));
@@ -57,13 +44,13 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
   long completed(int process, Reply reply) {
     Map<Value, Value> extras = new LinkedHashMap<>();
     if (!reply.remark().isEmpty()) {
-      extras.put(ERROR, Value.of(reply.remark()));
+      extras.put(RunHistory.ERROR, Value.of(reply.remark()));
     }
     if (!reply.node().isEmpty()) {
-      extras.put(NODE, Value.of(reply.node()));
+      extras.put(RunHistory.NODE, Value.of(reply.node()));
     }
     if (reply.isMalformed()) {
-      extras.put(MALFORMED, Value.of(true));
+      extras.put(RunHistory.MALFORMED, Value.of(true));
     }
     return recorder.complete(process, reply.outcome(), new Value.MapOf(extras));
   }

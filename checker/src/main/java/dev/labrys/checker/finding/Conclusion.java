@@ -14,4 +14,18 @@ public record Conclusion(Status status, List<String> reasons) {
       throw new IllegalArgumentException("a run that is " + status + " needs a reason");
     }
   }
+
+  /// Returns the conclusion of a run with these findings.
+  public static Conclusion of(List<Finding> findings) {
+    Status status = findings.stream().map(Finding::status).reduce(Status.VALID, Status::worse);
+    if (status == Status.VALID) {
+      return new Conclusion(status, List.of("no problems found"));
+    }
+    return new Conclusion(
+        status,
+        findings.stream()
+            .filter(finding -> finding.status() == status)
+            .map(finding -> "%s: %s".formatted(finding.checker(), finding.reason()))
+            .toList());
+  }
 }

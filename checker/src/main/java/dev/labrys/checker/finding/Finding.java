@@ -47,7 +47,8 @@ public sealed interface Finding {
         .toList();
   }
 
-  private static String count(long count, String noun) {
+  /// Formats a number with its noun, such as `3 faults`.
+  static String count(long count, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
@@ -124,6 +125,10 @@ public sealed interface Finding {
 
   /// A verdict other than invalid that has only a reason, and no certificate.
   record StatusOnly(String checker, Status status, String cause, String reason) implements Finding {
+    public StatusOnly(String checker, Status status, String reason) {
+      this(checker, status, checker, reason);
+    }
+
     public StatusOnly {
       if (status == Status.INVALID) {
         throw new IllegalArgumentException("an invalid finding needs a Violation: " + reason);

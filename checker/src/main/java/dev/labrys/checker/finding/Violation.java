@@ -19,6 +19,9 @@ public record Violation(
   public static final Comparator<Violation> BY_SEVERITY =
       Comparator.comparing(Violation::kind).thenComparingLong(Violation::timeNanos);
 
+  /// The property that a crash violates.
+  public static final String NO_CRASH = "No Crash";
+
   public Violation {
     nodes = List.copyOf(nodes);
   }

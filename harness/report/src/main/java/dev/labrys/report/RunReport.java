@@ -184,12 +184,7 @@ public record RunReport(
   }
 
   /// An interval during which `node` was observed to be the leader of `term`.
-  public record LeaderTerm(String node, long term, Interval interval) {
-    /// Returns the number of leader changes: the number of terms with a leader, minus one.
-    public static long changes(List<LeaderTerm> leaderTerms) {
-      return Math.max(0, leaderTerms.stream().mapToLong(LeaderTerm::term).distinct().count() - 1);
-    }
-  }
+  public record LeaderTerm(String node, long term, Interval interval) {}
 
   /// The availability of the system as a whole.
   ///

@@ -50,7 +50,7 @@ final class HistoryInput {
 
   /// Prints a warning if `event` indicates that the last line was dropped.
   void warnIfTorn(String name, Event event) {
-    if (LabrysNotes.isTornTail(event)) {
+    if (Tail.isTorn(event)) {
       terminal.warn(
           "labrys: %s: ignoring the incomplete last line; the recorder may have crashed%n"
               .formatted(Printable.line(name)));

@@ -10,7 +10,6 @@ final class LabrysNotes {
   private static final String SOURCE = "labrys";
   private static final String MODEL = "model";
   private static final String ORIGIN = "origin";
-  private static final String TORN_TAIL = "torn-tail";
 
   private LabrysNotes() {}
 
@@ -34,11 +33,6 @@ final class LabrysNotes {
       }
     }
     return Optional.empty();
-  }
-
-  /// Returns whether `event` indicates that an incomplete last line was dropped.
-  static boolean isTornTail(Event event) {
-    return hasLabel(event, TORN_TAIL);
   }
 
   private static boolean hasLabel(Event event, String label) {

@@ -11,7 +11,7 @@ import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.experiment.judge.RunChecker;
+import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunStore;
 import dev.labrys.report.RunReport;

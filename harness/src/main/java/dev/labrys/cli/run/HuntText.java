@@ -2,9 +2,9 @@ package dev.labrys.cli.run;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.experiment.events.Coverage;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;

@@ -5,6 +5,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.spec.MalformedRunException;
 import dev.labrys.history.IllFormedHistoryException;
 import dev.labrys.history.io.MalformedHistoryException;
+import dev.labrys.record.DamagedRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -29,6 +30,7 @@ public record Diagnosis(ExitCode exitCode, String message) {
       case IllFormedHistoryException malformed -> usage(messageOf(malformed));
       case MalformedHistoryException malformed -> usage(messageOf(malformed));
       case MalformedRunException malformed -> usage(messageOf(malformed));
+      case DamagedRecordException damaged -> usage(messageOf(damaged));
       case NoSuchFileException missing -> usage("no such file: " + missing.getFile());
       case AccessDeniedException denied -> unavailable("permission denied: " + denied.getFile());
       case FileSystemException failure -> unavailable(fileMessage(failure));

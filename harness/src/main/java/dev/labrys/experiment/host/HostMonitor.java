@@ -1,31 +1,29 @@
 package dev.labrys.experiment.host;
 
 import dev.labrys.cluster.Cluster;
-import dev.labrys.experiment.events.Notes;
-import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunRecorder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Records the stalls of this machine, until it is closed.
 public final class HostMonitor implements AutoCloseable {
   /// The interval between measurements, and thus the delay with which stalls are recorded.
-  public static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /// The shortest stall that is recorded.
   private static final long MIN_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final Cluster cluster;
   private final Path history;
-  private final Recorder recorder;
+  private final RunRecorder recorder;
   private final long originNanos;
-  private final Consumer<Notes.Note.Stalled> listener;
+
   private final StallWatch host = StallWatch.start();
   private final CpuWait wait = new CpuWait();
   private final Thread thread;
@@ -36,14 +34,8 @@ public final class HostMonitor implements AutoCloseable {
   ///
   /// @param history the file that `recorder` writes
   /// @param originNanos the value of [System#nanoTime] at the start of the run
-  /// @param listener receives each stall that is recorded
-  public HostMonitor(
-      Cluster cluster,
-      Path history,
-      Recorder recorder,
-      long originNanos,
-      Consumer<Notes.Note.Stalled> listener) {
-    this.listener = listener;
+
+  public HostMonitor(Cluster cluster, Path history, RunRecorder recorder, long originNanos) {
     this.cluster = cluster;
     this.history = history;
     this.recorder = recorder;
@@ -79,26 +71,20 @@ public final class HostMonitor implements AutoCloseable {
     wait.next(Stream.concat(Stream.of(ProcessHandle.current()), cluster.processes()))
         .ifPresent(this::record);
     recordedUntilNanos = report.toNanos();
-    Notes.watched(
-        recorder,
-        new Notes.Note.Watched(
+    recorder.record(
+        new Entry.HostMonitored(
             Math.max(0, recordedUntilNanos - originNanos), report.lateness().longestNanos()));
   }
 
   private void record(HostStall stall) {
-    record(recorder, stall.startNanos() - originNanos, stall.nanos(), stall.cause())
-        .ifPresent(listener);
+    record(recorder, stall.startNanos() - originNanos, stall.nanos(), stall.cause());
   }
 
-  /// Records and returns a delay of `nanos`, unless it is too short.
-  public static Optional<Notes.Note.Stalled> record(
-      Recorder recorder, long fromNanos, long nanos, StallCause cause) {
-    if (nanos < MIN_STALL_NANOS) {
-      return Optional.empty();
+  /// Records a delay of `nanos`, unless it is too short.
+  public static void record(RunRecorder recorder, long fromNanos, long nanos, StallCause cause) {
+    if (nanos >= MIN_STALL_NANOS) {
+      recorder.record(new Entry.HostStalled(Math.max(0, fromNanos), nanos, cause.meaning()));
     }
-    var stall = new Notes.Note.Stalled(Math.max(0, fromNanos), nanos, cause.meaning());
-    Notes.stalled(recorder, stall);
-    return Optional.of(stall);
   }
 
   /// Stops, and records the last measurements.

@@ -3,7 +3,6 @@ package dev.labrys.experiment.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,7 +20,7 @@ public final class FileStamp {
 
   public static String of(RunFolder folder) throws IOException {
     StringBuilder stamp = new StringBuilder();
-    for (Path file : List.of(folder.experiment(), folder.history())) {
+    for (Path file : folder.inputs()) {
       Map<String, Object> attributes;
       try {
         attributes = Files.readAttributes(file, ATTRIBUTES);

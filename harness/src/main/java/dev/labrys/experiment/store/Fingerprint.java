@@ -8,7 +8,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 
 /// A digest of the files from which a run is judged: a changed file invalidates the verdict.
 public final class Fingerprint {
@@ -25,7 +24,7 @@ public final class Fingerprint {
       throw new IllegalStateException(ALGORITHM + " is not available", e);
     }
     try (OutputStream sink = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
-      for (Path file : List.of(folder.experiment(), folder.history())) {
+      for (Path file : folder.inputs()) {
         Files.copy(file, sink);
       }
     }

@@ -3,11 +3,9 @@ package dev.labrys.experiment.store;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
-import dev.labrys.history.io.HistoryReader;
-import dev.labrys.history.io.ReadOptions;
-import dev.labrys.history.io.Tail;
-import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Schedule;
+import dev.labrys.record.RunFiles;
+import dev.labrys.record.RunRecord;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -92,30 +90,32 @@ public record RunFolder(Path path) {
     return ExperimentFile.read(experiment()).versions().system();
   }
 
-  /// The history: operations, faults and notes.
+  /// The record of the run.
+  public RunFiles files() {
+    return RunFiles.in(path);
+  }
+
+  /// The part of the record that is a history.
   public Path history() {
-    return path.resolve("history.jsonl");
+    return files().history();
+  }
+
+  /// Returns the files from which the run is judged and reported.
+  List<Path> inputs() {
+    return Stream.concat(
+            Stream.of(experiment(), history()),
+            Stream.of(files().nodeEvents()).filter(Files::exists))
+        .toList();
   }
 
   /// Returns the faults that were injected, with their actual times and target nodes.
   public Schedule injectedFaults() throws IOException {
-    return Schedule.replay(incidents());
-  }
-
-  /// Returns the fault events in the history.
-  public List<Incident> incidents() throws IOException {
-    return Incident.of(
-        HistoryReader.read(history(), ReadOptions.standard().withTail(Tail.RECOVER)));
+    return Schedule.replay(RunRecord.read(files()).events().faults());
   }
 
   /// The requested schedule of faults, if there is one.
   public Path schedule() {
     return path.resolve("schedule.txt");
-  }
-
-  /// The events of the nodes, if the run has a violation and the nodes report any.
-  public Path events() {
-    return path.resolve("events.gz");
   }
 
   /// The logs and data of the nodes.

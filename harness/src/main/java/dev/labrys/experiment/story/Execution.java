@@ -330,11 +330,6 @@ final class Execution implements Observer {
   }
 
   @Override
-  public void lostData(long nanos, int node, boolean includesVote) {
-    check(observer -> observer.lostData(nanos, node, includesVote));
-  }
-
-  @Override
   public void completed(long nanos, int node, long request) {
     completions.computeIfAbsent(nanos, _ -> new ArrayList<>(1)).add(request);
   }

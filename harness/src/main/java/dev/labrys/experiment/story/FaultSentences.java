@@ -1,9 +1,8 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.events.RecordedFault;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.RecordedFault;
 import dev.labrys.report.RunReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,7 @@ final class FaultSentences {
   private static boolean staysDown(Sentence healing, List<RecordedFault> faults) {
     return stopsProcess(healing.fault())
         && faults.stream()
-            .filter(other -> other.fault().has(FaultEffect.STOPS_PROCESS) && !other.isMissed())
+            .filter(other -> other.has(FaultEffect.STOPS_PROCESS) && !other.isMissed())
             .anyMatch(other ->
                 other.startNanos() <= healing.nanos()
                     && healing.nanos() < other.healingNanos()
@@ -62,14 +61,12 @@ final class FaultSentences {
   /// Returns whether a crash and a restart tell all that a fault does, unlike one that changes
   /// files.
   static boolean stopsProcess(RecordedFault recorded) {
-    Fault fault = recorded.fault();
-    boolean changesFiles =
-        fault.has(FaultEffect.DAMAGES_DATA) || fault.has(FaultEffect.LOSES_DURABLE_DATA);
-    return isTriggered(recorded) || (fault.has(FaultEffect.STOPS_PROCESS) && !changesFiles);
+    boolean changesFiles = recorded.has(FaultEffect.DAMAGES_DATA, FaultEffect.LOSES_DURABLE_DATA);
+    return isTriggered(recorded) || (recorded.has(FaultEffect.STOPS_PROCESS) && !changesFiles);
   }
 
   private static boolean isTriggered(RecordedFault fault) {
-    return fault.fault().has(FaultEffect.MAY_RESTART_PROCESS);
+    return fault.has(FaultEffect.MAY_RESTART_PROCESS);
   }
 
   /// Describes the crash of a node by the fault that caused it, without a final period.
@@ -78,15 +75,14 @@ final class FaultSentences {
         faults.stream()
             .filter(fault ->
                 fault.targets(node) && fault.startNanos() <= nanos && nanos <= fault.healedNanos())
-            .anyMatch(fault -> fault.fault().has(FaultEffect.LOSES_UNSYNCED_DATA));
+            .anyMatch(fault -> fault.has(FaultEffect.LOSES_UNSYNCED_DATA));
     List<String> others =
         faults.stream()
             .filter(fault ->
-                fault.fault().has(FaultEffect.STOPS_PROCESS)
+                fault.has(FaultEffect.STOPS_PROCESS)
                     && fault.targets(node)
                     && fault.startNanos() == nanos)
             .flatMap(fault -> fault.fault().nodes().stream())
-            .map(NodeId::name)
             .filter(name -> !name.equals(node))
             .distinct()
             .toList();
@@ -97,11 +93,10 @@ final class FaultSentences {
 
   private void add(RecordedFault recorded) {
     // A skipped fault may still have had an effect if its injection had started.
-    if (recorded.outcome() == RunReport.FaultOutcome.MISSED
-        && recorded.healingNanos() == RunReport.NEVER) {
+    if (recorded.isMissed() && recorded.healingNanos() == RunReport.NEVER) {
       return;
     }
-    Fault fault = recorded.fault();
+    Fault fault = Fault.parse(recorded.fault().text());
     Fault.Phrases phrases = fault.phrases(recorded.activeNanos() != RunReport.NEVER);
     long startNanos =
         recorded.activeNanos() == RunReport.NEVER ? recorded.startNanos() : recorded.activeNanos();

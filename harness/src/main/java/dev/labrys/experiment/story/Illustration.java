@@ -1,8 +1,8 @@
 package dev.labrys.experiment.story;
 
 import dev.labrys.checker.finding.Violation;
-import dev.labrys.experiment.events.Notes;
-import dev.labrys.experiment.events.RunEvents;
+import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RunEvents;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
 import dev.labrys.report.RunReport;
@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -306,24 +307,22 @@ final class Illustration {
 
   /// Returns the last status of a node that was observed by polling.
   private Story.Replica observed(String node, long nanos, int columns) {
-    Notes.Note.Observed seen =
-        events.samples().stream()
-            .filter(sample -> sample.nanos() <= nanos && sample.seen().node().equals(node))
-            .map(RunEvents.StatusSample::seen)
-            .reduce((_, later) -> later)
-            .orElse(new Notes.Note.Observed(node, Notes.ObservedState.UNKNOWN));
+    Optional<NodePeriod> seen =
+        events.periods().stream()
+            .filter(period -> period.interval().fromNanos() <= nanos && period.node().equals(node))
+            .reduce((_, later) -> later);
     String role =
-        switch (seen.state()) {
-          case LEADS -> "leader";
-          case FOLLOWS -> "follower";
-          case SILENT -> "unresponsive";
+        switch (seen.map(NodePeriod::condition).orElse(NodePeriod.Condition.UNKNOWN)) {
+          case LEADER -> "leader";
+          case FOLLOWER -> "follower";
+          case UNRESPONSIVE -> "unresponsive";
           case PAUSED -> "paused";
           case DOWN -> "down";
           case UNKNOWN -> "";
         };
     return new Story.Replica(
         role,
-        seen.hasStatus() ? seen.term() : -1,
+        seen.filter(NodePeriod::hasStatus).map(NodePeriod::term).orElse(-1L),
         -1,
         -1,
         -1,

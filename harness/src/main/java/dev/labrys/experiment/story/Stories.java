@@ -3,23 +3,22 @@ package dev.labrys.experiment.story;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.experiment.events.RecordedFault;
-import dev.labrys.experiment.events.RunEvents;
-import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.nemesis.Evidence;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.OperationEffects;
-import dev.labrys.record.node.EventFile;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.Timed;
 import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.ViolationException;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Seconds;
 import dev.labrys.report.Story;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,31 +58,24 @@ public final class Stories {
   private final Map<Moment, Story.Kind> kinds = new HashMap<>();
   private final Map<Moment, String> remarks = new HashMap<>();
 
-  private Stories(RunReport report, Violation violation, RunFolder folder) throws IOException {
-    int nodes = report.run().nodes();
+  private Stories(RunReport report, RunRecord record, Violation violation) throws IOException {
+    int nodes = record.setup().nodes().size();
     this.report = report;
-    this.events = RunEvents.of(report.history());
+    this.events = record.events();
     this.violation = violation;
     this.originNanos = events.origin().monotonicNanos();
     Optional<Execution> recorded =
-        Files.isRegularFile(folder.events(), LinkOption.NOFOLLOW_LINKS)
-            ? EventFile.read(
-                folder.events(),
-                nodes,
-                originNanos + violation.timeNanos(),
-                features -> new Execution(features, nodes))
-            : Optional.empty();
+        record.replay(
+            originNanos + violation.timeNanos(), features -> new Execution(features, nodes));
     this.execution = recorded.orElseGet(() -> new Execution(Set.of(), nodes));
     this.slice = new Slice(execution);
   }
 
   /// Returns the story of one of a run's violations.
-  ///
-  /// @param errors the errors that clients got, by the index of the operation
-  public static Story of(
-      RunReport report, Violation violation, RunFolder folder, Map<Integer, String> errors)
+
+  public static Story of(RunReport report, RunRecord record, Violation violation)
       throws IOException {
-    return new Stories(report, violation, folder).select(errors);
+    return new Stories(report, record, violation).select(record.history().errors());
   }
 
   private Story select(Map<Integer, String> errors) {
@@ -381,11 +373,13 @@ public final class Stories {
     for (FaultSentences.Sentence sentence :
         FaultSentences.of(events.faults(), report.run().nodes())) {
       RecordedFault fault = sentence.fault();
-      long faultEnd = fault.fault().isEvent() ? fault.startNanos() : fault.healedNanos();
+      long faultEnd =
+          fault.has(FaultEffect.INSTANTANEOUS) ? fault.startNanos() : fault.healedNanos();
       boolean isActive =
           core.stream()
               .anyMatch(line -> fault.startNanos() <= line.nanos() && line.nanos() <= faultEnd);
-      boolean isRecent = faultEnd >= from - (fault.fault().isEvent() ? 0 : AFTERMATH_NANOS);
+      boolean isRecent =
+          faultEnd >= from - (fault.has(FaultEffect.INSTANTANEOUS) ? 0 : AFTERMATH_NANOS);
       // The nodes' own events show their crashes and restarts, unless they are not in the slice.
       boolean isShown =
           hasEvents
@@ -400,7 +394,11 @@ public final class Stories {
         int rank = isActive ? 2 : isRecent ? 4 : MAX_RANK;
         lines.add(
             new Line(
-                rank + (sentence.isHealing() && !fault.fault().haltsProcess() ? 1 : 0),
+                rank
+                    + (sentence.isHealing()
+                            && !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS)
+                        ? 1
+                        : 0),
                 sentence.nanos(),
                 0,
                 Story.Kind.FAULT,
@@ -412,10 +410,12 @@ public final class Stories {
 
   /// Adds the crashes that a proxy triggered, whose times the nodes can't report.
   private void addTriggeredCrashes(long from, long end) {
-    for (Evidence evidence : Evidence.of(report.history())) {
-      if (evidence instanceof Evidence.TriggeredCrash(long nanos, String node) && nanos <= end) {
+    for (Timed<Entry.TriggerFired> fired : events.all(Entry.TriggerFired.class)) {
+      long nanos = fired.nanos();
+      if (nanos <= end) {
         String text =
-            FaultSentences.crash(events.faults(), node, nanos) + " after sending a message.";
+            FaultSentences.crash(events.faults(), fired.entry().node(), nanos)
+                + " after sending a message.";
         lines.add(
             new Line(
                 nanos >= from - AFTERMATH_NANOS ? 2 : MAX_RANK,

@@ -3,49 +3,36 @@ package dev.labrys.experiment.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.finding.Violation;
-import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SystemUnderTest;
-import dev.labrys.experiment.Run;
-import dev.labrys.experiment.judge.RunChecker;
-import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.store.RunFolder;
-import dev.labrys.history.Seed;
-import dev.labrys.hunt.Hunt;
-import dev.labrys.hunt.Trials;
+import dev.labrys.record.RunFiles;
 import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
-import dev.labrys.scenario.Swarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Explains planted bugs, and checks that each story contains the step at which the bug acts.
+/// Checks that the story of each stored run contains the step at which its planted bug acts. The
+/// runs are the folders of `labrys hunt --set mutant=NAME --nodes 3 --fail-fast`, without their
+/// reports.
 final class StoriesTest {
-  @TempDir private Path parent;
-  private RunFolder folder;
+  @TempDir private Path folder;
 
-  private Story story(String... settings) throws Exception {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
-            SystemUnderTest.DEFAULT, Deployment.SIMULATION, 3, List.of(settings));
-    Trials trials = new Trials(parent, parent.resolve("registry"));
-    Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster));
-    long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
-    Hunt.Found found =
-        new Hunt(swarm, trials, new Seed(1), 500, deadline, true)
-            .perform(1, _ -> {})
-            .found()
-            .getFirst();
-    folder = trials.folder(found.experiment());
-    return RunChecker.check(folder).story(found.violation().id()).orElseThrow();
+  /// Checks a copy of the stored run in which a planted bug was found.
+  private Story story(String mutant) throws Exception {
+    Path stored = Path.of(StoriesTest.class.getResource(mutant).toURI());
+    try (Stream<Path> files = Files.list(stored)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, folder.resolve(file.getFileName()));
+      }
+    }
+    return RunChecker.check(new RunFolder(folder)).stories().getFirst();
   }
 
   private static List<Story.Step> steps(Story story) {
@@ -63,8 +50,8 @@ final class StoriesTest {
         "reads-skip-read-index | serves a read",
         "reads-locally | Client \\d+: .* returns"
       })
-  void theLastStepShowsTheBug(String mutant, String pattern) throws Exception {
-    Story story = story("mutant=" + mutant);
+  void showsBugInLastStep(String mutant, String pattern) throws Exception {
+    Story story = story(mutant);
 
     assertThat(steps(story))
         .hasSizeBetween(3, 15)
@@ -79,8 +66,8 @@ final class StoriesTest {
   }
 
   @Test
-  void theLogsShowAnEntryOfAnEarlierTermBeingCommitted() throws Exception {
-    Story story = story("mutant=commits-old-terms");
+  void showsCommitOfEarlierTermInLogs() throws Exception {
+    Story story = story("commits-old-terms");
 
     Story.Step last = steps(story).getLast();
     Story.Replica leader = last.replicas().get(last.node() - 1);
@@ -91,8 +78,8 @@ final class StoriesTest {
   }
 
   @Test
-  void aLivelockIsShownAsItsCycleWithTheErrorsOfClients() throws Exception {
-    Story story = story("mutant=fixed-election-timeout");
+  void showsLivelockAsCycleWithClientErrors() throws Exception {
+    Story story = story("fixed-election-timeout");
 
     assertThat(steps(story))
         .filteredOn(step -> step.kind() == Story.Kind.REPEATED)
@@ -104,30 +91,20 @@ final class StoriesTest {
   }
 
   @Test
-  void withoutEventsTheStoryHasTheOperationsAndEndsAtTheViolation() throws Exception {
-    Violation violation = story("mutant=reads-locally").violation();
-    Files.delete(folder.events());
+  void usesOperationsIfNodesReportNoEvents() throws Exception {
+    Violation violation = story("reads-locally").violation();
+    RunFiles files = RunFiles.in(folder);
+    Files.delete(files.nodeEvents());
+    Files.writeString(
+        files.history(),
+        Files.readString(files.history()).replaceFirst("\"nodeEvents\":\\d+", "\"nodeEvents\":0"));
 
-    Story story = RunChecker.check(folder).stories().getFirst();
+    Story story = RunChecker.check(new RunFolder(folder)).stories().getFirst();
 
     assertThat(story.messages()).isEmpty();
     assertThat(steps(story))
         .anyMatch(step -> step.text().contains("lead term"))
         .allMatch(step -> step.nanos() <= violation.timeNanos());
     assertThat(steps(story).getLast().text()).startsWith("Client");
-  }
-
-  @Test
-  void aDamagedEventFileIsIgnored() throws Exception {
-    Violation violation = story("mutant=commits-old-terms").violation();
-    byte[] events = Files.readAllBytes(folder.events());
-
-    for (int length : List.of(0, 5, events.length / 2)) {
-      Files.write(folder.events(), Arrays.copyOf(events, length));
-      Story.Step last = steps(RunChecker.check(folder).stories().getFirst()).getLast();
-
-      assertThat(last.nanos()).isEqualTo(violation.timeNanos());
-      assertThat(last.text()).isEqualTo("Own-Term Commitment is violated.");
-    }
   }
 }

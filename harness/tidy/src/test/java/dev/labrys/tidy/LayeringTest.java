@@ -41,7 +41,7 @@ final class LayeringTest {
           Map.ofEntries(
               may("history", "com.fasterxml.jackson.core.."),
               may("synthetic", "history"),
-              may("record", "history"),
+              may("record", "history", "com.fasterxml.jackson.."),
               may("checker", "history"),
               may("checker.run", "history", "record", "checker"),
               may("cluster", "record", "history", "sim.api", "org.snakeyaml.engine.v2.."),

@@ -144,8 +144,8 @@ final class JsonlParser implements EventSource {
     isTorn = true;
     line = errorLine;
     return new Event.Note(
-        "labrys",
-        "torn-tail",
+        Tail.SOURCE,
+        Tail.LABEL,
         new Value.MapOf(
             Map.of(
                 Value.of("dropped-line"), Value.of(errorLine),

@@ -144,17 +144,12 @@ public final class Recorder implements AutoCloseable {
 
   /// Records that the fault `id` was healed.
   public void faultHealed(long id) {
-    faultHealed(id, Value.MapOf.empty());
+    append(time -> new Event.FaultHealed(id, time, Value.MapOf.empty()));
   }
 
-  /// Records that the fault `id` was healed, with `extras`.
-  public void faultHealed(long id, Value.MapOf extras) {
-    append(time -> new Event.FaultHealed(id, time, extras));
-  }
-
-  /// Records any other event.
-  public void note(String source, String label, Value value) {
-    append(time -> new Event.Note(source, label, value, time, Value.MapOf.empty()));
+  /// Records any other event. Returns the recorded time.
+  public long note(String source, String label, Value value) {
+    return append(time -> new Event.Note(source, label, value, time, Value.MapOf.empty()));
   }
 
   /// Appends the event for the current time, and returns that time.

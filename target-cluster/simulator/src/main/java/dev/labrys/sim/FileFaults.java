@@ -2,7 +2,6 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeFiles.Whole;
-import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
 final class FileFaults {
   private static final byte[] TORN_WRITE = {0, 0, 1, 0, 't', 'o', 'r', 'n'};
 
-  private final Simulation simulation;
   private final SimNode node;
   private NodeFiles desired = Whole.INTACT;
 
@@ -25,8 +23,7 @@ final class FileFaults {
 
   private Map<String, byte[]> backup = Map.of();
 
-  FileFaults(Simulation simulation, SimNode node) {
-    this.simulation = simulation;
+  FileFaults(SimNode node) {
     this.node = node;
   }
 
@@ -83,26 +80,19 @@ final class FileFaults {
     };
   }
 
-  /// Starts the node. Refusing to start with damaged files is correct behavior.
-  void start(Consumer<String> remarks) throws IOException {
-    boolean losesAll = pending == Whole.WIPED || pending == Whole.ROLLED_BACK;
-    if (losesAll
-        || pending.equals(new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.CUT))) {
-      simulation
-          .observers()
-          .forEach(each -> each.lostData(simulation.nowNanos(), node.number(), losesAll));
-    }
-    try {
-      node.start();
-    } catch (ViolationException e) {
-      if (!e.isCrash() || pending == Whole.INTACT) {
-        throw e;
-      }
+  /// Starts the node. If it refuses to start with damaged files and that fault has been healed,
+  /// restores them.
+  ///
+  /// @param onRepair receives the node's reason, before it is started again
+  void start(Consumer<String> onRepair) throws IOException {
+    node.start();
+    if (pending != Whole.INTACT && node.crashReason().isPresent()) {
+      String reason = "n%d crashed: %s".formatted(node.number(), node.crashReason().get());
       if (desired != Whole.INTACT) {
-        throw new IOException(e.evidence(), e);
+        throw new IOException(reason);
       }
-      remarks.accept("restored its files: " + e.evidence());
       node.disk().restore(backup);
+      onRepair.accept(reason);
       node.start();
     }
     pending = Whole.INTACT;

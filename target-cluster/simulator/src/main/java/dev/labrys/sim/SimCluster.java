@@ -36,6 +36,7 @@ public final class SimCluster implements Cluster {
   private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
   private final List<String> remarks = new ArrayList<>();
   private Consumer<NodeId> onTriggeredCrash = _ -> {};
+  private Consumer<NodeId> onRepair = _ -> {};
   private MembershipChange change = new MembershipChange(List.of());
 
   private record Machine(SimNode node, FileFaults files, CrashFaults crashes) {}
@@ -56,7 +57,7 @@ public final class SimCluster implements Cluster {
     for (SimNode node : simulation.nodes()) {
       NodeId id = NodeId.numbered(node.number());
       CrashFaults crashes = new CrashFaults(simulation, node, () -> onTriggeredCrash.accept(id));
-      machines.put(id, new Machine(node, new FileFaults(simulation, node), crashes));
+      machines.put(id, new Machine(node, new FileFaults(node), crashes));
     }
   }
 
@@ -89,6 +90,11 @@ public final class SimCluster implements Cluster {
   @Override
   public void onTriggeredCrash(Consumer<NodeId> listener) {
     onTriggeredCrash = listener;
+  }
+
+  @Override
+  public void onRepair(Consumer<NodeId> listener) {
+    onRepair = listener;
   }
 
   @Override
@@ -127,7 +133,13 @@ public final class SimCluster implements Cluster {
       return;
     }
     switch (action) {
-      case START -> machine(id).files().start(remarks::add);
+      case START ->
+          machine(id)
+              .files()
+              .start(reason -> {
+                remarks.add("restored its files: " + reason);
+                onRepair.accept(id);
+              });
       case STOP, KILL -> node.kill();
       case PAUSE -> node.pause();
       case RESUME -> node.resume();

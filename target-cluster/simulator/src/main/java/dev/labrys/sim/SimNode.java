@@ -7,7 +7,6 @@ import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
-import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.time.SimClock;
 import dev.labrys.sim.time.SimTimer;
 import java.util.ArrayDeque;
@@ -44,7 +43,7 @@ public final class SimNode {
   private final Map<Integer, SimTimer> timers = new TreeMap<>();
   private final Map<Long, Consumer<Output.Reply>> callers = new HashMap<>();
   private ReplicaState state = ReplicaState.INITIAL;
-  private String source = "";
+  private Optional<String> crashReason = Optional.empty();
   private @Nullable CrashPoint crashPoint;
 
   /// Changes whenever the node's connections break.
@@ -106,12 +105,18 @@ public final class SimNode {
     return isUp && !isPaused ? state.status(simulation.features()) : Optional.empty();
   }
 
+  /// Returns why the node has crashed since it was last started, if it has.
+  Optional<String> crashReason() {
+    return crashReason;
+  }
+
   /// Starts a stopped node with the contents of its disk.
   public void start() {
     if (isUp) {
       throw new IllegalStateException("n%d is already running".formatted(number));
     }
     isUp = true;
+    crashReason = Optional.empty();
     state = ReplicaState.INITIAL;
     long seed = random.nextLong() >>> 1;
     enqueue(
@@ -229,8 +234,6 @@ public final class SimNode {
           }
         }
       }
-    } catch (ViolationException e) {
-      throw e.at(source);
     } finally {
       isWorking = false;
     }
@@ -238,7 +241,6 @@ public final class SimNode {
 
   private void beginStep(Queued next) {
     Envelope envelope = next.envelope();
-    source = "";
     for (Observer observer : simulation.observers()) {
       if (envelope != null) {
         observer.received(simulation.nowNanos(), envelope);
@@ -259,11 +261,7 @@ public final class SimNode {
       observer.output(simulation.nowNanos(), number, output);
     }
     switch (output) {
-      case Output.Send send -> {
-        source = "";
-        simulation.network().send(number, send);
-      }
-      case Output.Source(String location) -> source = location;
+      case Output.Send send -> simulation.network().send(number, send);
       case Output.Reply reply -> reply(reply);
       case Output.SetTimer(int id, long delayNanos) ->
           timer(id).set(clock.nowNanos() + Math.clamp(delayNanos, 0, Long.MAX_VALUE / 4));
@@ -276,12 +274,13 @@ public final class SimNode {
       case Output.Fsync() -> fsync();
       case Output.Crash(String reason) -> {
         kill();
-        throw ViolationException.crash(number, reason);
+        crashReason = Optional.of(reason);
+        simulation.reportCrash(number, reason);
+        return;
       }
-      case Event.Violation(String property, String evidence) ->
-          throw new ViolationException(property, List.of(number), evidence);
+
       case Event event -> state = state.after(event);
-      case Output.Print _, Output.Fields _, Output.Cause _, Output.Estimate _ -> {}
+      case Output.Print _, Output.Source _, Output.Fields _, Output.Cause _, Output.Estimate _ -> {}
     }
     CrashPoint point = crashPoint;
     if (point != null && point.after().test(output)) {

@@ -8,17 +8,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The virtual time of a run.
-///
-/// @param originNanos the time of the simulation at which the run starts
-public record SimTimeline(Simulation simulation, long originNanos) implements Timeline {
+
+public record SimTimeline(Simulation simulation) implements Timeline {
   @Override
   public long nowNanos() {
-    return simulation.nowNanos() - originNanos;
+    return simulation.nowNanos();
   }
 
   @Override
   public void at(long timeNanos, Runnable task) {
-    simulation.at(originNanos + timeNanos, task);
+    simulation.at(timeNanos, task);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -21,8 +22,8 @@ import java.util.stream.IntStream;
 
 /// One simulated cluster. The same system, seed and calls produce the same events on any machine.
 ///
-/// Every method that advances time or starts a node throws a [ViolationException] if a node crashes
-/// or an observer detects a violation, and an [AdapterException] if a node misbehaves.
+/// Every method that advances time or starts a node throws a [ViolationException] if an observer
+/// detects a violation, and an [AdapterException] if a node misbehaves.
 public final class Simulation implements AutoCloseable {
 
   /// A cluster that handles more inputs than this in [#FLOOD_WINDOW_NANOS] is in a loop.
@@ -42,6 +43,10 @@ public final class Simulation implements AutoCloseable {
   private final List<SimNode> nodes = new ArrayList<>();
   private final SimNetwork network;
 
+  private BiConsumer<Integer, String> onCrash =
+      (node, reason) -> {
+        throw new IllegalStateException("n%d crashed: %s".formatted(node, reason));
+      };
   private long requests;
   private long windowStartNanos;
   private int stepsInWindow;
@@ -70,6 +75,12 @@ public final class Simulation implements AutoCloseable {
   /// Adds an observer. Observers are called in the order in which they were added.
   public void observe(Observer observer) {
     observers.add(observer);
+  }
+
+  /// Sets the listener for each node that panics or fails an assertion. The node stays down. By
+  /// default, a crash throws.
+  public void onCrash(BiConsumer<Integer, String> listener) {
+    onCrash = listener;
   }
 
   /// Starts all nodes.
@@ -148,6 +159,10 @@ public final class Simulation implements AutoCloseable {
 
   Map<String, String> settings() {
     return settings;
+  }
+
+  void reportCrash(int node, String reason) {
+    onCrash.accept(node, reason);
   }
 
   long nextRequestId() {

@@ -8,9 +8,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
-import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +27,6 @@ final class FileFaultsTest {
   private static final Map<String, String> INTACT = Map.of("log", "abcd", "vote", "1");
 
   private final ScriptedSystem system = new ScriptedSystem(1);
-  private final List<String> losses = new ArrayList<>();
 
   @BeforeEach
   void writeFilesAndStop() {
@@ -38,13 +35,6 @@ final class FileFaultsTest {
     system.node(1).start();
     system.emit(1, append("log", "bcd"), append("vote", "1"));
     system.node(1).kill();
-    system.simulation.observe(
-        new Observer() {
-          @Override
-          public void lostData(long nanos, int node, boolean includesVote) {
-            losses.add(includesVote ? "log and vote" : "log");
-          }
-        });
   }
 
   private void set(NodeFiles files) throws IOException {
@@ -53,23 +43,20 @@ final class FileFaultsTest {
 
   static Stream<Arguments> faults() {
     return Stream.of(
-        Arguments.of(NodeFiles.Whole.WIPED, Map.of(), List.of("log and vote")),
-        Arguments.of(NodeFiles.Whole.ROLLED_BACK, Map.of("log", "a"), List.of("log and vote")),
-        Arguments.of(FLIPPED, Map.of("log", "abbd", "vote", "1"), List.of()),
+        Arguments.of(NodeFiles.Whole.WIPED, Map.of()),
+        Arguments.of(NodeFiles.Whole.ROLLED_BACK, Map.of("log", "a")),
+        Arguments.of(FLIPPED, Map.of("log", "abbd", "vote", "1")),
         Arguments.of(
             new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.CUT),
-            Map.of("log", "ab", "vote", "1"),
-            List.of("log")),
+            Map.of("log", "ab", "vote", "1")),
         Arguments.of(
             new NodeFiles.Damaged(NodeFiles.Part.VOTE, NodeFiles.DamageType.TORN),
-            Map.of("log", "abcd", "vote", "1\0\0\1\0torn"),
-            List.of()));
+            Map.of("log", "abcd", "vote", "1\0\0\1\0torn")));
   }
 
   @ParameterizedTest
   @MethodSource("faults")
-  void aNodeThatStartsKeepsTheDamage(
-      NodeFiles fault, Map<String, String> files, List<String> undetectableLosses)
+  void aNodeThatStartsKeepsTheDamage(NodeFiles fault, Map<String, String> files)
       throws IOException {
     set(fault);
     set(NodeFiles.Whole.INTACT);
@@ -77,7 +64,6 @@ final class FileFaultsTest {
     system.cluster.act(NodeAction.START, N1);
 
     assertThat(system.recoveredFiles()).isEqualTo(files);
-    assertThat(losses).isEqualTo(undetectableLosses);
   }
 
   @Test
@@ -86,7 +72,11 @@ final class FileFaultsTest {
         system.recoveredFiles().equals(INTACT)
             ? List.of()
             : List.of(new Output.Crash("bad checksum")));
+    List<NodeId> repaired = new ArrayList<>();
+    system.cluster.onRepair(repaired::add);
+    system.simulation.onCrash((_, _) -> {});
     set(FLIPPED);
+
     assertThatThrownBy(() -> system.cluster.act(NodeAction.START, N1))
         .isInstanceOf(IOException.class);
 
@@ -94,6 +84,7 @@ final class FileFaultsTest {
     system.cluster.act(NodeAction.START, N1);
 
     assertThat(system.recoveredFiles()).isEqualTo(INTACT);
+    assertThat(repaired).containsExactly(N1);
     assertThat(system.cluster.takeRemarks()).singleElement().asString().contains("bad checksum");
   }
 
@@ -102,7 +93,7 @@ final class FileFaultsTest {
     system.onInput((_, _) -> List.of(new Output.Crash("bad checksum")));
 
     assertThatThrownBy(() -> system.cluster.act(NodeAction.START, N1))
-        .isInstanceOf(ViolationException.class);
+        .hasMessage("n1 crashed: bad checksum");
   }
 
   @Test

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
-import dev.labrys.record.node.ViolationException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +136,6 @@ final class SimNodeTest {
   @Test
   void crashEndsTheSimulation() {
     assertThatThrownBy(() -> system.emit(1, new Output.Crash("index out of range")))
-        .isInstanceOfSatisfying(ViolationException.class, e -> assertThat(e.isCrash()).isTrue())
         .hasMessageContaining("n1 crashed: index out of range");
   }
 

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// A cluster whose nodes Labrys starts itself. Subclasses create the nodes and their network; this
@@ -217,6 +218,11 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
   public void setConditions(NodeId node, NodeConditions conditions) throws IOException {
     conditions.require(capabilities());
     machine.set(node, conditions);
+  }
+
+  @Override
+  public void onRepair(Consumer<NodeId> listener) {
+    machine.onRepair(listener);
   }
 
   @Override

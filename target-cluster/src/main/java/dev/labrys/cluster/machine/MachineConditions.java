@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,6 +46,7 @@ public final class MachineConditions implements Closeable {
   private final boolean isBackupEnabled;
   private final BlockingQueue<String> remarks = new LinkedBlockingQueue<>();
   private final Capabilities found;
+  private volatile Consumer<NodeId> onRepair = _ -> {};
 
   /// Prepares fault injection for a new cluster.
   ///
@@ -178,11 +180,16 @@ public final class MachineConditions implements Closeable {
       kill.perform();
       remarks.add("restored the original files: " + e.getMessage());
       archive.restore(node);
+      onRepair.accept(node);
       start.perform();
     }
     archive.onStarted(node);
     selfInjected.onRestarted(node);
     applyPending(node);
+  }
+
+  void onRepair(Consumer<NodeId> listener) {
+    onRepair = listener;
   }
 
   /// Returns the notes for the user that have accumulated since the last call.

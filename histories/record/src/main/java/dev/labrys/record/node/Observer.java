@@ -23,9 +23,4 @@ public interface Observer {
 
   /// A node has stopped and lost its memory.
   default void crashed(long nanos, int node) {}
-
-  /// A fault has removed durable data from a stopped node in a way that it can't detect.
-  ///
-  /// @param includesVote whether the term and vote may be lost, in addition to log entries
-  default void lostData(long nanos, int node, boolean includesVote) {}
 }

@@ -10,7 +10,6 @@ import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.OutputCodec;
 import dev.labrys.record.node.Summary;
-import dev.labrys.record.node.ViolationException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -221,8 +220,6 @@ public final class EventStreams implements Closeable {
       observers.forEach(observer -> observer.output(nanos, node, line.output()));
       if (line.output() instanceof Output.Send send) {
         inFlight.putLast(new Sent(node, send.to(), send.summary()), ++sends);
-      } else if (line.output() instanceof Event.Violation(String property, String evidence)) {
-        throw new ViolationException(property, List.of(node), evidence);
       }
     }
     while (inFlight.size() > MAX_IN_FLIGHT) {

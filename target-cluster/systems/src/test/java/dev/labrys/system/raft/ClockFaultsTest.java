@@ -7,7 +7,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.Incident;
+import dev.labrys.record.FaultPhase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ final class ClockFaultsTest {
     assertThatAllAreRight();
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-jump:target=n2,offset=-1h", "0s.. clock-jump:target=n3,offset=2h");
-      ordeal.await(Incident.Phase.IN_FORCE, 2);
+      ordeal.await(FaultPhase.IN_FORCE, 2);
 
       assertThat(ahead(N2)).isBetween(-3_600_000 - SLACK, -3_600_000 + SLACK);
       assertThat(ahead(nodes.getLast())).isBetween(7_200_000 - SLACK, 7_200_000 + SLACK);
@@ -107,7 +107,7 @@ final class ClockFaultsTest {
     three.cluster().act(NodeAction.PAUSE, n3);
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-jump:target=n2+n3,offset=1h", "0s..1s kill:target=n2");
-      ordeal.await(Incident.Phase.HEALED, 1);
+      ordeal.await(FaultPhase.HEALED, 1);
       three.cluster().act(NodeAction.RESUME, n3);
 
       assertThat(ahead(N2)).isBetween(3_600_000 - SLACK, 3_600_000 + SLACK);
@@ -121,7 +121,7 @@ final class ClockFaultsTest {
   void clockDriftGrowsUntilHealed() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-drift:target=n2,rate=99%");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       long first = ahead(N2);
       RaftNodes.until("it has drifted", () -> ahead(N2) > first + 1_500);
@@ -134,7 +134,7 @@ final class ClockFaultsTest {
   void clockStrobeAlternates() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. clock-strobe:target=n2,offset=1h,period=400ms");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       for (int jumps = 0; jumps < 3; jumps++) {
         RaftNodes.until("it is ahead", () -> ahead(N2) > 1_800_000);

@@ -7,7 +7,7 @@ import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.Incident;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +128,7 @@ final class DiskFaultsTest {
   private void assertThatAllEnd(String fault, String reason, int writes) throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. " + fault);
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       int acknowledged = 0;
       while (isAcknowledged()) {
@@ -170,7 +170,7 @@ final class DiskFaultsTest {
   void acknowledgesNothingWhileMajorityOfDisksStall() throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. disk-stall:target=majority");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       assertThat(isAcknowledged()).isFalse();
       assertThat(nodes.stream().map(three.cluster()::state))
@@ -188,7 +188,7 @@ final class DiskFaultsTest {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play(
           "0s.. disk-stall:target=one", "100ms..1s pause:target=all", "1500ms..2s kill:target=all");
-      ordeal.await(Incident.Phase.HEALED, 2);
+      ordeal.await(FaultPhase.HEALED, 2);
       ordeal.heal();
     }
     three.raft().write(nodes, 2);
@@ -201,7 +201,7 @@ final class DiskFaultsTest {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       // Short enough to allow elections, since a busy machine may depose the leader.
       ordeal.play("0s.. disk-slow:target=all,delay=100ms");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       long start = System.nanoTime();
       three.raft().write(nodes, 2);
@@ -217,7 +217,7 @@ final class DiskFaultsTest {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       IntStream.rangeClosed(2, 50).forEach(value -> three.raft().write(nodes, value));
       ordeal.play("0s..1s power-loss:target=all");
-      ordeal.await(Incident.Phase.HEALED, 1);
+      ordeal.await(FaultPhase.HEALED, 1);
       assertThatAllHave(50);
 
       ordeal.heal();

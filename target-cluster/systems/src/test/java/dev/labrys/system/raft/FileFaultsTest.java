@@ -8,7 +8,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.Incident;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,14 +103,14 @@ final class FileFaultsTest {
   private String ordeal(String fault, Afterwards afterwards) throws IOException {
     try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
       ordeal.play("0s.. " + fault);
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
       assertThat(three.cluster().state(N2)).isEqualTo(NodeState.STOPPED);
       three.raft().write(nodes, 6);
 
       ordeal.heal();
       afterwards.happens();
       assertThat(three.raft().read(N2)).isEqualTo(RaftNodes.found(6));
-      return ordeal.details(Incident.Phase.HEALED).getFirst();
+      return ordeal.details(FaultPhase.HEALED).getFirst();
     }
   }
 
@@ -160,7 +160,7 @@ final class FileFaultsTest {
           "200ms..1s damage:target=n2,file=log,how=flipped",
           "300ms..800ms kill:target=n2",
           "400ms..900ms pause:target=n2");
-      ordeal.await(Incident.Phase.HEALED, 4);
+      ordeal.await(FaultPhase.HEALED, 4);
       ordeal.heal();
     }
     three.raft().write(nodes, 6);

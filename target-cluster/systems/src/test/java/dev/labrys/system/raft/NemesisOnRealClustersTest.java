@@ -6,11 +6,11 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.TimeRange;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.toxiproxy.Toxiproxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ final class NemesisOnRealClustersTest {
     List<NodeId> rest = nodes.stream().filter(node -> !node.equals(old)).toList();
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. isolate:target=leader,direction=both");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
       assertThat(ordeal.firstFault()).isEqualTo("isolate:target=" + old + ",direction=both");
 
       raft.write(rest, 2);
@@ -126,7 +126,7 @@ final class NemesisOnRealClustersTest {
     NodeId old = raft.leader(nodes);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. pause:target=leader");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       assertThat(cluster.status(old)).isEmpty();
       raft.write(nodes.stream().filter(node -> !node.equals(old)).toList(), 2);
@@ -143,7 +143,7 @@ final class NemesisOnRealClustersTest {
     long term = cluster.status(old).orElseThrow().term();
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. stall-timers:target=leader");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       RaftNodes.until(
           "it knows of another term",
@@ -159,7 +159,7 @@ final class NemesisOnRealClustersTest {
     assertThatTimersGo(n2, 1);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. timer-drift:target=n2,rate=-50%", "0s..500ms kill:target=n2");
-      ordeal.await(Incident.Phase.HEALED, 1);
+      ordeal.await(FaultPhase.HEALED, 1);
 
       assertThatTimersGo(n2, 0.5);
       assertThatTimersGo(nodes.getLast(), 1);
@@ -212,7 +212,7 @@ final class NemesisOnRealClustersTest {
     long term = cluster.status(old).orElseThrow().term();
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. unreliable:target=leader,drop=100%,duplicate=0%,reorder=0%,delay=0s..0s");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       RaftNodes.until(
           "it hears of another term",
@@ -227,7 +227,7 @@ final class NemesisOnRealClustersTest {
     raft.write(nodes, 1);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. remove:target=leader");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
       NodeId removed = ordeal.hitFirst();
       List<NodeId> rest = nodes.stream().filter(node -> !node.equals(removed)).toList();
 
@@ -257,7 +257,7 @@ final class NemesisOnRealClustersTest {
           () -> 0);
 
       RaftNodes.until(next + " leads", () -> raft.leader(nodes).equals(next));
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
       ordeal.heal();
     }
   }
@@ -268,7 +268,7 @@ final class NemesisOnRealClustersTest {
     raft.write(nodes, 1);
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play("0s.. latency:target=followers,delay=40ms,jitter=0s");
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
       NodeId leader = raft.leader(nodes);
 
       long start = System.nanoTime();

@@ -6,13 +6,13 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.RealTimeline;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.links.LinkProxies;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
 import dev.labrys.toxiproxy.Toxiproxy;
 import java.io.IOException;
@@ -33,7 +33,7 @@ final class Ordeal implements AutoCloseable {
   private final Cluster cluster;
   private final List<NodeId> nodes;
   private final RealTimeline timeline;
-  private final Recorder recorder;
+
   private final Nemesis nemesis;
   private final ConcurrentLinkedQueue<Incident> incidents = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<Throwable> bugs = new ConcurrentLinkedQueue<>();
@@ -43,9 +43,9 @@ final class Ordeal implements AutoCloseable {
     this.cluster = cluster;
     this.nodes = nodes;
     this.timeline = new RealTimeline(System.nanoTime(), bugs::add);
-    this.recorder = Recorder.inMemory(timeline::nowNanos);
+
     this.nemesis =
-        new Nemesis(cluster, nodes, timeline, seed.stream("nemesis"), recorder, incidents::add);
+        new Nemesis(cluster, nodes, timeline, seed.stream("nemesis"), _ -> {}, incidents::add);
   }
 
   /// Returns the Toxiproxy server for the links.
@@ -85,18 +85,18 @@ final class Ordeal implements AutoCloseable {
   /// The texts of the faults that have begun, in order.
   List<String> begun() {
     return incidents.stream()
-        .filter(each -> each.phase() == Incident.Phase.BEGINS)
+        .filter(each -> each.phase() == FaultPhase.BEGINS)
         .map(incident -> incident.fault().toString())
         .toList();
   }
 
   /// Waits until so many faults have come so far.
-  void await(Incident.Phase phase, long count) {
+  void await(FaultPhase phase, long count) {
     try {
       RaftNodes.until(
           "%d faults are %s".formatted(count, phase),
-          () -> count(phase) >= count || count(Incident.Phase.FAILED) > 0);
-      assertThat(details(Incident.Phase.FAILED)).isEmpty();
+          () -> count(phase) >= count || count(FaultPhase.FAILED) > 0);
+      assertThat(details(FaultPhase.FAILED)).isEmpty();
     } catch (AssertionError failed) {
       // Logs often show the message only.
       throw new AssertionError(
@@ -104,12 +104,12 @@ final class Ordeal implements AutoCloseable {
     }
   }
 
-  long count(Incident.Phase phase) {
+  long count(FaultPhase phase) {
     return incidents.stream().filter(each -> each.phase() == phase).count();
   }
 
   /// What was said of all faults that have come so far.
-  List<String> details(Incident.Phase phase) {
+  List<String> details(FaultPhase phase) {
     return incidents.stream().filter(each -> each.phase() == phase).map(Incident::detail).toList();
   }
 
@@ -129,13 +129,13 @@ final class Ordeal implements AutoCloseable {
     timeline.at(0, () -> nemesis.healAll(failures::complete));
     assertThat(failures.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join()).isEmpty();
     assertThat(nodes.stream().map(cluster::state)).allMatch(state -> state == NodeState.RUNNING);
-    assertThat(incidents).noneMatch(each -> each.phase() == Incident.Phase.FAILED);
-    assertThat(entries(Incident.Phase.HEALED)).containsAll(entries(Incident.Phase.BEGINS));
+    assertThat(incidents).noneMatch(each -> each.phase() == FaultPhase.FAILED);
+    assertThat(entries(FaultPhase.HEALED)).containsAll(entries(FaultPhase.BEGINS));
     assertThat(bugs).isEmpty();
   }
 
   /// The faults that have come so far, but for events: nothing of those is to be healed.
-  private Set<Long> entries(Incident.Phase phase) {
+  private Set<Long> entries(FaultPhase phase) {
     return incidents.stream()
         .filter(each -> each.phase() == phase && !each.fault().isEvent())
         .map(Incident::entry)
@@ -145,6 +145,5 @@ final class Ordeal implements AutoCloseable {
   @Override
   public void close() throws IOException {
     timeline.close();
-    recorder.close();
   }
 }

@@ -6,14 +6,15 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.process.ProcessCluster;
 import dev.labrys.cluster.process.ProcessOptions;
 import dev.labrys.history.Seed;
-import dev.labrys.history.io.Recorder;
-import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.nemesis.links.LinkProxies;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.RunRecorder;
+import dev.labrys.record.Setup;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -89,14 +91,14 @@ final class PlansOnProcessesTest {
         completed.incrementAndGet();
       }
       assertThat(completed.get()).isGreaterThanOrEqualTo(3);
-      ordeal.await(Incident.Phase.IN_FORCE, 1);
+      ordeal.await(FaultPhase.IN_FORCE, 1);
 
       while (ordeal.begun().size() < 2) {
         raft.writeBriefly(old, "late");
       }
       assertThat(ordeal.begun().getLast()).isEqualTo("kill:target=" + old);
       RaftNodes.until("the plan is over", ordeal::isPlanOver);
-      ordeal.await(Incident.Phase.IN_FORCE, 4);
+      ordeal.await(FaultPhase.IN_FORCE, 4);
       assertThat(ordeal.begun())
           .extracting(fault -> fault.substring(0, fault.indexOf(':')))
           .containsExactly("pause", "kill", "stop", "isolate");
@@ -115,16 +117,27 @@ final class PlansOnProcessesTest {
         new Simulation(new SimulatedRaft(RaftSetup.parse(List.of())), 3, 3, SEED);
     simulation.start();
     SimCluster simulatedCluster = new SimCluster(simulation);
-    Recorder recorder = Recorder.inMemory(simulation::nowNanos);
+    Setup setup =
+        new Setup(
+            List.of("n1"),
+            List.of(new Setup.ModelCheck("register", "linearizable")),
+            true,
+            1,
+            1,
+            Setup.FaultSource.NEMESIS,
+            Map.of(),
+            true,
+            false);
+    RunRecorder recorder = RunRecorder.inMemory(setup, simulation::nowNanos);
     Nemesis nemesis =
         new Nemesis(
             simulatedCluster,
             simulatedCluster.nodes(),
-            new SimTimeline(simulation, 0),
+            new SimTimeline(simulation),
             SEED.stream("nemesis"),
-            recorder,
+            recorder::record,
             incident -> {
-              if (incident.phase() == Incident.Phase.BEGINS) {
+              if (incident.phase() == FaultPhase.BEGINS) {
                 simulated.add(incident.fault().toString());
               }
             });
@@ -145,11 +158,11 @@ final class PlansOnProcessesTest {
     simulation.run(20_000_000_000L);
     assertThat(simulated).hasSize(5);
 
-    Schedule schedule = Schedule.replay(Incident.of(recorder.history()));
+    Schedule schedule = Schedule.replay(recorder.events().faults());
     List<NodeId> nodes = cluster.nodes();
     try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
       ordeal.play(schedule);
-      ordeal.await(Incident.Phase.HEALED, 5);
+      ordeal.await(FaultPhase.HEALED, 5);
 
       assertThat(ordeal.begun()).isEqualTo(simulated);
       ordeal.heal();

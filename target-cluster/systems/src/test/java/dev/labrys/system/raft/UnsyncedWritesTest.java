@@ -10,7 +10,7 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.Incident;
+import dev.labrys.record.FaultPhase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,11 +101,11 @@ final class UnsyncedWritesTest {
       ordeal.play(
           "0s.. damage:target=%s,file=log,how=flipped".formatted(down),
           "1ms.. power-loss:target=%s".formatted(down));
-      ordeal.await(Incident.Phase.IN_FORCE, 2);
+      ordeal.await(FaultPhase.IN_FORCE, 2);
 
       ordeal.heal();
 
-      assertThat(ordeal.details(Incident.Phase.HEALED))
+      assertThat(ordeal.details(FaultPhase.HEALED))
           .anySatisfy(
               detail -> assertThat(detail).contains("restored the original files", "is corrupt"));
     }

@@ -1,0 +1,120 @@
+package dev.labrys.checker.run;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.Timed;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Checks that the host and the harness worked. If not, the run is inconclusive.
+record HarnessCheck(RunEvents events) {
+  static final String CHECKER = "harness";
+
+  /// The maximum time to inject or heal a fault before the run is considered to deviate from its
+  /// plan.
+  private static final long SLOW_INJECTION_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+  /// The shortest host stall that may have deposed a leader.
+  private static final long SIGNIFICANT_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  static List<Finding> check(RunEvents events) {
+    HarnessCheck check = new HarnessCheck(events);
+    return List.of(check.checkHarness(), check.checkHost());
+  }
+
+  private Finding checkHarness() {
+    Optional<String> adapterFailure = events.adapterFailure();
+    if (adapterFailure.isPresent()) {
+      return failure("adapter failed", adapterFailure.get());
+    }
+    List<String> deviations =
+        events.entries(Entry.Deviation.class).stream().map(Entry.Deviation::reason).toList();
+    if (!events.isComplete()) {
+      return failure(
+          "run cut short",
+          deviations.isEmpty()
+              ? "the run was cut short: only the recorded part is judged"
+              : deviations.getLast());
+    }
+    List<RecordedFault> failed = events.faults().stream().filter(RecordedFault::isFailed).toList();
+    if (!failed.isEmpty()) {
+      return failure(
+          "fault injection failed",
+          "%s could not be injected or healed; the first: %s: %s"
+              .formatted(
+                  Finding.count(failed.size(), "fault"),
+                  failed.getFirst().fault(),
+                  failed.getFirst().reason()));
+    }
+    List<RecordedFault> slow = events.faults().stream().filter(this::isSlow).toList();
+    if (!slow.isEmpty()) {
+      return failure(
+          "slow fault injection",
+          "%s took longer than %s to inject or heal; the first: %s"
+              .formatted(
+                  Finding.count(slow.size(), "fault"),
+                  Timed.seconds(SLOW_INJECTION_NANOS),
+                  slow.getFirst().fault()));
+    }
+    if (!deviations.isEmpty()) {
+      return failure("run differs from its plan", deviations.getFirst());
+    }
+    long missed = events.faults().stream().filter(RecordedFault::isMissed).count();
+    return new Finding.StatusOnly(
+        CHECKER,
+        Status.VALID,
+        missed == 0
+            ? "every fault was injected as planned, and healed"
+            : "every fault was injected as planned, and healed, except %d that had no target or were refused"
+                .formatted(missed));
+  }
+
+  private static Finding failure(String cause, String reason) {
+    return new Finding.StatusOnly(CHECKER, Status.INCONCLUSIVE, cause, reason);
+  }
+
+  private boolean isSlow(RecordedFault fault) {
+    boolean wasInjected = fault.activeNanos() != RecordedFault.NEVER;
+    boolean mayHealLate =
+        events.setup().hasExternalRestarts()
+            && fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS);
+    boolean wasHealed = fault.healedNanos() != RecordedFault.NEVER && !mayHealLate;
+    return (wasInjected && fault.activeNanos() - fault.startNanos() > SLOW_INJECTION_NANOS)
+        || (wasHealed && fault.healedNanos() - fault.healingNanos() > SLOW_INJECTION_NANOS);
+  }
+
+  /// Reports host stalls. A stall does not invalidate the history, so it does not affect the
+  /// verdict by itself.
+  private Finding checkHost() {
+    long monitoredNanos = events.hostMonitored().untilNanos();
+    if (!events.isComplete() && monitoredNanos == 0) {
+      return new Finding.StatusOnly(
+          "host", Status.INCONCLUSIVE, "the run ended before the host was monitored");
+    }
+    String stalls =
+        events.entries(Entry.HostStalled.class).stream()
+            .filter(stall -> stall.nanos() >= SIGNIFICANT_STALL_NANOS)
+            .max(Comparator.comparingLong(Entry.HostStalled::nanos))
+            .map(stall ->
+                "the host stalled for %s, %s after the start (%s)"
+                    .formatted(
+                        millis(stall.nanos()), Timed.seconds(stall.fromNanos()), stall.cause()))
+            .orElse("the host kept up: longest stall " + millis(events.longestStallNanos()));
+    String period =
+        "; it was monitored for the first %s of %s"
+            .formatted(Timed.seconds(monitoredNanos), Timed.seconds(events.endNanos()));
+    return new Finding.StatusOnly(
+        "host", Status.VALID, events.isComplete() ? stalls : stalls + period);
+  }
+
+  private static String millis(long nanos) {
+    return String.format(Locale.ROOT, "%.0f ms", nanos / 1e6);
+  }
+}

@@ -1,0 +1,106 @@
+package dev.labrys.checker.run;
+
+import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.consistency.Consistency;
+import dev.labrys.checker.run.coverage.CoverageCheck;
+import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.liveness.Liveness;
+import dev.labrys.checker.run.raft.RaftCheck;
+import dev.labrys.checker.run.raft.StatusCheck;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The result of all checks of a run.
+///
+/// @param findings the violations by severity, and then the other findings
+/// @param remarks sentences for readers of the report
+public record RunCheck(List<Finding> findings, List<String> remarks) {
+  /// The checks that need nothing but the record. To add a check, add it here.
+  private static final List<Function<RunRecord, List<Finding>>> CHECKS =
+      List.of(
+          record -> StatusCheck.check(record.events()).stream().toList(),
+          record -> Crashes.check(record.events()),
+          Liveness::check,
+          CoverageCheck::check,
+          record -> HarnessCheck.check(record.events()));
+
+  /// Checks a run.
+  ///
+  /// @param budget the search budget for the operations of each model
+  /// @throws IOException if the events of the nodes can't be read
+  public static RunCheck of(RunRecord record, SearchBudget budget) throws IOException {
+    return of(
+        record,
+        record.replay(Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, false)),
+        budget);
+  }
+
+  /// Checks a run whose node events `raft` has already consumed; empty if there are none.
+  public static RunCheck of(RunRecord record, Optional<RaftCheck> raft, SearchBudget budget) {
+    List<String> remarks = remarks(record.events());
+    if (!record.history().malformed().isEmpty()) {
+      // After a protocol violation, other replies may be matched to the wrong requests.
+      return new RunCheck(
+          List.of(
+              new Finding.StatusOnly("replies", Status.INCONCLUSIVE, record.history().malformed())),
+          remarks);
+    }
+    raft.ifPresent(check -> remarks.addAll(check.describeCoverage()));
+    List<Finding> findings = new ArrayList<>(Consistency.check(record, budget));
+    raft.flatMap(RaftCheck::finding).ifPresent(findings::add);
+    CHECKS.forEach(check -> findings.addAll(check.apply(record)));
+    // A failed adapter is the cause of any other inconclusive finding.
+    boolean hasFailed = record.events().adapterFailure().isPresent();
+    findings.sort(
+        Comparator.comparing(
+                (Finding finding) -> finding.violation().orElse(null),
+                Comparator.nullsLast(Violation.BY_SEVERITY))
+            .thenComparing(
+                finding -> !(hasFailed && finding.checker().equals(HarnessCheck.CHECKER))));
+    return new RunCheck(findings, remarks);
+  }
+
+  public Conclusion conclusion() {
+    return Conclusion.of(findings);
+  }
+
+  private static List<String> remarks(RunEvents events) {
+    List<String> remarks = new ArrayList<>();
+    events.entries(Entry.Remark.class).forEach(remark -> remarks.add(remark.text()));
+    events.entries(Entry.FaultChanged.class).stream()
+        .filter(change -> change.phase() == FaultPhase.HEALED && !change.detail().isEmpty())
+        .forEach(change -> remarks.add(change.detail()));
+    events.faults().stream()
+        .filter(fault -> fault.wasStarted() && fault.has(FaultEffect.LOSES_DURABLE_DATA))
+        .findFirst()
+        .ifPresent(fault ->
+            remarks.add(
+                "%s loses durable data, after which even a correct Raft may lose writes or stall"
+                    .formatted(fault.fault())));
+    switch (events.setup().nodes().size()) {
+      case 1 ->
+          remarks.add(
+              "a single node proves little: nothing is replicated, and any fault stops the whole"
+                  + " cluster");
+      case 2 ->
+          remarks.add(
+              "two nodes have no minority: losing either node loses the quorum, so failover is not"
+                  + " tested");
+      default -> {}
+    }
+    return remarks;
+  }
+}

@@ -1,0 +1,113 @@
+package dev.labrys.checker.run.consistency;
+
+import dev.labrys.checker.Checker;
+import dev.labrys.checker.Checkers;
+import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.Verdict;
+import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.model.Models;
+import dev.labrys.history.History;
+import dev.labrys.history.Operation;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunHistory;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.Setup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks the operations of each model with its checker, and classifies a counterexample.
+public final class Consistency {
+  private final List<String> contactedNodes;
+
+  private Consistency(List<String> contactedNodes) {
+    this.contactedNodes = contactedNodes;
+  }
+
+  /// @param budget the search budget for each model
+  public static List<Finding> check(RunRecord record, SearchBudget budget) {
+    RunHistory history = record.history();
+    long finalReadsNanos =
+        record.events().start(Entry.Phase.FINAL_READS).orElse(Operation.NEVER_TIME);
+    List<Finding> findings = new ArrayList<>();
+    for (Setup.ModelCheck spec : record.setup().checks()) {
+      History part = history.of(spec.model());
+      Checker checker = Checkers.named(spec.checker(), Models.named(spec.model()), budget);
+      FailedWrites.of(spec.model(), part)
+          .firstRead(checker.name(), history.errors())
+          .ifPresent(findings::add);
+      CheckResult result = new CheckResult(spec.model(), checker.name(), part, checker.check(part));
+      if (result.verdict() instanceof Verdict.Invalid invalid) {
+        findings.addAll(
+            new Consistency(history.contactedNodes())
+                .violations(
+                    result, invalid, LostWrite.findAll(spec.model(), part, finalReadsNanos)));
+      } else {
+        findings.add(new Finding.Checked(result, Optional.empty()));
+      }
+    }
+    return findings;
+  }
+
+  /// Classifies a counterexample. The checker stops at the first contradiction, so a lost write
+  /// elsewhere in the history is reported as a second finding.
+  private List<Finding> violations(
+      CheckResult result, Verdict.Invalid invalid, List<LostWrite> lost) {
+    String property = result.checker();
+    Verdict.Counterexample counterexample = invalid.counterexample();
+    Violation violation =
+        lost.stream()
+            .filter(write -> write.explains(counterexample.culprit()))
+            .findFirst()
+            .map(write -> violation(property, write, counterexample.culprit().returnTime()))
+            .or(() ->
+                StaleRead.find(counterexample)
+                    .map(read ->
+                        violation(
+                            property,
+                            Violation.Kind.STALE_READ,
+                            read.read(),
+                            read.read().returnTime(),
+                            read.describe(contactedNodes::get))))
+            .orElseGet(() ->
+                violation(
+                    property,
+                    Violation.Kind.INCONSISTENT_HISTORY,
+                    counterexample.culprit(),
+                    counterexample.culprit().returnTime(),
+                    counterexample.reason()));
+    Finding judged = new Finding.Checked(result, Optional.of(violation));
+    if (lost.isEmpty() || violation.kind() == Violation.Kind.LOST_WRITE) {
+      return List.of(judged);
+    }
+    LostWrite first = lost.getFirst();
+    return List.of(
+        new Finding.Violated(
+            property,
+            violation(property, first, first.read().returnTime()),
+            List.of(first.write(), first.read())),
+        judged);
+  }
+
+  private Violation violation(String property, LostWrite lost, long nanos) {
+    return violation(
+        property,
+        Violation.Kind.LOST_WRITE,
+        lost.write(),
+        nanos,
+        lost.describe(contactedNodes.get(lost.write().index())));
+  }
+
+  private Violation violation(
+      String property, Violation.Kind kind, Operation culprit, long nanos, String evidence) {
+    String node = contactedNodes.get(culprit.index());
+    return new Violation(
+        property,
+        kind,
+        node.isEmpty() ? List.of() : List.of(node),
+        nanos == Operation.NEVER_TIME ? culprit.callTime() : nanos,
+        culprit.key().isNil() ? evidence : "key %s: %s".formatted(culprit.key(), evidence));
+  }
+}

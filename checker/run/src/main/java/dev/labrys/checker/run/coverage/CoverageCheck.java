@@ -1,0 +1,152 @@
+package dev.labrys.checker.run.coverage;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.history.History;
+import dev.labrys.history.Operation;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.OperationEffects;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.Setup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/// Checks whether a run exercised the system enough to reveal a bug. If not, it is vacuous.
+public final class CoverageCheck {
+  private static final String CHECKER = "coverage";
+
+  /// The minimum number of successful operations of each model.
+  private static final int MIN_SUCCESSES = 10;
+
+  /// The minimum time for which a fault counts as active. An instantaneous fault has its effect
+  /// after it is injected.
+  private static final long MIN_EFFECT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private final RunRecord record;
+  private final RunEvents events;
+
+  private CoverageCheck(RunRecord record) {
+    this.record = record;
+    this.events = record.events();
+  }
+
+  public static List<Finding> check(RunRecord record) {
+    CoverageCheck check = new CoverageCheck(record);
+    Optional<Finding> operations =
+        record.setup().checks().stream()
+            .flatMap(spec -> check.checkOperations(spec.model()).stream())
+            .findFirst();
+    boolean hasFaults =
+        switch (record.setup().faultSource()) {
+          case NONE -> false;
+          case NEMESIS -> true;
+          case MANUAL -> !record.events().faults().isEmpty();
+        };
+    return hasFaults
+        ? List.of(operations.orElseGet(check::checkFailover), new FaultCoverage(record).check())
+        : List.of(operations.orElseGet(() -> check.valid("; no faults were requested")));
+  }
+
+  /// Returns why the operations of a model are too trivial to be meaningful, or empty if they are
+  /// not.
+  private Optional<Finding> checkOperations(String model) {
+    History history = record.history().of(model);
+    String prefix = record.setup().checks().size() > 1 ? model + ": " : "";
+    long successes = history.operations().stream().filter(Operation::isOk).count();
+    if (successes < MIN_SUCCESSES) {
+      return Optional.of(
+          vacuous(
+              "too few operations succeeded",
+              "%sonly %d of %d operations succeeded, too few for a verdict"
+                  .formatted(prefix, successes, history.size())));
+    }
+    if (history.operations().stream().noneMatch(OperationEffects::changedState)) {
+      Map<Integer, String> errors = record.history().errors();
+      String error =
+          history.operations().reversed().stream()
+              .filter(operation ->
+                  OperationEffects.isWrite(operation) && errors.containsKey(operation.index()))
+              .findFirst()
+              .map(write -> "; the last error: " + errors.get(write.index()))
+              .orElse("");
+      return Optional.of(vacuous("no write succeeded", prefix + "no write succeeded" + error));
+    }
+    return OperationEffects.hasObservedWrite(history)
+        ? Optional.empty()
+        : Optional.of(
+            vacuous(
+                "no write was read back",
+                prefix + "writes succeeded, but no later operation observed any of them"));
+  }
+
+  private Finding checkFailover() {
+    List<RecordedFault> faults =
+        events.faults().stream()
+            .filter(fault ->
+                fault.wasStarted() && !(fault.isMissed() && fault.has(FaultEffect.INSTANTANEOUS)))
+            .toList();
+    long overlapping = countOverlapping(faults);
+    if (overlapping == 0) {
+      return vacuous("no fault under load", "no operation overlapped a fault");
+    }
+    long terms = Coverage.termsWithLeader(events);
+    // If the system does not report its leader, there are no known terms.
+    if (terms == 1 && expectsElection(faults)) {
+      return vacuous(
+          "no leader change",
+          "no fault caused a change of leader, so failover was not tested; make the run longer, or"
+              + " target the leader");
+    }
+    return valid(
+        ", %,d overlapped %s, and %s"
+            .formatted(
+                overlapping,
+                faults.size() == 1 ? "the fault" : "one of %d faults".formatted(faults.size()),
+                terms == 0
+                    ? "the leaders are not known"
+                    : Finding.count(terms, "term") + " had a leader"));
+  }
+
+  /// A single node has no failover to test. It may lead again after a restart without a new term.
+  private boolean expectsElection(List<RecordedFault> faults) {
+    return record.setup().faultSource() != Setup.FaultSource.MANUAL
+        && faults.stream().anyMatch(fault -> fault.has(FaultEffect.MAY_DEPOSE_LEADER))
+        && (record.setup().nodes().size() > 1
+            || faults.stream().noneMatch(fault -> fault.has(FaultEffect.STOPS_PROCESS)));
+  }
+
+  /// Returns the number of operations that overlapped a fault. This avoids comparing all pairs,
+  /// because a long run has very many of both.
+  ///
+  /// @param faults the faults, ordered by start time
+  private long countOverlapping(List<RecordedFault> faults) {
+    TreeMap<Long, Long> latestEndByStart = new TreeMap<>();
+    long last = Long.MIN_VALUE;
+    for (RecordedFault fault : faults) {
+      // An instantaneous fault, such as a transfer, takes effect afterward.
+      last = Math.max(last, Math.max(fault.healedNanos(), fault.startNanos() + MIN_EFFECT_NANOS));
+      latestEndByStart.put(fault.startNanos(), last);
+    }
+    return record.operations().stream()
+        .filter(operation -> {
+          Map.Entry<Long, Long> latestStarted = latestEndByStart.floorEntry(operation.returnTime());
+          return latestStarted != null && operation.callTime() <= latestStarted.getValue();
+        })
+        .count();
+  }
+
+  private Finding valid(String faults) {
+    long successes = record.operations().stream().filter(Operation::isOk).count();
+    return new Finding.StatusOnly(
+        CHECKER, Status.VALID, "%,d operations succeeded%s".formatted(successes, faults));
+  }
+
+  private static Finding vacuous(String cause, String reason) {
+    return new Finding.StatusOnly(CHECKER, Status.VACUOUS, cause, reason);
+  }
+}

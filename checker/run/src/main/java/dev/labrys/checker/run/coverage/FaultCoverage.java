@@ -1,0 +1,215 @@
+package dev.labrys.checker.run.coverage;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.history.Operation;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.OperationEffects;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.Timed;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Determines whether the faults of a run took effect.
+///
+/// A correct Raft implementation masks many faults, so no outage is required. It is enough that an
+/// impaired link had carried traffic, or that a process was stopped or paused.
+final class FaultCoverage {
+  private static final String CHECKER = "faults";
+
+  private final RunRecord record;
+  private final List<RecordedFault> faults;
+
+  /// The time at which each link was first known to have carried traffic.
+  private final Map<String, Long> firstTraffic = new HashMap<>();
+
+  /// The last recorded state of each node.
+  private final Map<String, Timed<Entry.ProcessChanged>> states = new HashMap<>();
+
+  /// The intervals that each node spent in each state, as a map from start time to end time.
+  private final Map<NodeInState, NavigableMap<Long, Long>> intervals = new HashMap<>();
+
+  /// The intervals in which all nodes were down, as a map from start time to end time.
+  private final NavigableMap<Long, Long> allDown = new TreeMap<>();
+
+  /// The times at which the triggers of faults fired, by node.
+  private final Map<String, NavigableSet<Long>> crashes = new HashMap<>();
+
+  private final boolean isTrafficObserved;
+
+  private record NodeInState(String node, NodeState state) {}
+
+  /// What is known about the effect of a fault.
+  private enum Effect {
+    VERIFIED("verified"),
+    NONE("no effect"),
+    UNOBSERVED("not verified");
+
+    private final String label;
+
+    Effect(String label) {
+      this.label = label;
+    }
+  }
+
+  FaultCoverage(RunRecord record) {
+    RunEvents events = record.events();
+    this.record = record;
+    this.faults = events.faults().stream().filter(fault -> !fault.isMissed()).toList();
+    List<Timed<Entry.LinksUsed>> traffic = events.all(Entry.LinksUsed.class);
+    this.isTrafficObserved = !traffic.isEmpty();
+    traffic.forEach(
+        used -> used.entry().links().forEach(link -> firstTraffic.putIfAbsent(link, used.nanos())));
+    Set<String> liveNodes = new HashSet<>(record.setup().nodes());
+    events.all(Entry.ProcessChanged.class).forEach(change -> add(change, liveNodes));
+    events
+        .all(Entry.TriggerFired.class)
+        .forEach(fired -> crashesOf(fired.entry().node()).add(fired.nanos()));
+  }
+
+  /// @param liveNodes the nodes that are not known to be down; updated by this method
+  private void add(Timed<Entry.ProcessChanged> change, Set<String> liveNodes) {
+    long time = change.nanos();
+    Entry.ProcessChanged process = change.entry();
+    Timed<Entry.ProcessChanged> before = states.put(process.node(), change);
+    if (before != null) {
+      intervalsOf(process.node(), before.entry().state()).put(before.nanos(), time);
+    }
+    intervalsOf(process.node(), process.state()).put(time, RecordedFault.NEVER);
+    if (process.state() != NodeState.STOPPED) {
+      if (liveNodes.isEmpty()) {
+        allDown.put(allDown.lastKey(), time);
+      }
+      liveNodes.add(process.node());
+    } else if (liveNodes.remove(process.node()) && liveNodes.isEmpty()) {
+      allDown.put(time, RecordedFault.NEVER);
+    }
+  }
+
+  private NavigableSet<Long> crashesOf(String node) {
+    return crashes.computeIfAbsent(node, _ -> new TreeSet<>());
+  }
+
+  private NavigableMap<Long, Long> intervalsOf(String node, NodeState state) {
+    return intervals.computeIfAbsent(new NodeInState(node, state), _ -> new TreeMap<>());
+  }
+
+  Finding check() {
+    return findWriteDuringTotalOutage().orElseGet(this::coverage);
+  }
+
+  /// Finds a write that was acknowledged while all nodes were down. This is inconclusive, because
+  /// the history does not show whether the system or its adapter is responsible.
+  private Optional<Finding> findWriteDuringTotalOutage() {
+    return record.operations().stream()
+        .filter(OperationEffects::changedState)
+        .filter(this::isDuringTotalOutage)
+        .findFirst()
+        .map(write ->
+            new Finding.StatusOnly(
+                CHECKER,
+                Status.INCONCLUSIVE,
+                "write acknowledged while all nodes were down",
+                ("operation %d (%s) began at %s and was acknowledged while all nodes were down: an"
+                        + " adapter or client responded by itself, or the serving nodes are not"
+                        + " the processes that Labrys started")
+                    .formatted(write.index(), write.function(), Timed.seconds(write.callTime()))));
+  }
+
+  private boolean isDuringTotalOutage(Operation operation) {
+    Map.Entry<Long, Long> down = allDown.lowerEntry(operation.callTime());
+    return down != null && operation.returnTime() < down.getValue();
+  }
+
+  private Finding coverage() {
+    Map<Effect, Map<String, Integer>> counts = new EnumMap<>(Effect.class);
+    for (RecordedFault fault : faults) {
+      counts
+          .computeIfAbsent(effect(fault), _ -> new TreeMap<>())
+          .merge(fault.fault().kind(), 1, Integer::sum);
+    }
+    boolean isTested = counts.containsKey(Effect.VERIFIED) || counts.containsKey(Effect.UNOBSERVED);
+    List<String> parts = new ArrayList<>();
+    if (faults.isEmpty()) {
+      parts.add("no fault was injected");
+    } else if (!isTested) {
+      parts.add("no fault hit a link that had carried traffic, or stopped a process");
+    }
+    counts.forEach((effect, kinds) -> parts.add(effect.label + ": " + list(kinds)));
+    List<String> missing = neverInjected();
+    if (!missing.isEmpty()) {
+      parts.add("requested but never injected: " + String.join(", ", missing));
+    }
+    return new Finding.StatusOnly(
+        CHECKER,
+        isTested ? Status.VALID : Status.VACUOUS,
+        "no fault took effect",
+        String.join("; ", parts));
+  }
+
+  private static String list(Map<String, Integer> kinds) {
+    return kinds.entrySet().stream()
+        .map(kind -> kind.getValue() + " " + kind.getKey())
+        .collect(Collectors.joining(", "));
+  }
+
+  private Effect effect(RecordedFault fault) {
+    List<String> nodes = fault.fault().nodes();
+    if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
+      return verifiedIf(
+          nodes.stream()
+              .map(node -> crashesOf(node).ceiling(fault.startNanos()))
+              .anyMatch(time -> time != null && time <= fault.healedNanos()));
+    }
+    if (!fault.fault().links().isEmpty()) {
+      return isTrafficObserved
+          ? verifiedIf(
+              fault.fault().links().stream()
+                  .map(firstTraffic::get)
+                  .anyMatch(time -> time != null && time <= fault.healedNanos()))
+          : Effect.UNOBSERVED;
+    }
+    if (states.isEmpty() || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS)) {
+      return Effect.UNOBSERVED;
+    }
+    NodeState expected =
+        fault.has(FaultEffect.STOPS_PROCESS) ? NodeState.STOPPED : NodeState.PAUSED;
+    return verifiedIf(nodes.stream().anyMatch(node -> wasInState(expected, node, fault)));
+  }
+
+  private static Effect verifiedIf(boolean isVerified) {
+    return isVerified ? Effect.VERIFIED : Effect.NONE;
+  }
+
+  /// Returns whether `node` was in `state` at some time during `fault`.
+  private boolean wasInState(NodeState state, String node, RecordedFault fault) {
+    Map.Entry<Long, Long> last = intervalsOf(node, state).floorEntry(fault.healedNanos());
+    return last != null && last.getValue() > fault.startNanos();
+  }
+
+  /// Returns the requested faults or groups of faults that were never injected.
+  private List<String> neverInjected() {
+    Set<String> injected =
+        faults.stream().map(fault -> fault.fault().kind()).collect(Collectors.toSet());
+    return record.setup().requestedFaults().entrySet().stream()
+        .filter(requested -> Collections.disjoint(requested.getValue(), injected))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+}

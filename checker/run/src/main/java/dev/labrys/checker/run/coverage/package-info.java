@@ -1,0 +1,5 @@
+/// Checks that a run has tested something.
+@NullMarked
+package dev.labrys.checker.run.coverage;
+
+import org.jspecify.annotations.NullMarked;

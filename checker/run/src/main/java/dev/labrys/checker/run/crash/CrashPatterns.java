@@ -1,0 +1,70 @@
+package dev.labrys.checker.run.crash;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Infers from the output of a process why it exited.
+public final class CrashPatterns {
+  private static final int MAX_EXCERPT_LENGTH = 4_000;
+
+  /// Matches the start of the fatal error messages of common runtimes and loggers.
+  private static final Pattern CRASH =
+      Pattern.compile(
+          """
+          ^panic:\\s|^fatal\\serror:\\s                             # Go
+          |^thread\\s.*\\spanicked\\sat\\s                           # Rust
+          |^.*\\bAssertion\\b.{0,1000}\\bfailed\\b                          # C
+          |^terminate\\scalled\\s                                  # C++
+          |^.*ERROR:\\s\\w+Sanitizer:                              # Clang, GCC
+          |^Exception\\sin\\sthread\\s                              # Java
+          |^\\#\\sA\\sfatal\\serror\\shas\\sbeen\\sdetected\\sby\\s
+          |^Traceback\\s\\(most\\srecent                           # Python
+          |^.*"level":\\s*"(?:fatal|panic|dpanic)"                # loggers
+          |^.*\\blevel=(?:fatal|panic)\\b
+          |^.*\\b(?:FATAL|PANIC)\\b
+          """,
+          Pattern.MULTILINE | Pattern.COMMENTS);
+
+  /// Matches messages about resource exhaustion on the host.
+  private static final Pattern RESOURCE_EXHAUSTION =
+      Pattern.compile(
+          "OutOfMemoryError|out of memory|cannot allocate memory|no space left on device"
+              + "|disk quota exceeded|too many open files|address already in use"
+              + "|resource temporarily unavailable|unable to create (native )?thread",
+          Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern TERMINATION =
+      Pattern.compile(
+          "\\bSIG(TERM|INT|HUP|QUIT)\\b|received signal|signal: (terminated|interrupt)",
+          Pattern.CASE_INSENSITIVE);
+
+  private CrashPatterns() {}
+
+  /// Returns the output from the last crash message onward, or its tail if there is none. Control
+  /// characters are replaced.
+  public static String excerpt(String output) {
+    int from = Math.max(0, output.length() - MAX_EXCERPT_LENGTH);
+    Matcher crash = CRASH.matcher(output);
+    while (crash.find()) {
+      from = crash.start();
+    }
+    return output
+        .substring(from, Math.min(output.length(), from + MAX_EXCERPT_LENGTH))
+        .replaceAll("[\\p{Cntrl}\\p{Cf}\\p{Cs}&&[^\\n\\t]]", "?");
+  }
+
+  /// Returns whether the output contains a crash message.
+  static boolean isCrash(String output) {
+    return CRASH.matcher(output).find();
+  }
+
+  /// Returns whether the output reports resource exhaustion.
+  static boolean isShortage(String output) {
+    return RESOURCE_EXHAUSTION.matcher(output).find();
+  }
+
+  /// Returns whether the output reports a termination signal.
+  static boolean isTerminated(String output) {
+    return TERMINATION.matcher(output).find();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.labrys.checker.run.crash;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.Timed;
+import dev.labrys.record.UnexpectedExit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Checks that no node exits, panics or logs a crash, unless a fault [excuses][Excuses] it.
+public final class Crashes {
+  /// The maximum number of exits to report. A node that can't start exits on every attempt.
+  private static final int MAX_REPORTED = 5;
+
+  private static final int MAX_LINE_LENGTH = 400;
+
+  /// Signal names by exit code.
+  private static final Map<Integer, String> SIGNALS =
+      Map.of(
+          129, "SIGHUP", 130, "SIGINT", 132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE",
+          137, "SIGKILL", 139, "SIGSEGV", 143, "SIGTERM");
+
+  /// Exit codes for signals that are sent by other processes.
+  private static final List<Integer> EXTERNAL_SIGNALS = List.of(129, 130, 137, 143);
+
+  private final RunEvents events;
+  private final Excuses excuses;
+  private final List<Finding> unexplained = new ArrayList<>();
+
+  /// The first failure that each fault excuses.
+  private final Map<RecordedFault, Finding> excused = new LinkedHashMap<>();
+
+  private Crashes(RunEvents events) {
+    this.events = events;
+    this.excuses = new Excuses(events);
+  }
+
+  /// Returns the most severe of the unexplained failures, and what was excused.
+  public static List<Finding> check(RunEvents events) {
+    return new Crashes(events).check();
+  }
+
+  private List<Finding> check() {
+    List<Timed<Entry.Exited>> exits =
+        events.all(Entry.Exited.class).stream()
+            .filter(exited -> !isShutdownAfterRemoval(exited))
+            .toList();
+    FailedRestarts restarts = new FailedRestarts(events, exits);
+    for (Timed<Entry.Panicked> panic : events.all(Entry.Panicked.class)) {
+      String node = panic.entry().node();
+      add(
+          node,
+          panic.nanos(),
+          panic.nanos(),
+          crash(node, panic.nanos(), "%s crashed: %s".formatted(node, panic.entry().reason())));
+    }
+    for (Timed<Entry.Exited> exited : exits) {
+      if (!restarts.covers(exited.entry().node(), exited.nanos())) {
+        add(exited.entry().node(), exited.nanos(), exited.nanos(), classifyExit(exited));
+      }
+    }
+    for (Timed<Entry.CrashLogged> logged : events.all(Entry.CrashLogged.class)) {
+      if (!restarts.covers(logged.entry().node(), logged.nanos())) {
+        add(
+            logged.entry().node(),
+            logged.entry().fromNanos(),
+            logged.nanos(),
+            classifyLine(logged));
+      }
+    }
+    return Stream.of(
+            unexplained.stream()
+                .sorted(Comparator.comparing(Finding::status).reversed())
+                .limit(MAX_REPORTED),
+            restarts.findings().stream(),
+            excused.values().stream())
+        .flatMap(findings -> findings)
+        .toList();
+  }
+
+  private void add(String node, long fromNanos, long toNanos, Finding failure) {
+    excuses
+        .forCrash(node, fromNanos, toNanos)
+        .ifPresentOrElse(
+            fault -> excused.putIfAbsent(fault, Excuses.finding(fault, failure.reason())),
+            () -> unexplained.add(failure));
+  }
+
+  private boolean isShutdownAfterRemoval(Timed<Entry.Exited> exited) {
+    return isCleanShutdown(exited.entry().exit())
+        && events.faults().stream()
+            .anyMatch(fault ->
+                fault.has(FaultEffect.CHANGES_MEMBERSHIP)
+                    && fault.targets(exited.entry().node())
+                    && fault.overlaps(Long.MIN_VALUE, exited.nanos()));
+  }
+
+  /// Returns whether a node crashed, as opposed to being terminated externally, running out of a
+  /// host resource, or shutting down cleanly.
+  static boolean isCrash(UnexpectedExit exit) {
+    return !EXTERNAL_SIGNALS.contains(exit.code().orElse(0))
+        && !CrashPatterns.isShortage(exit.output())
+        && !isCleanShutdown(exit)
+        && (CrashPatterns.isCrash(exit.output()) || !CrashPatterns.isTerminated(exit.output()));
+  }
+
+  private static boolean isCleanShutdown(UnexpectedExit exit) {
+    return exit.code().orElse(0) == 0 && !CrashPatterns.isCrash(exit.output());
+  }
+
+  private static Finding classifyExit(Timed<Entry.Exited> exited) {
+    UnexpectedExit exit = exited.entry().exit();
+    int code = exit.code().orElse(0);
+    boolean isResourceExhaustion = CrashPatterns.isShortage(exit.output());
+    boolean isCrash = isCrash(exit);
+    String description =
+        exit.code().isEmpty()
+            ? "and was restarted from outside"
+            : "with " + Optional.ofNullable(SIGNALS.get(code)).orElse("exit code " + code);
+    String cause = "";
+    if (exit.isMemoryKill()) {
+      cause = " while the kernel was killing processes for lack of memory";
+    } else if (isResourceExhaustion) {
+      cause = " because the host ran out of a resource";
+    }
+    String evidence =
+        "%s after the start, %s %s %s%s; its last output: %s"
+            .formatted(
+                Timed.seconds(exited.nanos()),
+                exited.entry().node(),
+                isCrash ? "crashed" : "exited",
+                description,
+                cause,
+                toSingleLine(exit.output()));
+    return isCrash
+        ? crash(exited.entry().node(), exited.nanos(), evidence)
+        : new Finding.StatusOnly(
+            "crash", Status.INCONCLUSIVE, "node stopped from outside", evidence);
+  }
+
+  private static Finding classifyLine(Timed<Entry.CrashLogged> logged) {
+    String node = logged.entry().node();
+    String evidence = "%s logged a crash: %s".formatted(node, logged.entry().line());
+    return CrashPatterns.isShortage(logged.entry().line())
+        ? new Finding.StatusOnly("crash", Status.INCONCLUSIVE, "host out of resources", evidence)
+        : crash(node, logged.nanos(), evidence);
+  }
+
+  private static Finding crash(String node, long nanos, String evidence) {
+    return new Finding.Violated(
+        "crash",
+        new Violation(Violation.NO_CRASH, Violation.Kind.CRASH, List.of(node), nanos, evidence));
+  }
+
+  /// Shortens output to a single line. The cause of a crash is at the start of the output, or at
+  /// the end for a Python traceback; the cause of any other exit is at the end.
+  public static String toSingleLine(String output) {
+    String line = output.strip().replaceAll("\\s+", " ");
+    if (line.length() <= MAX_LINE_LENGTH) {
+      return line;
+    }
+    int head = CrashPatterns.isCrash(output) ? MAX_LINE_LENGTH * 2 / 3 : 0;
+    return line.substring(0, head) + "..." + line.substring(line.length() - MAX_LINE_LENGTH + head);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.labrys.checker.run.crash;
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.Timed;
+import dev.labrys.record.UnexpectedExit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Finds nodes that can't restart: after a fault has stopped them, they fail to start twice in a
+/// row, and no fault [excuses][Excuses] that.
+///
+/// A startup timeout is not recorded as an exit, so it is never reported here.
+final class FailedRestarts {
+  /// The exit codes of a shell that can't find or execute the program.
+  private static final Set<Integer> EXEC_FAILURE_CODES = Set.of(126, 127);
+
+  private final RunEvents events;
+  private final Map<String, Failure> byNode = new TreeMap<>();
+
+  /// @param fromNanos the time from which the node has not served
+  /// @param exits the exits of consecutive starts
+  private record Failure(RecordedFault cause, long fromNanos, List<Timed<Entry.Exited>> exits) {}
+
+  FailedRestarts(RunEvents events, List<Timed<Entry.Exited>> exits) {
+    this.events = events;
+    for (List<Timed<Entry.Exited>> series : consecutive(exits)) {
+      // An excused fault may have caused the earlier exits.
+      if (series.size() >= 2 && series.reversed().stream().limit(2).allMatch(this::isNodeFailure)) {
+        failure(series)
+            .ifPresent(found -> byNode.putIfAbsent(series.getFirst().entry().node(), found));
+      }
+    }
+  }
+
+  /// Returns at most one violation per node.
+  List<Finding> findings() {
+    return byNode.values().stream().map(FailedRestarts::finding).toList();
+  }
+
+  /// Returns whether a crash of `node` is part of a failed restart, and so not a second bug.
+  boolean covers(String node, long nanos) {
+    Failure failure = byNode.get(node);
+    return failure != null && nanos >= failure.fromNanos();
+  }
+
+  private static List<List<Timed<Entry.Exited>>> consecutive(List<Timed<Entry.Exited>> exits) {
+    List<List<Timed<Entry.Exited>>> all = new ArrayList<>();
+    Map<String, List<Timed<Entry.Exited>>> current = new HashMap<>();
+    for (Timed<Entry.Exited> exited : exits) {
+      List<Timed<Entry.Exited>> series = current.get(exited.entry().node());
+      if (series == null || !exited.entry().exit().follows(series.getLast().entry().exit())) {
+        series = new ArrayList<>();
+        current.put(exited.entry().node(), series);
+        all.add(series);
+      }
+      series.add(exited);
+    }
+    return all;
+  }
+
+  private boolean isNodeFailure(Timed<Entry.Exited> exited) {
+    UnexpectedExit exit = exited.entry().exit();
+    return Crashes.isCrash(exit)
+        && !EXEC_FAILURE_CODES.contains(exit.code().orElse(0))
+        && new Excuses(events)
+            .forCrash(exited.entry().node(), exited.nanos(), exited.nanos())
+            .isEmpty();
+  }
+
+  private Optional<Failure> failure(List<Timed<Entry.Exited>> series) {
+    String node = series.getFirst().entry().node();
+    long firstNanos = series.getFirst().nanos();
+    return events.faults().stream()
+        .filter(fault ->
+            fault.wasStarted() && fault.targets(node) && restartNanos(fault, node) <= firstNanos)
+        .max(Comparator.comparingLong(fault -> restartNanos(fault, node)))
+        .map(cause -> {
+          long restartNanos = restartNanos(cause, node);
+          // If the node served after its restart, its first exit is a crash of its own.
+          long fromNanos =
+              hasServed(node, restartNanos, firstNanos) ? series.get(1).nanos() : restartNanos;
+          return new Failure(cause, fromNanos, series);
+        });
+  }
+
+  /// Returns the time at which `fault` restarted `node`, or [RecordedFault#NEVER].
+  private long restartNanos(RecordedFault fault, String node) {
+    if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
+      // The trigger is recorded after the restart, so it may follow the exits.
+      return events.all(Entry.TriggerFired.class).stream()
+              .anyMatch(fired ->
+                  fired.entry().node().equals(node) && fault.overlaps(fired.nanos(), fired.nanos()))
+          ? fault.startNanos()
+          : RecordedFault.NEVER;
+    }
+    return fault.has(FaultEffect.STOPS_PROCESS) ? fault.healingNanos() : RecordedFault.NEVER;
+  }
+
+  private boolean hasServed(String node, long fromNanos, long toNanos) {
+    return events.periods().stream()
+        .filter(period -> period.node().equals(node) && period.hasStatus())
+        .map(period -> period.interval().fromNanos())
+        .anyMatch(start -> start > fromNanos && start < toNanos);
+  }
+
+  private static Finding finding(Failure failure) {
+    Timed<Entry.Exited> last = failure.exits().getLast();
+    String node = last.entry().node();
+    return new Finding.Violated(
+        "restart",
+        new Violation(
+            "restart",
+            Violation.Kind.FAILED_RESTART,
+            List.of(node),
+            last.nanos(),
+            "%s exited on %d consecutive starts after %s at %s; its last output: %s"
+                .formatted(
+                    node,
+                    failure.exits().size(),
+                    failure.cause().fault(),
+                    Timed.seconds(failure.cause().startNanos()),
+                    Crashes.toSingleLine(last.entry().exit().output()))));
+  }
+}

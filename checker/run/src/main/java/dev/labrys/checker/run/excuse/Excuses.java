@@ -1,0 +1,96 @@
+package dev.labrys.checker.run.excuse;
+
+import static dev.labrys.record.FaultEffect.DAMAGES_DATA;
+import static dev.labrys.record.FaultEffect.FAILS_WRITES;
+import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
+import static dev.labrys.record.RecordedFault.NEVER;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.Timed;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// The failures that a correct node may have because of a fault. A fault excuses only what it can
+/// cause:
+///
+/// - Failing writes excuse an exit of that node, until shortly after they succeed again.
+/// - Damage that a node can detect excuses that node until it is repaired.
+/// - An undetectable loss of durable data excuses every node from then on, because the others act
+///   on what that node tells them.
+/// - A loss of unsynced writes excuses nothing, unless the system declares that it does not
+///   tolerate it.
+///
+/// All other faults must be tolerated.
+public record Excuses(RunEvents events) {
+  /// The time after healing during which a failed write can still cause an exit.
+  private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /// Returns the fault that may have caused `node` to violate an invariant at `nanos`.
+  public Optional<RecordedFault> forViolation(String node, long nanos) {
+    return started(nanos).filter(fault -> corrupts(fault, node, nanos)).findFirst();
+  }
+
+  /// Returns the fault that may have caused `node` to crash at some time in an interval.
+  public Optional<RecordedFault> forCrash(String node, long fromNanos, long toNanos) {
+    return started(toNanos)
+        .filter(fault ->
+            corrupts(fault, node, fromNanos) || (fault.targets(node) && mayStop(fault, fromNanos)))
+        .findFirst();
+  }
+
+  private Stream<RecordedFault> started(long nanos) {
+    return events.faults().stream().filter(fault -> fault.overlaps(Long.MIN_VALUE, nanos));
+  }
+
+  private boolean corrupts(RecordedFault fault, String node, long nanos) {
+    if (fault.has(LOSES_DURABLE_DATA)) {
+      return nanos <= repairNanos(fault);
+    }
+    return fault.has(DAMAGES_DATA) && fault.targets(node) && nanos <= repairNanos(fault, node);
+  }
+
+  private boolean mayStop(RecordedFault fault, long nanos) {
+    return (fault.has(FAILS_WRITES) && nanos - GRACE_NANOS <= fault.healedNanos())
+        || (fault.has(LOSES_UNSYNCED_DATA) && !events.setup().toleratesPowerLoss());
+  }
+
+  /// Returns the time at which the last effect of a fault has ended, or [RecordedFault#NEVER].
+  public long endNanos(RecordedFault fault) {
+    boolean isPermanent =
+        fault.healedNanos() == NEVER
+            || (fault.has(DAMAGES_DATA, LOSES_DURABLE_DATA) && repairNanos(fault) == NEVER);
+    return isPermanent ? NEVER : fault.healedNanos() + fault.fault().delayNanos();
+  }
+
+  private long repairNanos(RecordedFault fault) {
+    return fault.fault().nodes().stream()
+        .mapToLong(node -> repairNanos(fault, node))
+        .max()
+        .orElse(NEVER);
+  }
+
+  /// A node that starts with damaged files keeps them, and is never repaired.
+  private long repairNanos(RecordedFault fault, String node) {
+    return events.all(Entry.Repaired.class).stream()
+        .filter(repair ->
+            repair.entry().node().equals(node) && fault.overlaps(repair.nanos(), repair.nanos()))
+        .mapToLong(Timed::nanos)
+        .findFirst()
+        .orElse(NEVER);
+  }
+
+  /// Returns the finding that tells readers what a fault has excused.
+  public static Finding finding(RecordedFault fault, String failure) {
+    return new Finding.StatusOnly(
+        "excused",
+        Status.VALID,
+        "%s at %s can cause this in a correct system: %s"
+            .formatted(fault.fault(), Timed.seconds(fault.startNanos()), failure));
+  }
+}

@@ -1,0 +1,179 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.history.History;
+import dev.labrys.history.Interval;
+import dev.labrys.history.Operation;
+import dev.labrys.history.Outcome;
+import dev.labrys.record.OperationEffects;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.report.RunReport;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/// The availability of a system: its outages, and its recovery after each fault.
+public final class Availability {
+  static final long OUTAGE_NANOS = 500_000_000L;
+
+  private final List<Operation> all;
+  private final long[] successes;
+
+  /// The start times of the requests that the system could have served.
+  private final long[] calls;
+
+  private final long[] returns;
+
+  /// The intervals with outstanding requests, ignoring gaps shorter than [#OUTAGE_NANOS].
+  private final List<Interval> requestIntervals;
+
+  private Availability(List<Operation> all, List<Operation> served, List<Operation> requests) {
+    this.all = all;
+    this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
+    this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
+    this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
+    List<Interval> busy =
+        merge(all.stream().filter(each -> !isPromptRejection(each)).toList(), (_, _) -> false);
+    long[] anySuccesses =
+        all.stream().filter(Operation::isOk).mapToLong(Operation::returnTime).sorted().toArray();
+    // Clients that are all blocked in reads can't send writes, but the system is still unavailable.
+    this.requestIntervals =
+        merge(
+            requests,
+            (from, to) ->
+                countUpTo(anySuccesses, from) == countUpTo(anySuccesses, to)
+                    && busy.stream()
+                        .anyMatch(each -> each.fromNanos() <= from && to <= each.toNanos()));
+  }
+
+  /// Returns the intervals in which `requests` were outstanding.
+  ///
+  /// @param ignoresGap receives the start and end of each gap of at least [#OUTAGE_NANOS]
+  private static List<Interval> merge(
+      List<Operation> requests, BiPredicate<Long, Long> ignoresGap) {
+    List<Interval> merged = new ArrayList<>();
+    for (Operation request :
+        requests.stream().sorted(Comparator.comparingLong(Operation::callTime)).toList()) {
+      Interval last = merged.isEmpty() ? null : merged.getLast();
+      if (last == null
+          || (request.callTime() - OUTAGE_NANOS >= last.toNanos()
+              && !ignoresGap.test(last.toNanos(), request.callTime()))) {
+        merged.add(new Interval(request.callTime(), request.returnTime()));
+      } else if (request.returnTime() > last.toNanos()) {
+        merged.set(merged.size() - 1, new Interval(last.fromNanos(), request.returnTime()));
+      }
+    }
+    return merged;
+  }
+
+  /// Returns the availability for writes, or for reads if the workload has no writes. A system can
+  /// serve reads while it is unable to commit.
+  public static Availability of(History history) {
+    List<Operation> all = history.operations();
+    List<Operation> writes =
+        all.stream()
+            .filter(operation ->
+                operation.isOk()
+                    ? OperationEffects.changedState(operation)
+                    : OperationEffects.isWrite(operation))
+            .toList();
+    List<Operation> counted = writes.isEmpty() ? all : writes;
+    return new Availability(
+        all,
+        counted.stream().filter(Operation::isOk).toList(),
+        counted.stream().filter(operation -> !isPromptRejection(operation)).toList());
+  }
+
+  /// Returns whether the system served requests but never changed its state.
+  boolean isReadOnly() {
+    return all.stream().anyMatch(Operation::isOk)
+        && all.stream().noneMatch(OperationEffects::changedState);
+  }
+
+  /// Returns whether an operation was legitimately and promptly rejected, such as an attempt to
+  /// acquire a held lock. A client that reaches no node takes longer to fail.
+  private static boolean isPromptRejection(Operation operation) {
+    return OperationEffects.isLocking(operation)
+        && operation.outcome() instanceof Outcome.Failed
+        && operation.returnTime() - operation.callTime() < OUTAGE_NANOS;
+  }
+
+  /// Returns the earliest time at or after `time` at which a request was outstanding, or
+  /// [RunReport#NEVER].
+  long nextRequestTime(long time) {
+    int next = countUpTo(calls, time);
+    if (next > countUpTo(returns, time)) {
+      return time;
+    }
+    return next == calls.length ? RecordedFault.NEVER : calls[next];
+  }
+
+  /// Returns how many of `times` are not after `time`.
+  private static int countUpTo(long[] times, long time) {
+    int low = 0;
+    int high = times.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (times[middle] <= time) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /// Returns the outages between `from` and `to`: intervals of at least 500 ms in which requests
+  /// were sent but none succeeded.
+  public List<Interval> outages(long from, long to) {
+    List<Interval> outages = new ArrayList<>();
+    long last = from;
+    for (long time : successes) {
+      if (time > from && time <= to) {
+        addOutage(last, time, outages);
+        last = time;
+      }
+    }
+    addOutage(last, Math.max(last, to), outages);
+    return outages;
+  }
+
+  private void addOutage(long last, long to, List<Interval> outages) {
+    long from = to - last < OUTAGE_NANOS ? RecordedFault.NEVER : nextRequestTime(last);
+    if (from == RecordedFault.NEVER) {
+      return;
+    }
+    for (Interval interval : requestIntervals) {
+      long start = Math.max(from, interval.fromNanos());
+      long end = Math.min(to, interval.toNanos());
+      if (end - start >= OUTAGE_NANOS) {
+        outages.add(new Interval(start, end));
+      }
+    }
+  }
+
+  /// Returns the time from the first request after `time` to the first success, or
+  /// [RunReport#NEVER] if none succeeded.
+  public long recovery(long time) {
+    int next = Arrays.binarySearch(successes, time);
+    int at = next >= 0 ? next : -next - 1;
+    return at == successes.length
+        ? RecordedFault.NEVER
+        : Math.max(0, successes[at] - nextRequestTime(time));
+  }
+
+  /// Returns whether a request succeeded after `from`, and not after `to`.
+  boolean hasSuccess(long from, long to) {
+    return countUpTo(successes, to) > countUpTo(successes, from);
+  }
+
+  /// Returns whether requests were sent from `time` on and none of them succeeded.
+  boolean isUnavailableFrom(long time) {
+    List<Operation> laterRequests =
+        all.stream()
+            .filter(operation -> operation.callTime() >= time && !isPromptRejection(operation))
+            .toList();
+    return !laterRequests.isEmpty() && laterRequests.stream().noneMatch(Operation::isOk);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks that a cluster makes progress whenever nothing prevents it. It has one recovery bound of
+/// [stall-free time][HostStalls] for each of these:
+///
+/// - to serve writes again ([Recovery]);
+/// - to bring all running nodes up to date ([Replication]);
+/// - to complete an admin operation ([AdminFailures]).
+///
+/// [QuietPeriod] keeps a run going until its record decides this.
+public final class Liveness {
+  private Liveness() {}
+
+  public static List<Finding> check(RunRecord record) {
+    RunEvents events = record.events();
+    Availability availability = Availability.of(record.history().whole());
+    HostStalls stalls = new HostStalls(events);
+    Replication replication = new Replication(events);
+    events.all().forEach(replication::accept);
+    List<Finding> findings =
+        new ArrayList<>(new AdminFailures(events, availability, stalls).findings());
+    findings.add(new Recovery(availability, events, stalls, replication).check());
+    replication.check(stalls).ifPresent(findings::add);
+    return findings;
+  }
+}

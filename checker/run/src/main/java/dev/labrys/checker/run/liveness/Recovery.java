@@ -1,0 +1,145 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.history.Interval;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.Timed;
+import java.util.List;
+import java.util.Optional;
+
+/// Checks that, in the quiet period, the cluster resumes service within the recovery bound, and
+/// keeps serving.
+record Recovery(
+    Availability service, RunEvents events, HostStalls stalls, Replication replication) {
+  private static final String CHECKER = "recovery";
+
+  Finding check() {
+    long quietStart = events.start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
+    if (quietStart == RecordedFault.NEVER) {
+      return inconclusive("run ended early", "the run ended before everything was healed");
+    }
+    if (service.isReadOnly()) {
+      return new Finding.StatusOnly(
+          CHECKER,
+          Status.VACUOUS,
+          "no write succeeded",
+          "no write succeeded at any time, so recovery was not tested");
+    }
+    long firstRequest = service.nextRequestTime(quietStart);
+    if (firstRequest == RecordedFault.NEVER) {
+      return inconclusive(
+          "no requests after healing",
+          "clients sent no requests after the last fault was healed: raise their rate, or make the"
+              + " run longer");
+    }
+    long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
+    List<Interval> outages =
+        service.outages(quietStart, Math.max(quietStart, end)).stream()
+            .filter(outage -> outage.nanos() > boundNanos())
+            .toList();
+    if (!outages.isEmpty()) {
+      return judge(outages, firstRequest);
+    }
+    if (service.isUnavailableFrom(end)) {
+      return inconclusive("final reads failed", "none of the final reads succeeded");
+    }
+    long elapsed = service.recovery(quietStart);
+    return elapsed > boundNanos()
+        ? inconclusive(
+            "load ended before recovery",
+            "no write succeeded within %s after the last fault was healed, when the load ended"
+                .formatted(Timed.seconds(end - firstRequest)))
+        : new Finding.StatusOnly(
+            CHECKER,
+            Status.VALID,
+            events.faults().isEmpty()
+                ? "there was no fault to recover from"
+                : "service resumed %s after the last fault was healed; the bound is %s"
+                    .formatted(Timed.seconds(elapsed), Timed.seconds(boundNanos())));
+  }
+
+  private Finding judge(List<Interval> outages, long firstRequest) {
+    Optional<RecordedFault> unhealed =
+        events.faults().stream()
+            .filter(RecordedFault::isFailed)
+            .filter(fault -> fault.healedNanos() > outages.getFirst().fromNanos())
+            .filter(fault ->
+                !fault.has(FaultEffect.CHANGES_MEMBERSHIP) || !isLeaderless(outages.getFirst()))
+            .findFirst();
+    if (unhealed.isPresent()) {
+      return inconclusive(
+          "fault not healed",
+          "no write succeeded for %s, but %s could not be healed: %s"
+              .formatted(
+                  Timed.seconds(outages.getFirst().nanos()),
+                  unhealed.get().fault(),
+                  unhealed.get().reason()));
+    }
+
+    Optional<Interval> confirmedOutage =
+        outages.stream()
+            .filter(outage -> stalls.hadEnoughTime(outage.fromNanos(), outage.toNanos()))
+            .findFirst();
+    if (confirmedOutage.isPresent()) {
+      return new Finding.Violated(
+          CHECKER,
+          new Violation(
+              CHECKER,
+              Violation.Kind.UNAVAILABLE,
+              List.of(),
+              confirmedOutage.get().fromNanos() + boundNanos(),
+              describe(confirmedOutage.get(), firstRequest) + diagnosis()));
+    }
+    Interval first = outages.getFirst();
+    return inconclusive(
+        "host stalled",
+        "%s; but %s"
+            .formatted(
+                describe(first, firstRequest), stalls.explain(first.fromNanos(), first.toNanos())));
+  }
+
+  /// Returns whether nodes reported their status, and none was the leader during an outage. A
+  /// membership change that could not be undone is then an effect of the outage, not its cause: the
+  /// members of any configuration must elect a leader.
+  private boolean isLeaderless(Interval outage) {
+    return !events.leaderships().isEmpty()
+        && events.leaderships().stream()
+            .map(NodePeriod::interval)
+            .noneMatch(
+                term -> term.fromNanos() < outage.toNanos() && term.toNanos() > outage.fromNanos());
+  }
+
+  private String describe(Interval outage, long firstRequest) {
+    String nanos = Timed.seconds(outage.nanos());
+    if (outage.fromNanos() > firstRequest) {
+      return "service resumed, but then no write succeeded for %s, starting at %s"
+          .formatted(nanos, Timed.seconds(outage.fromNanos()));
+    }
+    String description =
+        service.recovery(firstRequest) == RecordedFault.NEVER
+            ? "no write succeeded after the last fault was healed, for " + nanos
+            : "it took %s after the last fault was healed until a write succeeded".formatted(nanos);
+    return "%s; the bound is %s".formatted(description, Timed.seconds(boundNanos()));
+  }
+
+  /// Describes the liveness failure, if one was observed.
+  private String diagnosis() {
+    return replication.verdict().orElse(null) instanceof LivenessVerdict.Violated why
+        ? " (%s)".formatted(why.describe())
+        : "";
+  }
+
+  private long boundNanos() {
+    return events.setup().recoveryNanos();
+  }
+
+  private static Finding inconclusive(String cause, String reason) {
+    return new Finding.StatusOnly(CHECKER, Status.INCONCLUSIVE, cause, reason);
+  }
+}

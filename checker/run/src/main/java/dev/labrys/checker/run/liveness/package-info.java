@@ -1,0 +1,5 @@
+/// Checks that the cluster makes progress. `docs/guide/liveness.md` states the whole rule.
+@NullMarked
+package dev.labrys.checker.run.liveness;
+
+import org.jspecify.annotations.NullMarked;

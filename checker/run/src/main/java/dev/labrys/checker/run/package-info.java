@@ -1,0 +1,5 @@
+/// The checks of a run. Each is a pure function of its record; start with [RunCheck].
+@NullMarked
+package dev.labrys.checker.run;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,251 @@
+package dev.labrys.checker.run.raft;
+
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Summary;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Checks terms, votes and leaders.
+final class Elections {
+  private final Set<Feature> features;
+  private final List<NodeView> nodes;
+  private final Map<Long, NodeView> leaders = new HashMap<>();
+
+  /// The candidate of each vote that was sent.
+  private final Map<Ballot, Integer> votes = new HashMap<>();
+
+  /// Every vote request that was received, and why it must be refused.
+  private final Map<VoteRequest, Eligibility> requests = new HashMap<>();
+
+  /// The votes that candidates have received, which stand in for [#votes] without a global order.
+  private final Set<VoteRequest> receivedVotes = new HashSet<>();
+
+  /// The highest term that each node has acted in towards others, by its number.
+  private final Map<Integer, Long> sentTerms = new HashMap<>();
+
+  private record Ballot(int voter, long term) {}
+
+  private record VoteRequest(Ballot ballot, int candidate) {}
+
+  /// The ends of both logs when a vote was requested.
+  private record Eligibility(Position candidate, Position voter) {
+    boolean isUpToDate() {
+      return !candidate.isBehind(voter);
+    }
+  }
+
+  Elections(Set<Feature> features, List<NodeView> nodes) {
+    this.features = features;
+    this.nodes = nodes;
+  }
+
+  boolean hasHadLeader() {
+    return !leaders.isEmpty();
+  }
+
+  @Nullable NodeView leader(long term) {
+    return leaders.get(term);
+  }
+
+  /// Checks a new state, before it replaces the node's current one.
+  void state(NodeView node, Event.State next) {
+    if (next.term() < node.state.term()) {
+      throw Invariant.MONOTONE_TERM.violated(
+          "%s went from term %d back to term %d".formatted(node, node.state.term(), next.term()),
+          node);
+    }
+    if (!node.isRecovering && next.vote() != node.state.vote()) {
+      requireVoteKept(node, next, "now has");
+    }
+    if (next.role() == Event.Role.LEADER
+        && !(node.isLeader() && node.state.term() == next.term())) {
+      lead(node, next.term());
+      requireVotes(node, next.term());
+    }
+  }
+
+  /// Checks the state that a node has recovered.
+  void recovered(NodeView node) {
+    if (!features.contains(Feature.STATE)) {
+      return;
+    }
+    long sent = sentTerms.getOrDefault(node.number(), 0L);
+    if (node.state.term() < sent) {
+      Integer candidate = votes.get(new Ballot(node.number(), sent));
+      throw candidate == null
+          ? Invariant.MONOTONE_TERM.violated(
+              "%s sent messages in term %d, but restarted in term %d"
+                  .formatted(node, sent, node.state.term()),
+              node)
+          : Invariant.VOTE_DURABILITY.violated(
+              "%s voted for n%d in term %d, but restarted in term %d"
+                  .formatted(node, candidate, sent, node.state.term()),
+              node);
+    }
+    requireVoteKept(node, node.state, "restarted with");
+  }
+
+  private void requireVoteKept(NodeView node, Event.State state, String verb) {
+    Integer candidate = votes.get(new Ballot(node.number(), state.term()));
+    if (candidate != null
+        && state.vote() != candidate
+        && state.vote() != Event.State.UNKNOWN_VOTE
+        && !isLeader(state.vote(), state.term())) {
+      throw Invariant.VOTE_DURABILITY.violated(
+          "%s voted for n%d in term %d, but %s %s"
+              .formatted(
+                  node,
+                  candidate,
+                  state.term(),
+                  verb,
+                  state.vote() == Event.State.NO_VOTE
+                      ? "no vote in that term"
+                      : "a vote for n" + state.vote()),
+          node);
+    }
+  }
+
+  /// A second vote for the node that already leads the term does no harm.
+  private boolean isLeader(int node, long term) {
+    NodeView leader = leaders.get(term);
+    return leader != null && leader.number() == node;
+  }
+
+  private void lead(NodeView node, long term) {
+    NodeView other = leaders.putIfAbsent(term, node);
+    if (other != null && !other.equals(node)) {
+      throw Invariant.ELECTION_SAFETY.violated(
+          "%s and %s both led term %d".formatted(other, node, term), node, other);
+    }
+  }
+
+  private void requireVotes(NodeView node, long term) {
+    if (features.contains(Feature.MESSAGES)
+        && !node.isQuorum(voter -> hasVoted(voter, node, term))) {
+      List<Integer> voters =
+          IntStream.rangeClosed(1, nodes.size())
+              .filter(voter -> hasVoted(voter, node, term))
+              .boxed()
+              .toList();
+      throw Invariant.ELECTION_SAFETY.violated(
+          "%s became the leader of term %d with the votes of %s, which are not a majority of %s%s"
+              .formatted(
+                  node,
+                  term,
+                  voters,
+                  node.describeVoters(),
+                  voters.contains(node.number())
+                      ? ""
+                      : "; its own vote went to n" + votes.get(new Ballot(node.number(), term))),
+          node);
+    }
+  }
+
+  private boolean hasVoted(int voter, NodeView candidate, long term) {
+    if (features.contains(Feature.UNORDERED) && voter != candidate.number()) {
+      return receivedVotes.contains(new VoteRequest(new Ballot(voter, term), candidate.number()));
+    }
+    return votes.getOrDefault(new Ballot(voter, term), voter) == candidate.number();
+  }
+
+  void received(NodeView node, int from, Summary message) {
+    if (features.contains(Feature.UNORDERED)) {
+      if (message.kind() == Summary.Kind.VOTE_RESPONSE && message.isOk()) {
+        receivedVotes.add(new VoteRequest(new Ballot(from, message.term()), node.number()));
+      } else if (message.kind() == Summary.Kind.APPEND_REQUEST) {
+        // The leader's own report of its election may be missing.
+        lead(nodes.get(from - 1), message.term());
+      }
+    }
+    if (message.kind() == Summary.Kind.VOTE_REQUEST
+        && message.index() >= 0
+        && features.contains(Feature.LOG)) {
+      // Entries that are not durable have not been acknowledged, so a voter may ignore them.
+      long last = features.contains(Feature.DURABLE) ? node.durableIndex : node.log.lastIndex();
+      requests.merge(
+          new VoteRequest(new Ballot(node.number(), message.term()), from),
+          new Eligibility(new Position(message.index(), message.logTerm()), node.log.at(last)),
+          (earlier, now) -> earlier.isUpToDate() ? earlier : now);
+    }
+  }
+
+  void sent(NodeView node, int to, Summary message) {
+    switch (message.kind()) {
+      case VOTE_REQUEST -> {
+        vote(node, node.number(), message.term());
+        if (mayGiveUp(node, message.term())) {
+          return;
+        }
+      }
+      case VOTE_RESPONSE -> {
+        if (!message.isOk()) {
+          return;
+        }
+        requireUpToDate(node, to, message.term());
+        vote(node, to, message.term());
+      }
+      case APPEND_REQUEST, SNAPSHOT_REQUEST, TIMEOUT_NOW -> sentAsLeader(node, message.term());
+      case APPEND_RESPONSE, SNAPSHOT_RESPONSE -> {}
+      case PREVOTE_REQUEST, PREVOTE_RESPONSE, OTHER -> {
+        return;
+      }
+    }
+    sentTerms.merge(node.number(), message.term(), Math::max);
+  }
+
+  private void sentAsLeader(NodeView node, long term) {
+    if (!features.contains(Feature.STATE)) {
+      lead(node, term);
+    } else if (features.contains(Feature.UNORDERED) && !isLeader(node.number(), term)) {
+      // A real node may win and lose a term within one step, and report only its last state.
+      lead(node, term);
+      requireVotes(node, term);
+    } else if (!isLeader(node.number(), term)) {
+      throw Invariant.ELECTION_SAFETY.violated(
+          "%s sent a leader's message in term %d, in which it was not elected"
+              .formatted(node, term),
+          node);
+    }
+  }
+
+  private void requireUpToDate(NodeView voter, int candidate, long term) {
+    Eligibility logs = requests.get(new VoteRequest(new Ballot(voter.number(), term), candidate));
+    if (logs != null && !logs.isUpToDate() && !isLeader(candidate, term)) {
+      throw Invariant.VOTE_GRANTING
+          .violated(
+              "%s, whose log ends at entry %s, voted in term %d for n%d, whose log ends at entry %s"
+                  .formatted(voter, logs.voter(), term, candidate, logs.candidate()),
+              voter,
+              nodes.get(candidate - 1))
+          .about(logs.voter().index());
+    }
+  }
+
+  private void vote(NodeView voter, int candidate, long term) {
+    Ballot ballot = new Ballot(voter.number(), term);
+    Integer earlier = votes.putIfAbsent(ballot, candidate);
+    if (earlier == null || earlier == candidate || isLeader(candidate, term)) {
+      return;
+    }
+    int self = voter.number();
+    if (!mayGiveUp(voter, term) || (earlier != self && candidate != self)) {
+      throw Invariant.VOTE_DURABILITY.violated(
+          "%s voted for both n%d and n%d in term %d".formatted(voter, earlier, candidate, term),
+          voter);
+    }
+    votes.put(ballot, earlier == self ? candidate : earlier);
+  }
+
+  /// If only messages show votes, a vote request does not bind its sender until it is elected. It
+  /// may forget the term, or vote for another node and then need a majority without its own vote.
+  private boolean mayGiveUp(NodeView candidate, long term) {
+    return candidate.state.vote() == Event.State.UNKNOWN_VOTE
+        && !isLeader(candidate.number(), term);
+  }
+}

@@ -1,0 +1,210 @@
+package dev.labrys.checker.run.raft;
+
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Observer;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
+import dev.labrys.record.node.ViolationException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Checks every [Invariant] that the nodes' events allow. A violation is thrown as a
+/// [ViolationException] at the event that proves it.
+public final class Invariants implements Observer {
+  private final Set<Feature> features;
+  private final List<NodeView> nodes;
+  private final Elections elections;
+  private final Logs logs;
+  private final Commits commits;
+
+  /// The protocol's names of the events that some node has reported.
+  private final Set<String> seen = new HashSet<>();
+
+  /// Creates the invariants for one run.
+  ///
+  /// @param members the initial voters
+  /// @param size the number of nodes
+  public Invariants(Set<Feature> features, List<Integer> members, int size) {
+    this(
+        features,
+        members,
+        IntStream.rangeClosed(1, size).mapToObj(number -> "n" + number).toList());
+  }
+
+  /// @param names the name of each node, in the order of their numbers
+  Invariants(Set<Feature> features, List<Integer> members, List<String> names) {
+    CommittedLog committed = new CommittedLog();
+    this.features = features;
+    this.nodes =
+        IntStream.rangeClosed(1, names.size())
+            .mapToObj(number -> new NodeView(number, names.get(number - 1), members))
+            .toList();
+    this.elections = new Elections(features, nodes);
+    this.logs = new Logs(features, elections, committed);
+    this.commits = new Commits(features, nodes, elections, logs, committed);
+  }
+
+  /// Returns sentences for the report that list the invariants that were checked, and the events
+  /// that the others need.
+  List<String> describeCoverage() {
+    List<String> checked = new ArrayList<>();
+    List<String> unchecked = new ArrayList<>();
+    for (Invariant invariant : Invariant.values()) {
+      List<String> missing =
+          invariant.events().stream().filter(event -> !seen.contains(event)).toList();
+      if (missing.isEmpty()) {
+        checked.add(invariant.title());
+      } else {
+        unchecked.add("%s (%s)".formatted(invariant.title(), String.join(", ", missing)));
+      }
+    }
+    List<String> sentences = new ArrayList<>();
+    if (!checked.isEmpty()) {
+      sentences.add("invariants checked: " + String.join(", ", checked));
+    }
+    if (!unchecked.isEmpty()) {
+      sentences.add(
+          "invariants not checked, with the events that they need: "
+              + String.join(", ", unchecked));
+    }
+    return sentences;
+  }
+
+  private NodeView node(int number) {
+    return nodes.get(number - 1);
+  }
+
+  @Override
+  public void input(long nanos, int number, Input input) {
+    NodeView node = node(number);
+    if (input instanceof Input.Start) {
+      logs.starting(node);
+      node.start();
+    } else if (input instanceof Input.Request request) {
+      commits.requested(request.id());
+    }
+    node.beginStep();
+  }
+
+  @Override
+  public void received(long nanos, Envelope envelope) {
+    Output.Send message = envelope.message();
+    elections.received(node(message.to()), envelope.from(), message.summary());
+    logs.received(node(message.to()), envelope.from(), message.summary());
+  }
+
+  @Override
+  public void output(long nanos, int number, Output output) {
+    NodeView node = node(number);
+    if (output instanceof Event event) {
+      event(node, event);
+    } else if (output instanceof Output.Reply reply) {
+      commits.replied(reply.id());
+    } else if (output instanceof Output.Send send
+        && send.summary().kind() != Summary.Kind.OTHER
+        && send.to() >= 1
+        && send.to() <= nodes.size()) {
+      saw("message summary", Feature.MESSAGES);
+      elections.sent(node, send.to(), send.summary());
+      logs.sent(node, node(send.to()), send.summary());
+    }
+  }
+
+  private void event(NodeView node, Event event) {
+    switch (event) {
+      case Event.State state -> state(node, state);
+      case Event.Members members -> node.setMembers(members);
+      case Event.Entry entry -> {
+        saw("entry", Feature.LOG);
+        logs.append(node, entry);
+      }
+      case Event.Truncate(long index) -> logs.truncate(node, index);
+      case Event.Snapshot(long index, long term) -> {
+        commits.snapshot(node, new Position(index, term));
+        logs.compact(node, new Position(index, term));
+      }
+      case Event.Durable(long index, long term) -> logs.durable(node, new Position(index, term));
+      case Event.Apply apply -> {
+        saw("apply", Feature.APPLY);
+        commits.apply(node, apply);
+      }
+      case Event.Restore(long index) -> commits.restore(node, index);
+      case Event.Digest digest -> commits.digest(node, digest);
+      case Event.Read(long request) -> {
+        seen.add("read");
+        commits.read(node, request);
+      }
+      case Event.Execute execution -> {
+        seen.add("execute");
+        commits.execute(node, execution);
+      }
+      case Event.Violation(String property, String evidence) ->
+          throw new ViolationException(property, List.of(node.number()), evidence);
+    }
+  }
+
+  private void saw(String event, Feature feature) {
+    if (seen.add(event) && !features.contains(feature)) {
+      throw new AdapterException(
+          "a node reported '%s' without declaring the feature '%s'; add it to the adapter's features"
+              .formatted(event, feature.name().toLowerCase(Locale.ROOT)));
+    }
+  }
+
+  private void state(NodeView node, Event.State state) {
+    saw("state", Feature.STATE);
+    if (state.commitIndex() != Event.State.UNKNOWN_COMMIT) {
+      seen.add("commit index");
+    }
+    Event.State before = node.state;
+    if (node.isRecovering) {
+      node.durableIndex = node.log.lastIndex();
+    }
+    elections.state(node, state);
+    node.state = state;
+    finishRecovery(node);
+    commits.state(node, before);
+  }
+
+  /// Recovery ends with the first state, or with the first step of a node that reports none.
+  private void finishRecovery(NodeView node) {
+    if (node.isRecovering) {
+      elections.recovered(node);
+      logs.stepped(node);
+      node.isRecovering = false;
+    }
+  }
+
+  @Override
+  public void stepped(long nanos, int number) {
+    NodeView node = node(number);
+    if (!features.contains(Feature.STATE)) {
+      finishRecovery(node);
+    }
+    if (!node.isRecovering) {
+      logs.stepped(node);
+    }
+  }
+
+  @Override
+  public void crashed(long nanos, int number) {
+    node(number).isUp = false;
+  }
+
+  /// Reports a restart of a node whose recovery can't be observed.
+  ///
+  /// @param durableTerm a term that the node has persisted
+  void restarted(int number, long durableTerm) {
+    node(number).start();
+    node(number).state =
+        new Event.State(durableTerm, Event.State.UNKNOWN_VOTE, Event.Role.FOLLOWER, 0);
+  }
+}

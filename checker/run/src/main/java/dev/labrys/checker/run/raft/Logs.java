@@ -1,0 +1,367 @@
+package dev.labrys.checker.run.raft;
+
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Summary;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Checks how logs change, and that nodes keep what they have acknowledged.
+///
+/// A node may report a change of its log before the change of role or term that allows it, so those
+/// checks wait for the end of the step.
+final class Logs {
+  private final Set<Feature> features;
+  private final boolean isOrdered;
+  private final Elections elections;
+  private final CommittedLog committed;
+
+  /// Log Matching by induction: every copy of an entry has the same content and predecessor.
+  private final Map<Position, Origin> origins = new HashMap<>();
+
+  private final Map<NodeView, Obligations> obligations = new HashMap<>();
+
+  /// The highest index that each follower has acknowledged to a leader, without a global order.
+  private final Map<Acknowledger, Long> matchIndexes = new HashMap<>();
+
+  private record Acknowledger(int leader, long term, int follower) {}
+
+  /// The first report of an entry.
+  private static final class Origin {
+    private final long hash;
+    private final long previousTerm;
+    private final NodeView creator;
+    private final int start;
+    private boolean isReplicated;
+
+    private Origin(long hash, long previousTerm, NodeView creator) {
+      this.hash = hash;
+      this.previousTerm = previousTerm;
+      this.creator = creator;
+      this.start = creator.starts;
+    }
+  }
+
+  /// What a node must keep, and what it did in the current step.
+  private static final class Obligations {
+    /// The last entry that it acknowledged, and the term in which it did.
+    private Position acknowledged = Position.ZERO;
+
+    private long acknowledgedInTerm;
+
+    /// Its log before the last restart, and the end of the stored prefix.
+    private LogView logAtCrash = new LogView();
+
+    private long storedAtCrash;
+
+    /// The prefix of its log that it has acknowledged in any term.
+    private long acknowledgedIndex;
+
+    /// The committed prefix that it must have after a restart.
+    private long requiredAtRestart;
+
+    /// The committed prefix that it had before it removed entries in this step.
+    private long committedBeforeRemoval;
+
+    /// The first entry that it removed in this step as a leader, and the term that it led.
+    private @Nullable Position removedAsLeader;
+
+    private long ledTerm;
+    private @Nullable Position created;
+  }
+
+  Logs(Set<Feature> features, Elections elections, CommittedLog committed) {
+    this.features = features;
+    this.isOrdered = !features.contains(Feature.UNORDERED);
+    this.elections = elections;
+    this.committed = committed;
+  }
+
+  private Obligations of(NodeView node) {
+    return obligations.computeIfAbsent(node, _ -> new Obligations());
+  }
+
+  void append(NodeView node, Event.Entry entry) {
+    if (entry.index() > node.log.lastIndex() + 1) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s appended entry %d to a log that ends at entry %d"
+                  .formatted(node, entry.index(), node.log.lastIndex()),
+              node)
+          .about(entry.index());
+    }
+    if (entry.equals(node.log.entry(entry.index())) && entry.index() == node.log.lastIndex()) {
+      return;
+    }
+    truncate(node, entry.index());
+    requireSameAsElsewhere(node, entry, node.log.termAt(entry.index() - 1));
+    node.log.append(entry);
+  }
+
+  private void requireSameAsElsewhere(NodeView node, Event.Entry entry, long previousTerm) {
+    Position position = new Position(entry.index(), entry.term());
+    Origin origin = origins.get(position);
+    // A sole voter may lead a term again after a restart, and reuse the indexes that it lost.
+    if (origin == null
+        || (!origin.isReplicated
+            && origin.creator.equals(node)
+            && origin.start != node.starts
+            && !node.isRecovering)) {
+      origins.put(position, new Origin(entry.hash(), previousTerm, node));
+      if (!node.isRecovering) {
+        of(node).created = position;
+      }
+    } else if (origin.hash != entry.hash()) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "entry %s has different contents on %s and %s"
+                  .formatted(position, node, origin.creator),
+              node,
+              origin.creator)
+          .about(entry.index());
+    } else if (origin.previousTerm != previousTerm) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "entry %s follows an entry of term %d on %s, but of term %d on %s"
+                  .formatted(position, previousTerm, node, origin.previousTerm, origin.creator),
+              node,
+              origin.creator)
+          .about(entry.index(), entry.index() - 1);
+    } else {
+      origin.isReplicated |= !origin.creator.equals(node);
+    }
+  }
+
+  void truncate(NodeView node, long index) {
+    if (index > node.log.lastIndex()) {
+      return;
+    }
+    if (index <= node.log.snapshot().index()) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s rewrote its log from entry %d on, but its snapshot covers the entries up to %d"
+                  .formatted(node, index, node.log.snapshot().index()),
+              node)
+          .about(index);
+    }
+    Obligations nodeObligations = of(node);
+    if (node.isLeader() && nodeObligations.removedAsLeader == null) {
+      nodeObligations.removedAsLeader = node.log.at(index);
+      nodeObligations.ledTerm = node.state.term();
+    }
+    removing(node, index - 1);
+    node.log.truncate(index);
+  }
+
+  /// Notes that only the entries up to `keptIndex` will remain.
+  private void removing(NodeView node, long keptIndex) {
+    Obligations nodeObligations = of(node);
+    nodeObligations.committedBeforeRemoval =
+        Math.max(
+            nodeObligations.committedBeforeRemoval, committed.prefixOf(node.log, Long.MAX_VALUE));
+    nodeObligations.acknowledgedIndex = Math.min(nodeObligations.acknowledgedIndex, keptIndex);
+    node.durableIndex = Math.min(node.durableIndex, keptIndex);
+  }
+
+  void compact(NodeView node, Position snapshot) {
+    if (snapshot.index() < node.log.snapshot().index()) {
+      throw Invariant.APPLY_ORDER
+          .violated(
+              "%s replaced its snapshot at entry %d with an older one at entry %d"
+                  .formatted(node, node.log.snapshot().index(), snapshot.index()),
+              node)
+          .about(node.log.snapshot().index());
+    }
+    if (!node.log.covers(snapshot)) {
+      removing(node, committed.prefixOf(node.log, snapshot.index()));
+    }
+    node.log.compact(snapshot);
+  }
+
+  void durable(NodeView node, Position end) {
+    if (!features.contains(Feature.LOG)) {
+      throw new AdapterException(
+          "%s reported a durable entry without the feature 'log'".formatted(node));
+    }
+    // A write may complete after its entries were replaced in memory, even by a snapshot.
+    Event.Entry agreed =
+        end.index() < node.log.snapshot().index() ? committed.entry(end.index()) : null;
+    if (node.log.covers(end) && (agreed == null || agreed.term() == end.term())) {
+      node.durableIndex = Math.max(node.durableIndex, end.index());
+    }
+  }
+
+  void received(NodeView leader, int from, Summary message) {
+    if (!isOrdered
+        && message.kind() == Summary.Kind.APPEND_RESPONSE
+        && message.isOk()
+        && message.index() > 0) {
+      matchIndexes.merge(
+          new Acknowledger(leader.number(), message.term(), from), message.index(), Math::max);
+    }
+  }
+
+  /// Returns whether `leader` may count `node` as a replica of an entry. Without a global order,
+  /// only what it has received shows that; if acknowledgments have no indexes, nothing does.
+  boolean isReplica(NodeView leader, NodeView node, Position entry) {
+    if (isOrdered || node.equals(leader)) {
+      return hasStored(node, entry);
+    }
+    return matchIndexes.isEmpty()
+        || matchIndexes.getOrDefault(
+                new Acknowledger(leader.number(), leader.state.term(), node.number()), 0L)
+            >= entry.index();
+  }
+
+  /// Returns whether `node` has stored an entry, as far as it reports.
+  private boolean hasStored(NodeView node, Position entry) {
+    // A node that is still recovering has not reported its log yet.
+    if (node.isRecovering) {
+      Obligations nodeObligations = of(node);
+      return nodeObligations.logAtCrash.covers(entry)
+          && nodeObligations.storedAtCrash >= entry.index();
+    }
+    return node.log.covers(entry) && storedIndex(node) >= entry.index();
+  }
+
+  private long storedIndex(NodeView node) {
+    return features.contains(Feature.DURABLE) ? node.durableIndex : node.log.lastIndex();
+  }
+
+  void sent(NodeView node, NodeView leader, Summary message) {
+    // A response may be sent after the node has moved on to a later term and another log.
+    if (message.kind() != Summary.Kind.APPEND_RESPONSE
+        || !message.isOk()
+        || !features.contains(Feature.LOG)
+        || !features.contains(Feature.STATE)
+        || message.term() != node.state.term()) {
+      return;
+    }
+    long index = message.index();
+    // Committed entries are safe on other nodes, so a follower may confirm them from memory.
+    if (index
+        > Math.max(
+            storedIndex(node), Math.min(node.state.commitIndex(), node.log.snapshot().index()))) {
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s acknowledged entry %d in term %d, but has stored only the entries up to %d"
+                  .formatted(node, index, message.term(), storedIndex(node)),
+              node)
+          .about(index);
+    }
+    Position entry = node.log.at(index);
+    if (entry.term() == LogView.UNKNOWN) {
+      return;
+    }
+    if (isOrdered
+        && leader.isLeader()
+        && leader.state.term() == message.term()
+        && !leader.log.covers(entry)) {
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s acknowledged entry %s to %s, the leader of term %d, which does not have that entry"
+                  .formatted(node, entry, leader, message.term()),
+              node,
+              leader)
+          .about(index);
+    }
+    Obligations nodeObligations = of(node);
+    nodeObligations.acknowledgedIndex = Math.max(nodeObligations.acknowledgedIndex, index);
+    if (message.term() > nodeObligations.acknowledgedInTerm
+        || index > nodeObligations.acknowledged.index()) {
+      nodeObligations.acknowledged = entry;
+      nodeObligations.acknowledgedInTerm = message.term();
+    }
+  }
+
+  void stepped(NodeView node) {
+    Obligations nodeObligations = of(node);
+    if (features.contains(Feature.STATE)) {
+      requireLeaderRules(node, nodeObligations);
+      requireKept(node, nodeObligations);
+    }
+    nodeObligations.created = null;
+    nodeObligations.removedAsLeader = null;
+    nodeObligations.committedBeforeRemoval = 0;
+  }
+
+  private void requireLeaderRules(NodeView node, Obligations nodeObligations) {
+    Position created = nodeObligations.created;
+    if (isOrdered
+        && created != null
+        && elections.hasHadLeader()
+        && !node.equals(elections.leader(created.term()))) {
+      throw Invariant.LOG_MATCHING
+          .violated("%s has entry %s, which no leader created".formatted(node, created), node)
+          .about(created.index());
+    }
+    if (nodeObligations.removedAsLeader != null
+        && node.isLeader()
+        && node.state.term() == nodeObligations.ledTerm) {
+      throw Invariant.LEADER_APPEND_ONLY
+          .violated(
+              "%s, the leader of term %d, removed entry %s"
+                  .formatted(node, nodeObligations.ledTerm, nodeObligations.removedAsLeader),
+              node)
+          .about(nodeObligations.removedAsLeader.index());
+    }
+  }
+
+  private void requireKept(NodeView node, Obligations nodeObligations) {
+    String verb = node.isRecovering ? "restarted without" : "removed";
+    if (node.state.term() == nodeObligations.acknowledgedInTerm
+        && !node.log.covers(nodeObligations.acknowledged)) {
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s acknowledged entry %s in term %d, and %s it in the same term; its log ends at entry %s"
+                  .formatted(
+                      node,
+                      nodeObligations.acknowledged,
+                      nodeObligations.acknowledgedInTerm,
+                      verb,
+                      node.log.last()),
+              node)
+          .about(nodeObligations.acknowledged.index());
+    }
+    // A node in an earlier term may still accept other entries from an earlier leader.
+    long required =
+        node.isRecovering
+            ? nodeObligations.requiredAtRestart
+            : Math.min(
+                nodeObligations.committedBeforeRemoval, committed.lastIndexBy(node.state.term()));
+    if (required > 0 && !committed.isIn(node.log, required)) {
+      throw Invariant.LOG_DURABILITY
+          .violated(
+              "%s had stored entry %d, which is committed, and %s it; its log ends at entry %s"
+                  .formatted(node, required, verb, node.log.last()),
+              node)
+          .about(required);
+    }
+    if (node.isRecovering) {
+      nodeObligations.acknowledgedIndex = required;
+    }
+  }
+
+  /// Notes what a node must recover, before its view is reset.
+  void starting(NodeView node) {
+    Obligations nodeObligations = of(node);
+    // A node that crashed while it was recovering has not reported its whole log.
+    if (!node.isRecovering) {
+      nodeObligations.logAtCrash = node.log;
+      nodeObligations.storedAtCrash = storedIndex(node);
+      long stored = Math.max(node.durableIndex, nodeObligations.acknowledgedIndex);
+      // Events that are missing may have replaced any entry that the node did not know to be
+      // committed.
+      nodeObligations.requiredAtRestart =
+          committed.prefixOf(
+              node.log,
+              isOrdered ? stored : Math.min(stored, Math.max(0, node.state.commitIndex())));
+    }
+    nodeObligations.created = null;
+    nodeObligations.removedAsLeader = null;
+    nodeObligations.committedBeforeRemoval = 0;
+  }
+}

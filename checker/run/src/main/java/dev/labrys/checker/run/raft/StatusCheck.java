@@ -1,0 +1,147 @@
+package dev.labrys.checker.run.raft;
+
+import static dev.labrys.record.FaultEffect.CHANGES_MEMBERSHIP;
+import static dev.labrys.record.FaultEffect.DELAYS_WRITES;
+import static dev.labrys.record.FaultEffect.FAILS_WRITES;
+import static dev.labrys.record.FaultEffect.MAY_RESTART_PROCESS;
+import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+// indexes
+// persisted.
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.Timed;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/// Turns the polled statuses of real nodes into events for the [Invariants]: terms, roles, commit
+/// and hashes of the state machine. Not thread-safe.
+///
+/// A status does not say whether the node has restarted since the last one, or what it has This
+/// class assumes whatever is in the node's favor.
+public final class StatusCheck {
+  /// The time within which a node must have persisted a term that it reported.
+  private static final long PERSIST_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /// The maximum age of a status at the time it is recorded.
+  private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final RunEvents events;
+  private final RaftCheck check;
+  private final Map<String, Reports> reports = new HashMap<>();
+
+  /// What one node has reported.
+  private static final class Reports {
+    private NodeStatus last = new NodeStatus(false, 0, -1);
+    private long lastNanos;
+    private long termSinceNanos;
+
+    /// A term that was reported long enough to have been persisted, and the time of its first
+    /// report.
+    private long durableTerm;
+
+    private long durableSinceNanos;
+    private boolean wasDown;
+  }
+
+  public StatusCheck(RunEvents events) {
+    this.events = events;
+    this.check = new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), false);
+  }
+
+  /// Checks all statuses of a run.
+  public static Optional<Finding> check(RunEvents events) {
+    StatusCheck check = new StatusCheck(events);
+    events.all(Entry.Polled.class).forEach(check::accept);
+    return check.finding();
+  }
+
+  /// Returns the first violation, if there is one so far.
+  public Optional<Finding> finding() {
+    return check.finding();
+  }
+
+  /// Checks the next entry of a run. The statuses of simulated nodes are ignored, because they are
+  /// derived from their events.
+  public void accept(Timed<?> timed) {
+    if (!events.setup().isSimulated()
+        && timed.entry() instanceof Entry.Polled polled
+        && events.setup().nodes().contains(polled.node())) {
+      Reports earlier = reports.computeIfAbsent(polled.node(), _ -> new Reports());
+      earlier.wasDown |= polled.state() == NodeState.STOPPED;
+      polled.status().ifPresent(status -> accept(timed.nanos(), polled.node(), status, earlier));
+    }
+  }
+
+  private void accept(long nanos, String node, NodeStatus status, Reports earlier) {
+    int number = events.setup().nodes().indexOf(node) + 1;
+    long clockNanos = events.origin().monotonicNanos() + nanos;
+    if (isBehind(status, earlier.last) && mayHaveRestarted(node, earlier, nanos)) {
+      // A removed node may rejoin empty.
+      if (isAffected(
+          node,
+          earlier.durableSinceNanos,
+          nanos,
+          FAILS_WRITES,
+          DELAYS_WRITES,
+          CHANGES_MEMBERSHIP)) {
+        earlier.durableTerm = 0;
+      }
+      check.check(clockNanos, "", invariants -> invariants.restarted(number, earlier.durableTerm));
+    }
+    Event.Role role = status.isLeader() ? Event.Role.LEADER : Event.Role.FOLLOWER;
+    check.output(
+        clockNanos,
+        number,
+        new Event.State(
+            status.term(),
+            Event.State.UNKNOWN_VOTE,
+            role,
+            Math.max(Event.State.UNKNOWN_COMMIT, status.log().committed())));
+    status
+        .hash()
+        .ifPresent(hash ->
+            check.output(clockNanos, number, new Event.Digest(status.log().applied(), hash)));
+    if (status.term() != earlier.last.term()) {
+      earlier.termSinceNanos = nanos;
+    } else if (nanos - earlier.termSinceNanos >= PERSIST_TIMEOUT_NANOS) {
+      earlier.durableTerm = status.term();
+      earlier.durableSinceNanos = earlier.termSinceNanos;
+    }
+    earlier.last = status;
+    earlier.lastNanos = nanos;
+    earlier.wasDown = false;
+  }
+
+  /// Only a status that is behind the last one can need a restart as its explanation.
+  private static boolean isBehind(NodeStatus status, NodeStatus last) {
+    return status.term() < last.term() || status.log().committed() < last.log().committed();
+  }
+
+  private boolean mayHaveRestarted(String node, Reports earlier, long nanos) {
+    long fromNanos = earlier.lastNanos - MAX_AGE_NANOS;
+    return earlier.wasDown
+        || isAffected(
+            node, fromNanos, nanos, STOPS_PROCESS, MAY_RESTART_PROCESS, CHANGES_MEMBERSHIP)
+        || events.all(Entry.Exited.class).stream()
+            .anyMatch(exit ->
+                exit.entry().node().equals(node)
+                    && exit.nanos() >= fromNanos
+                    && exit.nanos() <= nanos);
+  }
+
+  private boolean isAffected(String node, long fromNanos, long toNanos, FaultEffect... effects) {
+    return events.faults().stream()
+        .anyMatch(fault ->
+            fault.has(effects) && fault.targets(node) && fault.overlaps(fromNanos, toNanos));
+  }
+}

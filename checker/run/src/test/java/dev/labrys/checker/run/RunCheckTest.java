@@ -1,0 +1,146 @@
+package dev.labrys.checker.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.history.Value;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class RunCheckTest {
+  private final RunScript run = new RunScript();
+
+  /// Records a failover under load, and a quiet period.
+  private void recordValidRun() {
+    run.leader("n1", 1);
+    run.serveUntil(5);
+    long fault = run.inject("n1", FaultEffect.MAY_DEPOSE_LEADER);
+    run.leader("n2", 2);
+    run.serveUntil(8);
+    run.heal(fault);
+    run.phase(Entry.Phase.QUIET);
+    run.serveUntil(15);
+    run.phase(Entry.Phase.FINAL_READS);
+    run.finish();
+  }
+
+  private String reason(String checker, Status expected) {
+    Finding finding = run.finding(checker);
+    assertThat(finding.status()).as(finding.reason()).isEqualTo(expected);
+    return finding.reason();
+  }
+
+  @Test
+  void acceptsValidRun() {
+    recordValidRun();
+
+    assertThat(run.check().findings()).extracting(Finding::status).containsOnly(Status.VALID);
+  }
+
+  @Test
+  void isInconclusiveAfterDeviation() {
+    recordValidRun();
+    run.record(new Entry.Deviation("the run was stopped early"));
+
+    assertThat(run.check().conclusion())
+        .isEqualTo(
+            new Conclusion(Status.INCONCLUSIVE, List.of("harness: the run was stopped early")));
+  }
+
+  @Test
+  void reportsFailedAdapterFirst() {
+    run.record(new Entry.AdapterFailed("it hung"));
+    run.finish();
+
+    assertThat(run.check().conclusion().reasons())
+        .hasSizeGreaterThan(1)
+        .first()
+        .isEqualTo("harness: it hung");
+  }
+
+  @Test
+  void isInconclusiveIfCutShort() {
+    run.serveUntil(5);
+
+    reason("harness", Status.INCONCLUSIVE);
+    reason("recovery", Status.INCONCLUSIVE);
+    reason("host", Status.INCONCLUSIVE);
+    run.record(new Entry.HostMonitored(4 * RunScript.SECOND, 3_000_000));
+    assertThat(reason("host", Status.VALID))
+        .contains("longest stall 3 ms", "for the first 4.00 s of 5.00 s");
+  }
+
+  @Test
+  void isInconclusiveIfFaultFailed() {
+    run.change(run.inject("n1"), FaultPhase.FAILED, "no such proxy");
+    run.finish();
+
+    assertThat(reason("harness", Status.INCONCLUSIVE)).contains("no such proxy");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"IN_FORCE", "HEALED"})
+  void isInconclusiveIfFaultWasSlow(FaultPhase late) {
+    long fault = run.begin(new FaultDescription("slow", "slow", List.of(), List.of(), Set.of(), 0));
+    for (FaultPhase phase : List.of(FaultPhase.IN_FORCE, FaultPhase.HEALING, FaultPhase.HEALED)) {
+      run.after(phase == late ? 25 : 1).change(fault, phase, "");
+    }
+    run.finish();
+
+    assertThat(reason("harness", Status.INCONCLUSIVE)).contains("took longer than 20.00 s");
+  }
+
+  @Test
+  void isVacuousIfNoOperationOverlapsFault() {
+    run.heal(run.inject("n1"));
+    run.at(2).serveUntil(10);
+
+    assertThat(reason("coverage", Status.VACUOUS)).contains("overlapped");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MAY_DEPOSE_LEADER, VACUOUS", "DELAYS_WRITES, VALID"})
+  void requiresLeaderChangeOnlyIfFaultShouldCauseOne(FaultEffect effect, Status status) {
+    run.leader("n1", 1);
+    run.inject("n1", effect);
+    run.serveUntil(10);
+
+    reason("coverage", status);
+  }
+
+  @Test
+  void isVacuousIfOnlyReadsSucceed() {
+    run.phase(Entry.Phase.QUIET);
+    for (int i = 0; i < 100; i++) {
+      run.after(0.1).beginWrite(1);
+      run.clients().fail(1);
+      run.clients().invoke(1, "read", Value.nil(), Value.nil());
+      run.clients().ok(1, Value.nil());
+    }
+    run.finish();
+
+    reason("coverage", Status.VACUOUS);
+    reason("recovery", Status.VACUOUS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, a single node proves little", "2, two nodes have no minority", "3, []"})
+  void remarksOnClustersWithoutMinority(int nodes, String remark) {
+    RunScript small =
+        new RunScript(
+            RunScript.setup(RunScript.NODES.subList(0, nodes), "register", true, Map.of()));
+
+    assertThat(small.check().remarks().toString()).contains(remark);
+  }
+}

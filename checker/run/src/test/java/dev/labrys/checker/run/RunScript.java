@@ -1,0 +1,185 @@
+package dev.labrys.checker.run;
+
+import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.history.Value;
+import dev.labrys.history.io.Recorder;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.NodeState;
+import dev.labrys.record.NodeStatus;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecorder;
+import dev.labrys.record.Setup;
+import dev.labrys.record.UnexpectedExit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/// Writes the record of a run on five real nodes step by step. The recovery bound is five seconds.
+public final class RunScript {
+  public static final long SECOND = 1_000_000_000L;
+  public static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
+
+  private final RunRecorder recorder;
+  private long nanos;
+  private long faults;
+
+  public RunScript() {
+    this(setup(NODES, "register", true, Map.of()));
+  }
+
+  public RunScript(Setup setup) {
+    recorder = RunRecorder.inMemory(setup, () -> nanos);
+  }
+
+  public static Setup setup(
+      List<String> nodes,
+      String model,
+      boolean toleratesPowerLoss,
+      Map<String, List<String>> requestedFaults) {
+    return new Setup(
+        nodes,
+        List.of(new Setup.ModelCheck(model, "linearizable-by-key")),
+        false,
+        5 * SECOND,
+        SECOND,
+        Setup.FaultSource.NEMESIS,
+        requestedFaults,
+        toleratesPowerLoss,
+        false);
+  }
+
+  /// Sets the time of the following steps.
+  public RunScript at(double seconds) {
+    nanos = Math.round(seconds * SECOND);
+    return this;
+  }
+
+  public RunScript after(double seconds) {
+    nanos += Math.round(seconds * SECOND);
+    return this;
+  }
+
+  public long nanos() {
+    return nanos;
+  }
+
+  public RunRecorder recorder() {
+    return recorder;
+  }
+
+  public Recorder clients() {
+    return recorder.operations();
+  }
+
+  public RunEvents events() {
+    return recorder.events();
+  }
+
+  public void record(Entry entry) {
+    recorder.record(entry);
+  }
+
+  public void phase(Entry.Phase phase) {
+    record(new Entry.PhaseStarted(phase));
+  }
+
+  public void finish() {
+    record(new Entry.Finished(0, 0));
+  }
+
+  /// Injects a fault into one node, and returns its ID.
+  public long inject(String node, FaultEffect... effects) {
+    return inject(
+        new FaultDescription(
+            "fault:target=" + node, "fault", List.of(node), List.of(), Set.of(effects), 0));
+  }
+
+  public long inject(FaultDescription fault) {
+    long id = begin(fault);
+    change(id, FaultPhase.IN_FORCE, "");
+    return id;
+  }
+
+  public long begin(FaultDescription fault) {
+    record(new Entry.FaultChanged(++faults, FaultPhase.BEGINS, Optional.of(fault), ""));
+    return faults;
+  }
+
+  public void change(long fault, FaultPhase phase, String detail) {
+    record(new Entry.FaultChanged(fault, phase, Optional.empty(), detail));
+  }
+
+  public void heal(long fault) {
+    change(fault, FaultPhase.HEALING, "");
+    change(fault, FaultPhase.HEALED, "");
+  }
+
+  public void status(String node, NodeStatus status) {
+    record(new Entry.Polled(node, NodeState.RUNNING, Optional.of(status)));
+  }
+
+  public void leader(String node, long term) {
+    status(node, new NodeStatus(true, term, -1));
+  }
+
+  public void follower(String node, long term) {
+    status(node, new NodeStatus(false, term, -1));
+  }
+
+  public void down(String node) {
+    record(new Entry.Polled(node, NodeState.STOPPED, Optional.empty()));
+  }
+
+  /// @param start the incarnation of the node; 0 if it is unknown
+  public void exit(String node, int code, String output, long start) {
+    record(new Entry.Exited(node, new UnexpectedExit(OptionalInt.of(code), false, output, start)));
+  }
+
+  public void stall(double fromSeconds, double seconds) {
+    record(
+        new Entry.HostStalled(
+            Math.round(fromSeconds * SECOND), Math.round(seconds * SECOND), "CPU contention"));
+  }
+
+  /// Records a successful write that takes no time.
+  public void write() {
+    clients().invoke(1, "write", Value.nil(), Value.of(nanos));
+    clients().ok(1, Value.nil());
+  }
+
+  /// Records ten successful writes a second until `seconds`, each of which is read back.
+  public void serveUntil(double seconds) {
+    while (nanos < Math.round(seconds * SECOND)) {
+      write();
+      clients().invoke(1, "read", Value.nil(), Value.nil());
+      clients().ok(1, Value.of(nanos));
+      after(0.1);
+    }
+  }
+
+  /// Starts a write that the script may leave unanswered.
+  public void beginWrite(int process) {
+    clients().invoke(process, "write", Value.nil(), Value.of(-1 - nanos - process));
+  }
+
+  public RunCheck check() {
+    return RunCheck.of(recorder.toRecord(), Optional.empty(), SearchBudget.standard());
+  }
+
+  /// Returns the findings of the given checkers.
+  public List<Finding> findings(String... checkers) {
+    return check().findings().stream()
+        .filter(finding -> List.of(checkers).contains(finding.checker()))
+        .toList();
+  }
+
+  public Finding finding(String checker) {
+    return findings(checker).getFirst();
+  }
+}

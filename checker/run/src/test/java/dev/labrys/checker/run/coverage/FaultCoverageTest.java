@@ -1,0 +1,133 @@
+package dev.labrys.checker.run.coverage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.history.Value;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeState;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class FaultCoverageTest {
+  private RunScript run = new RunScript();
+
+  private void fault(
+      String kind,
+      List<String> nodes,
+      List<String> links,
+      Runnable meanwhile,
+      FaultEffect... effects) {
+    long id =
+        run.after(1).inject(new FaultDescription(kind, kind, nodes, links, Set.of(effects), 0));
+    meanwhile.run();
+    run.after(1).heal(id);
+  }
+
+  private void cut(String link, Runnable meanwhile) {
+    fault("cut", List.of(), List.of(link), meanwhile);
+  }
+
+  private void kill(List<String> nodes, Runnable meanwhile) {
+    fault("kill", nodes, List.of(), meanwhile, FaultEffect.STOPS_PROCESS);
+  }
+
+  private void traffic(String... links) {
+    run.after(1).record(new Entry.LinksUsed(List.of(links)));
+  }
+
+  private void become(List<String> nodes, NodeState state) {
+    nodes.forEach(node -> run.after(1).record(new Entry.ProcessChanged(node, state)));
+    run.after(1);
+  }
+
+  private String reason(Status expected) {
+    Finding finding = run.finding("faults");
+    assertThat(finding.status()).as(finding.reason()).isEqualTo(expected);
+    return finding.reason();
+  }
+
+  @Test
+  void isVacuousIfCutLinksHadNoTraffic() {
+    cut("n1>n2", () -> traffic("clients>n1", "n2>n3"));
+    traffic("n1>n2");
+
+    assertThat(reason(Status.VACUOUS)).endsWith("no effect: 1 cut");
+  }
+
+  @Test
+  void requiresTrafficInDirectionOfCut() {
+    cut("n1>n2", () -> traffic("n2>n1"));
+    cut("n2>n1", () -> {});
+
+    assertThat(reason(Status.VALID)).isEqualTo("verified: 1 cut; no effect: 1 cut");
+  }
+
+  @Test
+  void isVacuousIfKillLeftProcessRunning() {
+    become(List.of("n1"), NodeState.STOPPED);
+    become(List.of("n1"), NodeState.RUNNING);
+    kill(List.of("n1"), () -> become(List.of("n2"), NodeState.STOPPED));
+
+    assertThat(reason(Status.VACUOUS)).endsWith("no effect: 1 kill");
+  }
+
+  @Test
+  void listsUnobservableFaultsAsNotVerified() {
+    cut("n1>n2", () -> {});
+    kill(List.of("n1"), () -> {});
+
+    assertThat(reason(Status.VALID)).isEqualTo("not verified: 1 cut, 1 kill");
+  }
+
+  @Test
+  void listsRequestedFaultsThatWereNeverInjected() {
+    run =
+        new RunScript(
+            RunScript.setup(
+                RunScript.NODES,
+                "register",
+                true,
+                Map.of("partition", List.of("isolate", "cut"), "kill", List.of("kill"))));
+    cut("n1>n2", () -> traffic("n1>n2"));
+
+    assertThat(reason(Status.VALID))
+        .isEqualTo("verified: 1 cut; requested but never injected: kill");
+  }
+
+  @Test
+  void isInconclusiveIfWriteSucceedsWhileAllNodesAreDown() {
+    kill(
+        RunScript.NODES,
+        () -> {
+          become(RunScript.NODES, NodeState.STOPPED);
+          run.write();
+          become(RunScript.NODES, NodeState.RUNNING);
+        });
+
+    assertThat(reason(Status.INCONCLUSIVE)).contains("while all nodes were down");
+  }
+
+  @Test
+  void acceptsWriteThatRunningNodeMayHaveServed() {
+    kill(
+        RunScript.NODES,
+        () -> {
+          become(RunScript.NODES.subList(0, 4), NodeState.STOPPED);
+          run.beginWrite(1);
+          become(List.of("n5"), NodeState.STOPPED);
+          run.clients().ok(1, Value.nil());
+          run.beginWrite(2);
+          become(List.of("n1"), NodeState.RUNNING);
+          run.clients().ok(2, Value.nil());
+        });
+
+    assertThat(reason(Status.VALID)).isEqualTo("verified: 1 kill");
+  }
+}

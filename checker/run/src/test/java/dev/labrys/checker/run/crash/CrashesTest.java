@@ -1,0 +1,167 @@
+package dev.labrys.checker.run.crash;
+
+import static dev.labrys.record.FaultEffect.DAMAGES_DATA;
+import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
+import static dev.labrys.record.FaultEffect.MAY_DEPOSE_LEADER;
+import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.UnexpectedExit;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CrashesTest {
+  private static final String PANIC = "panic: index out of range\n\ngoroutine 1";
+
+  private RunScript run = new RunScript();
+
+  private List<String> verdicts() {
+    return Crashes.check(run.events()).stream()
+        .map(finding -> finding.checker() + " " + finding.status())
+        .toList();
+  }
+
+  private void logsCrash(String node) {
+    run.record(new Entry.CrashLogged(node, "panic: lost entry", run.nanos()));
+  }
+
+  @Test
+  void reportsPanicDuringPartition() {
+    run.inject("n1", MAY_DEPOSE_LEADER);
+    run.at(3).exit("n1", 2, PANIC, 0);
+
+    assertThat(Crashes.check(run.events()))
+        .extracting(Finding::reason)
+        .containsExactly(
+            "crash: 3.00 s after the start, n1 crashed with exit code 2; its last output: panic:"
+                + " index out of range goroutine 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          137 | all is well                                              | INCONCLUSIVE
+          143 | all is well                                              | INCONCLUSIVE
+          0   | removed from the cluster                                 | INCONCLUSIVE
+          1   | received signal; shutting down                           | INCONCLUSIVE
+          1   | panic: open wal: no space left on device                 | INCONCLUSIVE
+          3   | Terminating due to java.lang.OutOfMemoryError: Java heap | INCONCLUSIVE
+          1   | {"level":"fatal","msg":"address already in use"}         | INCONCLUSIVE
+          1   | can't read entry 5                                       | INVALID
+          139 | all is well                                              | INVALID
+          134 | store.c:12: apply: Assertion `index > 0' failed.         | INVALID
+          101 | thread 'main' panicked at src/log.rs:7:5:                | INVALID
+          0   | {"level":"fatal","msg":"commit index is lost"}           | INVALID
+          1   | ==7==ERROR: AddressSanitizer: heap-use-after-free        | INVALID
+          """)
+  void classifiesExitsByCodeAndOutput(int code, String output, Status status) {
+    run.exit("n1", code, output, 0);
+
+    assertThat(verdicts()).containsExactly("crash " + status);
+  }
+
+  @Test
+  void attributesMemoryKillToHost() {
+    run.record(new Entry.Exited("n1", new UnexpectedExit(OptionalInt.of(137), true, "")));
+
+    assertThat(verdicts()).containsExactly("crash INCONCLUSIVE");
+    assertThat(Crashes.check(run.events()).getFirst().reason()).contains("for lack of memory");
+  }
+
+  /// The fault lasts from 5 s to 6 s, and n1 exits.
+  @ParameterizedTest
+  @CsvSource({
+    "FAILS_WRITES, n1, 7, excused VALID",
+    "FAILS_WRITES, n1, 60, crash INVALID",
+    "FAILS_WRITES, n2, 7, crash INVALID",
+    "DELAYS_WRITES, n1, 6, crash INVALID",
+    "LOSES_UNSYNCED_DATA, n1, 6, crash INVALID",
+    "DAMAGES_DATA, n1, 60, excused VALID",
+    "DAMAGES_DATA, n2, 7, crash INVALID",
+    "LOSES_DURABLE_DATA, n2, 60, excused VALID",
+    "STOPS_PROCESS, n1, 6, crash INVALID",
+    "PAUSES_PROCESS, n1, 6, crash INVALID",
+    "CHANGES_MEMBERSHIP, n1, 6, crash INVALID"
+  })
+  void excusesOnlyWhatFaultCanCause(FaultEffect effect, String target, int second, String verdict) {
+    long fault = run.at(5).inject(target, effect);
+    run.at(6).heal(fault);
+    run.at(second).exit("n1", 2, PANIC, 0);
+
+    assertThat(verdicts()).containsExactly(verdict);
+  }
+
+  @Test
+  void doesNotExcuseCrashBeforeFault() {
+    run.at(4).exit("n1", 2, PANIC, 0);
+    run.at(5).inject("n1", LOSES_DURABLE_DATA);
+
+    assertThat(verdicts()).containsExactly("crash INVALID");
+  }
+
+  @Test
+  void acceptsCleanShutdownOfRemovedNode() {
+    run.inject("n1", FaultEffect.CHANGES_MEMBERSHIP);
+    run.at(6).exit("n1", 0, "goodbye", 0);
+
+    assertThat(verdicts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2"})
+  void reportsLoggedCrashAfterPowerLoss(String node) {
+    run.heal(run.inject("n1", STOPS_PROCESS, LOSES_UNSYNCED_DATA));
+    run.at(2);
+    logsCrash(node);
+
+    assertThat(verdicts()).containsExactly("crash INVALID");
+  }
+
+  @Test
+  void excusesPowerLossOnlyOnItsTargetIfNotTolerated() {
+    run = new RunScript(RunScript.setup(RunScript.NODES, "register", false, Map.of()));
+    run.heal(run.inject("n1", STOPS_PROCESS, LOSES_UNSYNCED_DATA));
+    logsCrash("n1");
+    assertThat(verdicts()).containsExactly("excused VALID");
+
+    logsCrash("n2");
+    assertThat(verdicts()).containsExactly("crash INVALID", "excused VALID");
+  }
+
+  @Test
+  void excusesDamagedNodeOnlyUntilItIsRepaired() {
+    long damage = run.inject("n1", STOPS_PROCESS, DAMAGES_DATA);
+    run.at(1).change(damage, FaultPhase.HEALING, "");
+    run.at(2).exit("n1", 1, "panic: checksum mismatch", 2);
+    run.record(new Entry.Repaired("n1"));
+    run.at(3).change(damage, FaultPhase.HEALED, "");
+    run.follower("n1", 1);
+    assertThat(verdicts()).containsExactly("excused VALID");
+
+    run.at(4).exit("n1", 2, PANIC, 3);
+    assertThat(verdicts()).containsExactly("crash INVALID", "excused VALID");
+  }
+
+  @Test
+  void namesWhatDataLossHasExcused() {
+    run.at(1).heal(run.inject("n2", STOPS_PROCESS, LOSES_DURABLE_DATA));
+    run.at(9).record(new Entry.Panicked("n1", "tocommit is out of range"));
+
+    assertThat(run.finding("excused").reason())
+        .contains("fault:target=n2 at 1.00 s", "n1 crashed: tocommit is out of range");
+  }
+}

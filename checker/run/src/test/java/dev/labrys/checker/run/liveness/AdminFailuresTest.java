@@ -1,0 +1,105 @@
+package dev.labrys.checker.run.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests admin requests that fail once a second.
+final class AdminFailuresTest {
+  private final RunScript run = new RunScript();
+  private Entry.AdminOperation operation = Entry.AdminOperation.MEMBERSHIP_CHANGE;
+  private boolean isServing = true;
+
+  private void failFor(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      for (int tenth = 0; tenth < 10; tenth++) {
+        run.beginWrite(1);
+        run.after(0.1)
+            .clients()
+            .complete(1, isServing ? Outcome.ok(Value.nil()) : Outcome.failed());
+      }
+      request(Optional.of("not implemented"));
+    }
+  }
+
+  private void request(Optional<String> error) {
+    run.record(new Entry.AdminRequest(operation, List.of("n2"), run.nanos(), error));
+  }
+
+  private List<Violation> violations() {
+    run.finish();
+    return Finding.violations(run.findings("admin"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MEMBERSHIP_CHANGE, CHANGES_MEMBERSHIP", "LEADERSHIP_TRANSFER, TRANSFERS_LEADERSHIP"})
+  void reportsFailuresBeyondBound(Entry.AdminOperation failing, FaultEffect effect) {
+    operation = failing;
+    run.inject("n1", effect);
+    failFor(8);
+
+    assertThat(violations())
+        .extracting(Violation::kind)
+        .containsExactly(Violation.Kind.FAILED_ADMIN_OPERATION);
+    assertThat(violations().getFirst().evidence()).contains(failing + " to n2", "not implemented");
+  }
+
+  @Test
+  void restartsBoundAfterSuccess() {
+    failFor(4);
+    request(Optional.empty());
+    failFor(4);
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void startsBoundWhenOtherFaultsAreHealed() {
+    long pause = run.inject("n3", FaultEffect.PAUSES_PROCESS);
+    failFor(8);
+    run.heal(pause);
+    failFor(4);
+    assertThat(violations()).isEmpty();
+
+    failFor(4);
+    assertThat(violations()).hasSize(1);
+  }
+
+  @Test
+  void ignoresFailuresOnOverloadedHost() {
+    failFor(20);
+    for (int second = 0; second < 20; second++) {
+      run.stall(second + 0.5, 0.25);
+    }
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void ignoresFailuresWhileRequestedNodeIsDown() {
+    run.down("n2");
+    failFor(8);
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void leavesOutagesToRecoveryCheck() {
+    failFor(2);
+    isServing = false;
+    failFor(8);
+
+    assertThat(violations()).isEmpty();
+  }
+}

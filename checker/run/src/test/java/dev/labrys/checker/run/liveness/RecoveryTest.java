@@ -1,0 +1,206 @@
+package dev.labrys.checker.run.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.NodeStatus;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests runs whose quiet period starts at 1 s.
+final class RecoveryTest {
+  private final RunScript run = new RunScript();
+
+  private void startQuietPeriod() {
+    run.write();
+    run.at(1).phase(Entry.Phase.QUIET);
+  }
+
+  /// Starts the quiet period with a write that is never answered.
+  private void startOutage() {
+    startQuietPeriod();
+    run.beginWrite(2);
+  }
+
+  private String verdict(Status expected) {
+    run.phase(Entry.Phase.FINAL_READS);
+    run.finish();
+    Finding finding = Liveness.check(run.recorder().toRecord()).getFirst();
+    assertThat(finding.status()).as(finding.reason()).isEqualTo(expected);
+    return finding.reason();
+  }
+
+  @Test
+  void reportsPermanentOutage() {
+    startOutage();
+    run.at(20);
+
+    assertThat(verdict(Status.INVALID))
+        .contains("no write succeeded after the last fault was healed");
+  }
+
+  @Test
+  void reportsSlowRecovery() {
+    startOutage();
+    run.at(8).serveUntil(12);
+
+    assertThat(verdict(Status.INVALID)).contains("7.00 s", "the bound is 5.00 s");
+  }
+
+  @Test
+  void reportsSecondOutage() {
+    startOutage();
+    run.serveUntil(2);
+    run.at(20);
+
+    assertThat(verdict(Status.INVALID)).contains("but then no write succeeded");
+  }
+
+  @Test
+  void isInconclusiveIfLoadEndsWithinBound() {
+    startOutage();
+    run.at(2);
+
+    verdict(Status.INCONCLUSIVE);
+  }
+
+  @Test
+  void isInconclusiveWithoutRequests() {
+    startQuietPeriod();
+    run.at(20);
+
+    assertThat(verdict(Status.INCONCLUSIVE)).contains("clients sent no requests");
+  }
+
+  /// A single client alternates between writes and reads, each of which takes a second.
+  @ParameterizedTest
+  @CsvSource({"false,INVALID", "true,VALID"})
+  void onlySuccessfulReadsInterruptOutageOfWrites(boolean doReadsSucceed, Status expected) {
+    startQuietPeriod();
+    run.write();
+    for (int round = 0; round < 5; round++) {
+      run.beginWrite(2);
+      run.after(1).clients().fail(2);
+      run.clients().invoke(2, "read", Value.nil(), Value.nil());
+      run.after(1)
+          .clients()
+          .complete(2, doReadsSucceed ? Outcome.ok(Value.nil()) : Outcome.failed());
+    }
+    run.at(11).write();
+
+    verdict(expected);
+  }
+
+  /// This was seen with a correct Raft on a starved machine.
+  @Test
+  void manyShortStallsExcuseSlowRecovery() {
+    startOutage();
+    for (int i = 0; i < 37; i++) {
+      run.stall(1 + i * 0.3, 0.12);
+    }
+    run.at(12.79).write();
+
+    assertThat(verdict(Status.INCONCLUSIVE)).contains("11.79 s", "the host was stalled for 4.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1, INVALID", "1, 3, INVALID", "10, 3, INVALID", "5, 4, INCONCLUSIVE"})
+  void stallsExcuseOnlyIfNoBoundWasStallFree(double from, double seconds, Status status) {
+    startOutage();
+    run.stall(from, seconds);
+    run.at(13);
+
+    verdict(status);
+  }
+
+  @Test
+  void reportsOutageAfterExcusedOne() {
+    startOutage();
+    run.stall(2, 4);
+    run.at(8).write();
+    run.at(14).write();
+
+    assertThat(verdict(Status.INVALID)).contains("but then no write succeeded for 6.00 s");
+  }
+
+  @Test
+  void ignoresTimeWithoutRequests() {
+    startOutage();
+    run.at(1.5).write();
+    run.at(2).clients().fail(2);
+    run.at(12).write();
+
+    assertThat(verdict(Status.VALID)).contains("no fault to recover from");
+  }
+
+  /// A held lock is refused at once, whereas a client that finds no leader fails slowly.
+  @ParameterizedTest
+  @CsvSource({"0, VALID", "2, INVALID"})
+  void countsOnlySlowLockFailuresAsOutage(double failureSeconds, Status status) {
+    startQuietPeriod();
+    for (int second = 1; second < 13; second += 2) {
+      run.at(second).clients().invoke(3, "acquire", Value.nil(), Value.of("me"));
+      run.after(failureSeconds).clients().fail(3);
+    }
+    run.at(13).write();
+
+    verdict(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FAILED, INCONCLUSIVE", "HEALED, INVALID"})
+  void onlyUnhealedFaultExcusesOutage(FaultPhase end, Status status) {
+    long fault = run.inject("n1", FaultEffect.STOPS_PROCESS);
+    run.change(fault, FaultPhase.FAILED, "its disk is gone");
+    run.change(fault, FaultPhase.HEALING, "");
+    run.change(fault, end, "its disk is gone");
+    startOutage();
+    run.at(13);
+
+    verdict(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INCONCLUSIVE", "false, INVALID"})
+  void unhealedRemovalDoesNotExcuseMissingLeader(boolean hasLeader, Status status) {
+    run.leader("n2", 1);
+    long removal = run.inject("n1", FaultEffect.CHANGES_MEMBERSHIP);
+    run.status("n2", new NodeStatus(hasLeader, 2, 0));
+    run.change(removal, FaultPhase.HEALING, "");
+    run.change(removal, FaultPhase.FAILED, "timed out");
+    startOutage();
+    run.at(13);
+
+    verdict(status);
+  }
+
+  @Test
+  void isInconclusiveIfAllFinalReadsFail() {
+    startQuietPeriod();
+    run.at(2).write();
+    run.after(0.001).phase(Entry.Phase.FINAL_READS);
+    run.clients().invoke(3, "read", Value.nil(), Value.nil());
+    run.after(1).clients().unknown(3);
+
+    assertThat(verdict(Status.INCONCLUSIVE)).contains("none of the final reads");
+  }
+
+  @Test
+  void judgesKilledRunOnlyAsFarAsHostWasMonitored() {
+    startOutage();
+    run.at(20).leader("n1", 3);
+    assertThat(run.finding("recovery").status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(run.finding("recovery").reason()).contains("the host was not monitored");
+
+    run.record(new Entry.HostMonitored(19 * RunScript.SECOND, 0));
+    assertThat(run.finding("recovery").status()).isEqualTo(Status.INVALID);
+  }
+}

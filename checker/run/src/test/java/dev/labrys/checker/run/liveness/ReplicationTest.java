@@ -1,0 +1,134 @@
+package dev.labrys.checker.run.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeStatus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ReplicationTest {
+  private final RunScript run =
+      new RunScript(RunScript.setup(List.of("n1", "n2"), "register", true, Map.of()));
+
+  private static NodeStatus status(boolean isLeader, long term, long committed, long applied) {
+    return new NodeStatus(isLeader, term, new NodeStatus.Log(committed, 9, 0, applied, 1));
+  }
+
+  private void poll(double seconds, NodeStatus first, NodeStatus second) {
+    for (int i = 0; i < seconds * 10; i++) {
+      run.after(0.1).status("n1", first);
+      run.status("n2", second);
+    }
+  }
+
+  private void pollLaggingFollower(double seconds) {
+    poll(seconds, status(true, 1, 9, 9), status(false, 1, 9, 3));
+  }
+
+  private List<String> reasons(String checker) {
+    run.phase(Entry.Phase.FINAL_READS);
+    run.finish();
+    return run.findings(checker).stream().map(Finding::reason).toList();
+  }
+
+  @Test
+  void acceptsFollowerThatCatchesUp() {
+    run.phase(Entry.Phase.QUIET);
+    pollLaggingFollower(4);
+    poll(4, status(true, 1, 9, 9), status(false, 1, 9, 9));
+
+    assertThat(reasons("replicas")).isEmpty();
+  }
+
+  @Test
+  void reportsFollowerThatDoesNotApply() {
+    run.phase(Entry.Phase.QUIET);
+    pollLaggingFollower(6);
+
+    assertThat(reasons("replicas"))
+        .singleElement()
+        .asString()
+        .contains("commit without apply", "n2 has only applied up to entry 3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, do not reach a majority", "2, missing no-op"})
+  void reportsLeaderThatDoesNotCommit(long term, String reason) {
+    run.phase(Entry.Phase.QUIET);
+    poll(6, status(true, term, 3, 3), status(false, term, 3, 3));
+
+    assertThat(reasons("replicas"))
+        .singleElement()
+        .asString()
+        .contains("leader without commit", reason);
+  }
+
+  @Test
+  void restartsBoundAfterGapInObservations() {
+    run.phase(Entry.Phase.QUIET);
+    pollLaggingFollower(4);
+    run.after(1);
+    pollLaggingFollower(4);
+
+    assertThat(reasons("replicas")).isEmpty();
+  }
+
+  @Test
+  void ignoresLagOnStalledHost() {
+    run.phase(Entry.Phase.QUIET);
+    pollLaggingFollower(6);
+    run.stall(2, 2);
+
+    assertThat(reasons("replicas")).isEmpty();
+  }
+
+  @Test
+  void ignoresLagDuringPermanentFault() {
+    run.inject("n2", FaultEffect.MAY_DEPOSE_LEADER);
+    run.phase(Entry.Phase.QUIET);
+    pollLaggingFollower(6);
+
+    assertThat(reasons("replicas")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "3, 0"})
+  void reportsLagInIdlePeriodUnlessHostStalled(double stallSeconds, int violations) {
+    long first = run.inject("n1", FaultEffect.CUTS_OFF_CLIENTS);
+    run.inject("n2", FaultEffect.CUTS_OFF_CLIENTS);
+    pollLaggingFollower(7);
+    run.stall(2, stallSeconds);
+    run.heal(first);
+
+    assertThat(reasons("replicas"))
+        .hasSize(violations)
+        .allMatch(reason -> reason.contains("only clients were cut off"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, no leader: there is no leader in term 1",
+    "1, election livelock: terms grew from 1 to 7"
+  })
+  void explainsOutageWithoutLeader(int termsPerSecond, String diagnosis) {
+    run.write();
+    run.after(0.1).phase(Entry.Phase.QUIET);
+    run.beginWrite(2);
+    for (long second = 0; second < 7; second++) {
+      NodeStatus follower = status(false, 1 + second * termsPerSecond, 9, 9);
+      poll(1, follower, follower);
+    }
+
+    assertThat(reasons("recovery"))
+        .singleElement()
+        .asString()
+        .contains("no write succeeded", diagnosis);
+  }
+}

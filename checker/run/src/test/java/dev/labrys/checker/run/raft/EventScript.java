@@ -1,0 +1,112 @@
+package dev.labrys.checker.run.raft;
+
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Feeds [Invariants] the events of three nodes from a script.
+///
+/// Each line is one step, `NODE: EVENT; EVENT...`. A node that is down starts first. Before the
+/// script, all nodes have started with empty disks.
+final class EventScript {
+  private final Invariants invariants;
+  private final Set<Integer> running = new HashSet<>();
+
+  EventScript() {
+    this(EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED)));
+  }
+
+  EventScript(Set<Feature> features) {
+    invariants = new Invariants(features, List.of(1, 2, 3), 3);
+    play("1: follower 0 0 0\n2: follower 0 0 0\n3: follower 0 0 0");
+  }
+
+  void play(String script) {
+    script.lines().forEach(this::step);
+  }
+
+  private void step(String line) {
+    int node = line.charAt(0) - '0';
+    invariants.input(
+        0,
+        node,
+        running.add(node)
+            ? new Input.Start(node, 0, List.of(), Map.of(), new TreeMap<>())
+            : new Input.Timer(0));
+    for (String event : line.substring(3).split("; ", -1)) {
+      List<String> words = List.of(event.split(" ", -1));
+      perform(node, words.getFirst(), words.stream().skip(1).mapToInt(Integer::parseInt).toArray());
+    }
+    if (running.contains(node)) {
+      invariants.stepped(0, node);
+    }
+  }
+
+  private void perform(int node, String name, int[] args) {
+    switch (name) {
+      case "crash" -> {
+        running.remove(node);
+        invariants.crashed(0, node);
+      }
+      case "request" -> invariants.input(0, node, new Input.Request(args[0], new byte[0]));
+      // CANDIDATE TERM LAST-INDEX LAST-TERM
+      case "vote-requested" ->
+          invariants.received(
+              0,
+              new Envelope(
+                  0,
+                  args[0],
+                  send(
+                      node,
+                      new Summary(Summary.Kind.VOTE_REQUEST, args[1], args[2], args[3], false))));
+      default -> invariants.output(0, node, output(name, args));
+    }
+  }
+
+  private static Output output(String name, int[] args) {
+    return switch (name) {
+      // TERM VOTE COMMIT-INDEX
+      case "follower", "candidate", "leader" ->
+          new Event.State(
+              args[0], args[1], Event.Role.valueOf(name.toUpperCase(Locale.ROOT)), args[2]);
+      case "voters" -> new Event.Members(Arrays.stream(args).boxed().toList(), List.of());
+      case "joint-voters" ->
+          new Event.Members(Arrays.stream(args).boxed().toList(), List.of(1, 2, 3));
+      case "entry" -> new Event.Entry(args[0], args[1], args[2]);
+      case "truncate" -> new Event.Truncate(args[0]);
+      case "snapshot" -> new Event.Snapshot(args[0], args[1]);
+      case "durable" -> new Event.Durable(args[0], args[1]);
+      case "apply" -> new Event.Apply(args[0], args[1]);
+      case "restore" -> new Event.Restore(args[0]);
+      case "digest" -> new Event.Digest(args[0], args[1]);
+      case "read" -> new Event.Read(args[0]);
+      case "execute" -> new Event.Execute(1, args[0], args[1]);
+      // RECEIVER TERM [INDEX]
+      case "grant" -> send(args[0], new Summary(Summary.Kind.VOTE_RESPONSE, args[1], 0, 0, true));
+      case "request-vote" ->
+          send(args[0], new Summary(Summary.Kind.VOTE_REQUEST, args[1], 0, 0, false));
+      case "grant-prevote" ->
+          send(args[0], new Summary(Summary.Kind.PREVOTE_RESPONSE, args[1], 0, 0, true));
+      case "heartbeat" ->
+          send(args[0], new Summary(Summary.Kind.APPEND_REQUEST, args[1], 0, 0, false));
+      case "ack" ->
+          send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], args[2], 0, true));
+      default -> throw new IllegalArgumentException("unknown event " + name);
+    };
+  }
+
+  private static Output.Send send(int to, Summary summary) {
+    return new Output.Send(to, new byte[0], summary);
+  }
+}

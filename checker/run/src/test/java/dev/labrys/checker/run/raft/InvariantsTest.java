@@ -1,0 +1,248 @@
+package dev.labrys.checker.run.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.ViolationException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// See [EventScript] for the syntax of the scripts.
+final class InvariantsTest {
+  /// n1 leads term 1 with the vote of n2.
+  private static final String ELECTED = "2: follower 1 1 0; grant 1 1\n1: leader 1 1 0\n";
+
+  /// n1 has stored entry 1, whose hash is 7.
+  private static final String APPENDED = ELECTED + "1: entry 1 1 7; durable 1 1\n";
+
+  private static final String REPLICATED = APPENDED + "2: entry 1 1 7; durable 1 1; ack 1 1 1\n";
+  private static final String COMMITTED = REPLICATED + "1: leader 1 1 1\n";
+
+  /// n1 also leads term 2, and entry 1 is not committed yet.
+  private static final String REELECTED =
+      REPLICATED + "2: follower 2 1 0; grant 1 2\n1: leader 2 1 0\n";
+
+  /// n3 leads term 2 with a different entry 1.
+  private static final String REPLACED =
+      APPENDED + "2: follower 2 3 0; grant 3 2\n3: leader 2 3 0; entry 1 2 8\n";
+
+  /// n1, whose vote is not observable, votes for n3 after it has requested votes itself.
+  private static final String GAVE_UP = "1: candidate 1 -1 0; request-vote 2 1; grant 3 1\n";
+
+  /// A script whose last line violates an invariant.
+  ///
+  /// @param evidence a part of the expected evidence
+  record Violation(Invariant invariant, String evidence, String script) {}
+
+  static List<Violation> clusterViolations() {
+    return List.of(
+        new Violation(Invariant.ELECTION_SAFETY, "both led term 1", ELECTED + "3: leader 1 3 0"),
+        new Violation(
+            Invariant.ELECTION_SAFETY,
+            "its own vote went to n3",
+            GAVE_UP + "2: follower 1 1 0; grant 1 1\n1: leader 1 -1 0"),
+        new Violation(Invariant.ELECTION_SAFETY, "not a majority", "1: leader 1 1 0"),
+        new Violation(
+            Invariant.ELECTION_SAFETY, "joint voters", "1: joint-voters 1\n1: leader 1 1 0"),
+        new Violation(Invariant.ELECTION_SAFETY, "was not elected", ELECTED + "2: heartbeat 3 1"),
+        new Violation(Invariant.LEADER_APPEND_ONLY, "removed entry 1", APPENDED + "1: truncate 1"),
+        new Violation(Invariant.LOG_MATCHING, "different contents", APPENDED + "2: entry 1 1 8"),
+        new Violation(Invariant.LOG_MATCHING, "no leader created", ELECTED + "2: entry 1 1 7"),
+        new Violation(Invariant.LOG_MATCHING, "appended entry 2", ELECTED + "1: entry 2 1 7"),
+        new Violation(
+            Invariant.LOG_MATCHING,
+            "follows an entry of term",
+            REPLACED + "3: entry 2 2 9\n1: follower 2 0 0; entry 2 2 9"),
+        new Violation(
+            Invariant.LEADER_COMPLETENESS,
+            "without the committed entry 1",
+            COMMITTED + "2: follower 2 3 0; grant 3 2\n3: leader 2 3 0"),
+        new Violation(
+            Invariant.STATE_MACHINE_SAFETY,
+            "differs from the committed",
+            COMMITTED + "2: follower 1 1 1; apply 1 8"),
+        new Violation(
+            Invariant.STATE_MACHINE_SAFETY, "no leader has committed", APPENDED + "1: apply 1 7"),
+        new Violation(
+            Invariant.STATE_MACHINE_SAFETY,
+            "differ after entry 1",
+            COMMITTED + "1: digest 1 5\n2: digest 1 6"),
+        new Violation(
+            Invariant.STATE_MACHINE_SAFETY, "has a snapshot at", COMMITTED + "3: snapshot 1 2"),
+        new Violation(
+            Invariant.COMMITMENT,
+            "not on a majority",
+            APPENDED + "2: entry 1 1 7\n1: leader 1 1 1"),
+        new Violation(Invariant.COMMITMENT, "does not lead", REPLICATED + "2: follower 1 1 1"),
+        new Violation(Invariant.COMMITMENT, "its log ends", COMMITTED + "3: follower 1 0 1"),
+        new Violation(
+            Invariant.OWN_TERM_COMMITMENT, "counting its replicas", REELECTED + "1: leader 2 1 1"));
+  }
+
+  static List<Violation> nodeAndClientViolations() {
+    return List.of(
+        new Violation(Invariant.MONOTONE_COMMIT_INDEX, "back to 0", COMMITTED + "1: leader 1 1 0"),
+        new Violation(Invariant.MONOTONE_TERM, "back to term 0", ELECTED + "2: follower 0 0 0"),
+        new Violation(
+            Invariant.MONOTONE_TERM,
+            "restarted in term 0",
+            ELECTED + "1: heartbeat 2 1; crash\n1: follower 0 0 0"),
+        new Violation(Invariant.VOTE_DURABILITY, "both n1 and n3", ELECTED + "2: grant 3 1"),
+        new Violation(
+            Invariant.VOTE_DURABILITY,
+            "restarted with no vote",
+            ELECTED + "2: crash\n2: follower 1 0 0"),
+        new Violation(
+            Invariant.VOTE_GRANTING,
+            "voted in term 2 for n3",
+            REPLICATED + "2: vote-requested 3 2 0 0; follower 2 3 0; grant 3 2"),
+        new Violation(
+            Invariant.LOG_DURABILITY, "has stored only", APPENDED + "2: entry 1 1 7; ack 1 1 1"),
+        new Violation(
+            Invariant.LOG_DURABILITY,
+            "restarted without it",
+            REPLICATED + "2: crash\n2: follower 1 1 0"),
+        new Violation(
+            Invariant.LOG_DURABILITY,
+            "which is committed",
+            COMMITTED + "2: follower 2 0 0; truncate 1"),
+        new Violation(
+            Invariant.APPLY_ORDER, "after entry 1", COMMITTED + "1: apply 1 7; apply 1 7"),
+        new Violation(
+            Invariant.APPLY_ORDER, "restored a snapshot", COMMITTED + "1: apply 1 7; restore 0"),
+        new Violation(
+            Invariant.LINEARIZABLE_READS, "served a read", COMMITTED + "2: request 5; read 5"),
+        new Violation(Invariant.EXACTLY_ONCE, "already executed", "1: execute 4 1; execute 4 2"));
+  }
+
+  static List<Named<String>> legalReplication() {
+    return List.of(
+        Named.of(
+            "a commit with a majority, applied and read",
+            COMMITTED + "1: request 5; apply 1 7; read 5"),
+        Named.of(
+            "a read that arrived before the commit",
+            REPLICATED + "3: request 5\n1: leader 1 1 1\n3: read 5"),
+        Named.of(
+            "a deposed leader that has not noticed", REPLACED + "1: entry 2 1 6; heartbeat 2 1"),
+        Named.of(
+            "a leader that truncates its log and steps down in one step",
+            REPLACED + "1: entry 1 2 8; follower 2 0 0"),
+        Named.of(
+            "an acknowledged entry that a later leader replaces",
+            REPLICATED
+                + "3: follower 1 0 0\n"
+                + "2: follower 2 3 0; grant 3 2\n"
+                + "3: leader 2 3 0; entry 1 2 8\n"
+                + "2: entry 1 2 8"),
+        Named.of(
+            "an earlier entry that is committed through a current one",
+            REELECTED
+                + "1: entry 2 2 8; durable 2 2\n2: entry 2 2 8; durable 2 2\n1: leader 2 1 2"),
+        Named.of(
+            "an earlier entry that all voters store",
+            REELECTED + "3: entry 1 1 7; durable 1 1\n1: leader 2 1 1"),
+        Named.of(
+            "a commit before the leader has synced",
+            ELECTED
+                + "1: entry 1 1 7\n"
+                + "2: entry 1 1 7; durable 1 1\n"
+                + "3: entry 1 1 7; durable 1 1\n"
+                + "1: leader 1 1 1"));
+  }
+
+  static List<Named<String>> legalRecoveryAndElections() {
+    return List.of(
+        Named.of(
+            "a restart that resets the commit index and applies again",
+            COMMITTED
+                + "1: apply 1 7; crash\n"
+                + "1: entry 1 1 7; follower 1 1 0\n"
+                + "1: follower 1 1 1; apply 1 7"),
+        Named.of(
+            "counting a replica that has restarted and not yet reported its log",
+            REPLICATED + "2: crash\n2: voters 1 2 3\n1: leader 1 1 1"),
+        Named.of(
+            "losing an entry that was never acknowledged",
+            APPENDED + "2: entry 1 1 7; crash\n2: follower 1 1 0"),
+        Named.of(
+            "losing a term and vote that were never sent",
+            "2: follower 3 1 0; crash\n2: follower 0 0 0"),
+        Named.of(
+            "a late sync of entries that a snapshot has replaced",
+            REPLACED
+                + "3: entry 2 2 9; durable 2 2\n"
+                + "2: entry 1 2 8; entry 2 2 9; durable 2 2; ack 3 2 2\n3: leader 2 3 2\n"
+                + "1: follower 2 0 0; snapshot 2 2; durable 1 1; crash\n"
+                + "1: entry 1 1 7; follower 1 1 0"),
+        Named.of("a candidate that gives up", GAVE_UP + "3: leader 1 3 0"),
+        Named.of(
+            "a candidate that forgets its term",
+            "1: candidate 1 -1 0; request-vote 2 1; crash\n1: follower 0 -1 0"),
+        Named.of(
+            "a repeated vote, and pre-votes for several candidates",
+            ELECTED + "2: grant 1 1; grant-prevote 1 2; grant-prevote 3 2"),
+        Named.of(
+            "a vote that ignores entries that are not durable",
+            APPENDED + "2: entry 1 1 7\n2: vote-requested 3 2 0 0; follower 2 3 0; grant 3 2"),
+        Named.of(
+            "a snapshot that replaces a log",
+            COMMITTED + "3: snapshot 1 1; follower 1 0 1; restore 1; ack 1 1 1"),
+        Named.of(
+            "a sole voter that elects itself",
+            "1: voters 1\n1: leader 1 1 0; entry 1 1 7; durable 1 1; leader 1 1 1"),
+        Named.of(
+            "bootstrap entries that count as committed",
+            "1: entry 1 1 7; follower 1 0 1; apply 1 7\n2: entry 1 1 7; follower 1 0 1"),
+        Named.of(
+            "every node executing a command at the same index", "1: execute 4 1\n2: execute 4 1"));
+  }
+
+  @ParameterizedTest
+  @MethodSource({"clusterViolations", "nodeAndClientViolations"})
+  void detectsViolationInStepThatCausesIt(Violation violation) {
+    int lastLine = violation.script().lastIndexOf('\n') + 1;
+    EventScript events = new EventScript();
+    events.play(violation.script().substring(0, lastLine));
+
+    assertThatThrownBy(() -> events.play(violation.script().substring(lastLine)))
+        .isInstanceOfSatisfying(
+            ViolationException.class,
+            e -> assertThat(e.property()).isEqualTo(violation.invariant().title()))
+        .hasMessageContaining(violation.evidence());
+  }
+
+  @Test
+  void onlyFlexibleQuorumsCommitWithHalfOfTheVoters() {
+    String half = APPENDED + "1: voters 1 2\n1: leader 1 1 1";
+    String minority = APPENDED + "1: leader 1 1 1";
+    Set<Feature> flexible = EnumSet.complementOf(EnumSet.of(Feature.UNORDERED));
+
+    assertThatCode(() -> new EventScript(flexible).play(half)).doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript(flexible).play(minority))
+        .hasMessageContaining("stored only on [n1]");
+    assertThatThrownBy(() -> new EventScript().play(half))
+        .hasMessageContaining("stored only on [n1]");
+  }
+
+  @Test
+  void everyInvariantHasAViolation() {
+    assertThat(Stream.concat(clusterViolations().stream(), nodeAndClientViolations().stream()))
+        .extracting(Violation::invariant)
+        .contains(Invariant.values());
+  }
+
+  @ParameterizedTest
+  @MethodSource({"legalReplication", "legalRecoveryAndElections"})
+  void legalBehaviorIsNotFlagged(String script) {
+    assertThatCode(() -> new EventScript().play(script)).doesNotThrowAnyException();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.labrys.checker.run.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.ViolationException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class RaftCheckTest {
+  private final RunScript run = new RunScript();
+  private final RaftCheck check = new RaftCheck(run.events(), Set.of(Feature.STATE), true);
+
+  private void lead(int node) {
+    check.output(run.nanos(), node, new Event.State(1, node, Event.Role.LEADER, 0));
+  }
+
+  @Test
+  void stopsRunAtViolationAndNamesItsSource() {
+    lead(1);
+    check.output(0, 2, new Output.Source("raft.go:7"));
+
+    assertThatThrownBy(() -> lead(2)).isInstanceOf(ViolationException.class);
+    assertThat(check.finding().orElseThrow().reason())
+        .endsWith("n1 and n2 both led term 1; sent by raft.go:7");
+  }
+
+  @Test
+  void reportsViolationDetectedByAdapter() {
+    assertThatThrownBy(() -> check.output(0, 1, new Event.Violation("Own Rule", "broken")))
+        .hasMessage("Own Rule is violated: broken");
+  }
+
+  @Test
+  void continuesRunAfterExcusedViolation() {
+    lead(1);
+    run.at(1).inject("n3", FaultEffect.LOSES_DURABLE_DATA);
+    lead(2);
+
+    assertThat(check.finding().map(Finding::checker)).contains("excused");
+  }
+}

@@ -1,0 +1,162 @@
+package dev.labrys.checker.run.raft;
+
+import static dev.labrys.record.FaultEffect.DAMAGES_DATA;
+import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
+import dev.labrys.record.NodeStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class StatusCheckTest {
+  private final RunScript run = new RunScript();
+
+  private List<String> violations() {
+    return StatusCheck.check(run.events())
+        .flatMap(Finding::violation)
+        .map(Violation::evidence)
+        .stream()
+        .toList();
+  }
+
+  /// Lets n1 report a term for long enough to have persisted it.
+  private void persists(long term) {
+    run.after(1).follower("n1", term);
+    run.after(3).follower("n1", term);
+  }
+
+  @Test
+  void rejectsTwoLeadersOfOneTerm() {
+    run.at(1).leader("n1", 4);
+    run.at(2).leader("n3", 4);
+
+    assertThat(violations()).containsExactly("n1 and n3 both led term 4");
+  }
+
+  @Test
+  void usesNamesOfExistingCluster() {
+    RunScript named =
+        new RunScript(RunScript.setup(List.of("etcd-0", "etcd-1"), "register", true, Map.of()));
+    named.leader("etcd-0", 4);
+    named.leader("etcd-1", 4);
+
+    assertThat(named.finding("invariant").reason()).contains("etcd-0 and etcd-1 both led");
+  }
+
+  @Test
+  void acceptsLeadersOfDifferentTerms() {
+    run.leader("n1", 4);
+    run.leader("n3", 5);
+    run.leader("n1", 6);
+    run.leader("n1", 6);
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void excusesSecondLeaderAfterAnyNodeLostItsVote() {
+    run.at(1).leader("n1", 4);
+    run.at(2).heal(run.inject("n2", STOPS_PROCESS, LOSES_DURABLE_DATA));
+    run.at(4).leader("n3", 4);
+
+    assertThat(violations()).isEmpty();
+    assertThat(run.finding("excused").reason())
+        .contains("fault:target=n2", "Election Safety", "no invariants were checked after that");
+  }
+
+  @Test
+  void doesNotExcuseOtherNodesForDetectableDamage() {
+    run.at(1).leader("n1", 4);
+    run.at(2).heal(run.inject("n2", STOPS_PROCESS, DAMAGES_DATA));
+    run.at(4).leader("n3", 4);
+
+    assertThat(violations()).hasSize(1);
+  }
+
+  @Test
+  void rejectsDecreasingTerm() {
+    run.at(1).follower("n1", 7);
+    run.at(2).follower("n2", 5);
+    run.at(3).follower("n1", 6);
+
+    assertThat(violations()).containsExactly("n1 went from term 7 back to term 6");
+  }
+
+  @Test
+  void rejectsTermThatIsLostInRestart() {
+    persists(7);
+    run.heal(run.inject("n1", STOPS_PROCESS));
+    run.after(1).follower("n1", 1);
+
+    assertThat(violations()).containsExactly("n1 went from term 7 back to term 1");
+  }
+
+  @Test
+  void acceptsLossOfTermThatWasReportedOnlyBriefly() {
+    persists(6);
+    run.after(1).follower("n1", 7);
+    run.after(1).down("n1");
+    run.after(1).follower("n1", 6);
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOSES_DURABLE_DATA", "DAMAGES_DATA", "FAILS_WRITES", "DELAYS_WRITES"})
+  void acceptsLossOfTermThatDiskDidNotKeep(FaultEffect effect) {
+    persists(7);
+    run.heal(run.inject("n1", effect));
+    run.after(1).down("n1");
+    run.after(1).follower("n1", 1);
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void acceptsEmptyRejoinAfterLateRemoval() {
+    persists(7);
+    long removal = run.inject("n1", FaultEffect.CHANGES_MEMBERSHIP);
+    run.after(1).follower("n1", 1);
+    run.change(removal, FaultPhase.MISSED, "");
+    run.change(removal, FaultPhase.HEALED, "");
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void rejectsDecreasingCommitIndex() {
+    run.at(1).status("n1", new NodeStatus(false, 2, 120));
+    run.at(2).status("n1", new NodeStatus(false, 2, 80));
+
+    assertThat(violations()).containsExactly("the commit index of n1 went from 120 back to 80");
+  }
+
+  @Test
+  void acceptsLowerCommitIndexAfterRestart() {
+    run.at(1).status("n1", new NodeStatus(false, 2, 120));
+    run.at(5).heal(run.inject("n1", STOPS_PROCESS));
+    run.at(7).status("n1", new NodeStatus(false, 2, 0));
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void rejectsDifferentHashesAtSameIndex() {
+    NodeStatus.Log log = new NodeStatus.Log(9, 9, 0, 9, 1);
+    run.status("n1", new NodeStatus(false, 1, log, OptionalLong.of(1)));
+    run.status("n2", new NodeStatus(false, 1, log, OptionalLong.of(2)));
+
+    assertThat(violations())
+        .containsExactly("the state machines of n2 and n1 differ after entry 9");
+  }
+}

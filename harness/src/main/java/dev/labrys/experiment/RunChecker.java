@@ -1,0 +1,213 @@
+package dev.labrys.experiment;
+
+import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.liveness.Availability;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.experiment.spec.AtomicFile;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.ExperimentFile;
+import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.spec.JsonFiles;
+import dev.labrys.experiment.spec.MalformedRunException;
+import dev.labrys.experiment.store.FileStamp;
+import dev.labrys.experiment.store.Fingerprint;
+import dev.labrys.experiment.store.NodeLogs;
+import dev.labrys.experiment.store.Replay;
+import dev.labrys.experiment.store.ResultsFile;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.story.Stories;
+import dev.labrys.history.Interval;
+import dev.labrys.record.Entry;
+import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import dev.labrys.report.RunPage;
+import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Checks a run using only the contents of its folder, whether it has just finished, was killed, or
+/// was copied from another machine.
+public final class RunChecker {
+  /// The default budget for each part of a history.
+  private static final SearchBudget DEFAULT_BUDGET =
+      SearchBudget.standard().withTimeout(Duration.ofSeconds(60));
+
+  private RunChecker() {}
+
+  /// The result of a run, as a report and as the record and findings behind it.
+  record Result(RunReport report, Trial trial) {}
+
+  /// Checks a run that this process has performed, with the default budget.
+  ///
+  /// @throws IOException if `folder` is not a run folder, or can't be read or written
+  public static RunReport check(RunFolder folder) throws IOException {
+    return checkOwn(folder).report();
+  }
+
+  static Result checkOwn(RunFolder folder) throws IOException {
+    return check(folder, DEFAULT_BUDGET, true);
+  }
+
+  /// Checks a run of any origin, and writes the verdict into the folder.
+  ///
+  /// @param budget the search budget for each part of the history
+  /// @throws IOException if `folder` is not a run folder, or can't be read or written
+  public static RunReport check(RunFolder folder, SearchBudget budget) throws IOException {
+    return check(folder, budget, false).report();
+  }
+
+  private static Result check(RunFolder folder, SearchBudget budget, boolean isOwnRun)
+      throws IOException {
+    ExperimentFile stored = ExperimentFile.read(folder.experiment());
+    Experiment experiment = stored.experiment(folder.experiment());
+    if (!Files.isRegularFile(folder.history())) {
+      throw new MalformedRunException(
+          folder.history() + " is missing: the runner was killed before the clients started");
+    }
+    // Compute these first, because the files may change while the run is judged.
+    String stamp = FileStamp.of(folder);
+    String fingerprint = Fingerprint.of(folder);
+    RunRecord record = RunRecord.read(folder.files());
+    RunEvents events = record.events();
+    RunCheck check = RunCheck.of(record, budget);
+    RunReport judged =
+        new RunReport(
+            run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
+            check.conclusion(),
+            check.findings(),
+            record.history().whole(),
+            events.faults().stream().map(RunChecker::fault).toList(),
+            nodes(folder, experiment, events),
+            events.leaderships().stream()
+                .map(period ->
+                    new RunReport.LeaderTerm(period.node(), period.term(), period.interval()))
+                .toList(),
+            availability(record),
+            stalls(events),
+            stored.setup(check.remarks()),
+            List.of());
+    List<Story> stories = new ArrayList<>();
+    for (Violation violation : judged.violations()) {
+      stories.add(Stories.of(judged, record, violation));
+    }
+    RunReport report = judged.withStories(stories);
+    JsonFiles.write(folder.results(), ResultsFile.of(report, fingerprint, stamp));
+    AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
+    return new Result(report, Trial.of(record, check));
+  }
+
+  private static RunReport.Run run(Replay replay, String system, RunEvents events) {
+    Experiment experiment = replay.experiment();
+    RunFolder folder = replay.folder();
+    return new RunReport.Run(
+        folder.name(),
+        Instant.ofEpochMilli(events.origin().wallMillis()),
+        system,
+        experiment.cluster().deploymentText(),
+        experiment.cluster().nodes(),
+        experiment.load().workload(),
+        experiment.load().rate(),
+        switch (experiment.nemesis().faults()) {
+          case Faults.None _ -> "";
+          case Faults.Random random -> random.selection();
+          case Faults.Planned _, Faults.Scheduled _ -> "see " + folder.schedule().getFileName();
+        },
+        Long.toString(experiment.seed()),
+        events.endNanos(),
+        replay.command(),
+        events.faults().isEmpty() ? "" : replay.exactFaults(),
+        replay.shrink());
+  }
+
+  private static List<RunReport.Node> nodes(
+      RunFolder folder, Experiment experiment, RunEvents events) throws IOException {
+    // Node names become file names, so they are not taken from the untrusted history.
+    List<RunReport.Node> nodes = new ArrayList<>();
+    List<NodePeriod> periods = events.periods();
+    for (NodeId node : experiment.cluster().nodeNames()) {
+      String name = node.name();
+      nodes.add(
+          new RunReport.Node(
+              name,
+              periods.stream()
+                  .filter(period -> period.node().equals(name))
+                  .map(period -> new RunReport.StateInterval(health(period), period.interval()))
+                  .toList(),
+              NodeLogs.read(
+                  folder.nodes().resolve(name + ".log"), events.origin().monotonicNanos())));
+    }
+    return nodes;
+  }
+
+  private static RunReport.NodeHealth health(NodePeriod period) {
+    return switch (period.condition()) {
+      case LEADER, FOLLOWER -> RunReport.NodeHealth.SERVING;
+      case UNRESPONSIVE -> RunReport.NodeHealth.UNRESPONSIVE;
+      case UNKNOWN -> RunReport.NodeHealth.UNKNOWN;
+      case PAUSED -> RunReport.NodeHealth.PAUSED;
+      case DOWN -> RunReport.NodeHealth.DOWN;
+    };
+  }
+
+  private static RunReport.Fault fault(RecordedFault fault) {
+    RunReport.FaultOutcome outcome =
+        switch (fault.outcome()) {
+          case ACTIVE -> RunReport.FaultOutcome.LASTED;
+          case HEALED -> RunReport.FaultOutcome.HEALED;
+          case MISSED -> RunReport.FaultOutcome.MISSED;
+          case FAILED -> RunReport.FaultOutcome.FAILED;
+        };
+    return new RunReport.Fault(
+        fault.fault().text(),
+        "",
+        fault.startNanos(),
+        fault.activeNanos(),
+        fault.healingNanos(),
+        fault.healedNanos(),
+        outcome,
+        fault.reason());
+  }
+
+  private static RunReport.Stalls stalls(RunEvents events) {
+    return new RunReport.Stalls(
+        events.longestStallNanos(),
+        events.entries(Entry.HostStalled.class).stream()
+            .map(stall -> new Interval(stall.fromNanos(), stall.fromNanos() + stall.nanos()))
+            .toList());
+  }
+
+  /// Returns the outages, and the time to recover from each fault that no other fault followed
+  /// within the recovery bound.
+  private static RunReport.Availability availability(RunRecord record) {
+    RunEvents events = record.events();
+    Availability service = Availability.of(record.history().whole());
+    long to = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
+    long bound = record.setup().recoveryNanos();
+    List<RecordedFault> faults = events.faults();
+    List<RunReport.Recovery> recoveries = new ArrayList<>();
+    for (int number = 0; number < faults.size(); number++) {
+      long healed = faults.get(number).healedNanos();
+      if (faults.get(number).outcome() == RecordedFault.Outcome.HEALED
+          && faults.stream()
+              .noneMatch(
+                  other -> !other.isMissed() && other.overlaps(healed + 1, healed + bound))) {
+        long nanos = service.recovery(healed);
+        // A run that ends early, as at a violation, leaves no time to recover.
+        if (nanos != RunReport.NEVER || to - healed > bound) {
+          recoveries.add(new RunReport.Recovery(number, nanos));
+        }
+      }
+    }
+    return new RunReport.Availability(
+        service.outages(events.start(Entry.Phase.LOAD).orElse(0), to), recoveries, bound);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.labrys.record;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// An observation of the harness during a run. Together with the operations of clients and the
+/// events of nodes, entries make up a [RunRecord].
+///
+/// Entries state what happened, never what it means: that is left to the checks. A new record in
+/// this interface needs no registration; it is stored under its name, with named fields.
+public sealed interface Entry {
+  /// The first entry of a run.
+  record Started(Setup setup) implements Entry {}
+
+  /// The start of the run on other clocks. A later origin replaces an earlier one.
+  ///
+  /// @param monotonicNanos on the clock of the nodes' events and logs
+  record Origin(long monotonicNanos, long wallMillis) implements Entry {}
+
+  /// The run has entered a phase.
+  record PhaseStarted(Phase phase) implements Entry {}
+
+  /// The run has ended, and its record is complete. The counts expose lines that were lost.
+  ///
+  /// @param events the number of operation events and entries before this one
+  record Finished(long events, long nodeEvents) implements Entry {}
+
+  /// A fault has reached a phase.
+  ///
+  /// @param id the number of the fault in the run
+  /// @param fault present for the first phase of each fault
+  /// @param detail why it failed or was missed, or a remark on its healing; otherwise empty
+  record FaultChanged(long id, FaultPhase phase, Optional<FaultDescription> fault, String detail)
+      implements Entry {}
+
+  /// The nemesis has changed the state of a process. It is recorded as stopped or paused after that
+  /// was observed, and as running before it is started or resumed, so it can't have run in between.
+  record ProcessChanged(String node, NodeState state) implements Entry {}
+
+  /// These links, such as `n1>n2`, have carried their first traffic. If a run has no such entry,
+  /// traffic could not be observed.
+  record LinksUsed(List<String> links) implements Entry {}
+
+  /// The trigger of a fault has fired, so the node was terminated and restarted.
+  record TriggerFired(String node) implements Entry {}
+
+  /// A node refused to start with damaged files, and they were restored.
+  record Repaired(String node) implements Entry {}
+
+  /// An admin request has failed, or has succeeded after failures.
+  ///
+  /// @param nodes the requested members, or the requested leader
+  /// @param fromNanos the time of the request
+  /// @param error empty if it succeeded
+  record AdminRequest(
+      AdminOperation operation, List<String> nodes, long fromNanos, Optional<String> error)
+      implements Entry {}
+
+  /// A condition that the plan was waiting for holds.
+  record ConditionMet(String condition) implements Entry {}
+
+  /// A node was asked for its status.
+  ///
+  /// @param status empty if it did not answer
+  record Polled(String node, NodeState state, Optional<NodeStatus> status) implements Entry {}
+
+  /// A simulated node has gained or lost the leadership. Polling would miss short terms.
+  record RoleChanged(String node, boolean isLeader, long term) implements Entry {}
+
+  /// A real node has exited without being asked to.
+  record Exited(String node, UnexpectedExit exit) implements Entry {}
+
+  /// A simulated node has panicked or failed an assertion, and is down.
+  record Panicked(String node, String reason) implements Entry {}
+
+  /// A node has logged a line that its system declares to be a crash. It may still be running.
+  ///
+  /// @param fromNanos the earliest time at which it may have been written
+  record CrashLogged(String node, String line, long fromNanos) implements Entry {}
+
+  /// Runnable threads of the host were not scheduled for `nanos`.
+  record HostStalled(long fromNanos, long nanos, String cause) implements Entry {
+    public HostStalled {
+      if (fromNanos < 0 || nanos < 0) {
+        throw new IllegalArgumentException(
+            "negative time in a stall: %d, %d".formatted(fromNanos, nanos));
+      }
+    }
+  }
+
+  /// All host stalls until `untilNanos` have been recorded.
+  ///
+  /// @param longestNanos the longest stall so far, including those too short to be recorded
+  record HostMonitored(long untilNanos, long longestNanos) implements Entry {}
+
+  /// The adapter of a simulated system has hung or violated the protocol, which ends the run.
+  record AdapterFailed(String reason) implements Entry {}
+
+  /// The run did not go as its experiment prescribes.
+  record Deviation(String reason) implements Entry {}
+
+  /// A sentence for readers of the report. No check reads it.
+  record Remark(String text) implements Entry {}
+
+  /// A phase of a run.
+  enum Phase {
+    /// Clients send requests while faults are injected.
+    LOAD,
+    /// Clients send requests after all faults have been healed, except permanent ones.
+    QUIET,
+    FINAL_READS
+  }
+
+  /// An operation that administers the cluster.
+  enum AdminOperation {
+    MEMBERSHIP_CHANGE,
+    LEADERSHIP_TRANSFER;
+
+    /// Returns the display name, such as `membership change`.
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+}

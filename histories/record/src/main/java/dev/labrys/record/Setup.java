@@ -1,0 +1,47 @@
+package dev.labrys.record;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// What the checks must know about how a run was configured.
+///
+/// @param nodes the names of the initial members, in the order of their numbers
+/// @param checks the checker of each model; the first model is that of unlabeled operations
+/// @param recoveryNanos the time within which the cluster must recover from a fault
+/// @param electionNanos the maximum election timeout of the system
+/// @param requestedFaults each requested fault or group of faults, with the kinds that it may be
+///   recorded as
+/// @param toleratesPowerLoss whether the system claims to survive the loss of unsynced writes
+/// @param hasExternalRestarts whether an orchestrator decides when a halted node runs again
+public record Setup(
+    List<String> nodes,
+    List<ModelCheck> checks,
+    boolean isSimulated,
+    long recoveryNanos,
+    long electionNanos,
+    FaultSource faultSource,
+    Map<String, List<String>> requestedFaults,
+    boolean toleratesPowerLoss,
+    boolean hasExternalRestarts) {
+  public Setup {
+    nodes = List.copyOf(nodes);
+    checks = List.copyOf(checks);
+    requestedFaults = Collections.unmodifiableMap(new TreeMap<>(requestedFaults));
+    if (nodes.isEmpty() || checks.isEmpty() || recoveryNanos <= 0 || electionNanos <= 0) {
+      throw new IllegalArgumentException("a run needs nodes, checks and positive timeouts");
+    }
+  }
+
+  /// The name of a model, and of the checker for its operations.
+  public record ModelCheck(String model, String checker) {}
+
+  /// Who chooses the faults of a run.
+  public enum FaultSource {
+    NONE,
+    NEMESIS,
+    /// A test injects faults one at a time, and may deliberately avoid the leader.
+    MANUAL
+  }
+}
