@@ -44,17 +44,17 @@ final class OutageConfirmationTest {
   }
 
   @Test
-  void aRunContinuesUntilItsOutageHasBeenObservedWithoutStalls() throws IOException {
+  void runContinuesUntilItsOutageHasBeenObservedWithoutStalls() throws IOException {
     assertThat(length(false, 40) - length(false, 0)).isBetween(20L, 30L);
   }
 
   @Test
-  void theExtensionIsLimited() throws IOException {
+  void extensionIsLimited() throws IOException {
     assertThat(length(false, 1_000) - length(false, 0)).isBetween(55L, 65L);
   }
 
   @Test
-  void aClusterThatHasRecoveredIsNotObservedLonger() throws IOException {
+  void clusterThatHasRecoveredIsNotObservedLonger() throws IOException {
     assertThat(length(true, 40)).isEqualTo(length(true, 0));
   }
 }

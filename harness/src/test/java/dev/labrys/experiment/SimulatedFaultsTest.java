@@ -51,7 +51,7 @@ final class SimulatedFaultsTest {
   }
 
   @Test
-  void aCrashAfterAnUnsyncedSendExposesAMissingSync() throws IOException {
+  void crashAfterAnUnsyncedSendExposesAMissingSync() throws IOException {
     String crash = "2s..3s crash:target=all,after=unsynced-send,how=";
 
     assertThat(run(crash + "power-loss", "fsync=never").violations()).isNotEmpty();
@@ -69,7 +69,7 @@ final class SimulatedFaultsTest {
   }
 
   @Test
-  void aSnapshotCompactsTheLogThatAFollowerNeeds() throws IOException {
+  void snapshotCompactsTheLogThatAFollowerNeeds() throws IOException {
     String lagging = "1s..3s kill:target=n1\n";
     String[] settings = {"mutant=never-sends-snapshots", "snapshot-entries=0"};
 
@@ -80,7 +80,7 @@ final class SimulatedFaultsTest {
   }
 
   @Test
-  void aRunEndsOnRecoveryOnlyIfAllReplicasHaveCaughtUp() throws IOException {
+  void runEndsOnRecoveryOnlyIfAllReplicasHaveCaughtUp() throws IOException {
     String plan =
         """
         plan: [{fault: 'kill:target=leader', at: 1s, for: 2s}]

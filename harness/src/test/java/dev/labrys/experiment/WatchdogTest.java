@@ -65,7 +65,7 @@ final class WatchdogTest {
   }
 
   @Test
-  void aDeadlockedRunIsInconclusiveAndLeavesAThreadDumpButNoNode() throws IOException {
+  void deadlockedRunIsInconclusiveAndLeavesAThreadDumpButNoNode() throws IOException {
     RunFolder folder = folder();
 
     // The tap runs under the lock of the recorder, so every thread of the run blocks.
@@ -85,7 +85,7 @@ final class WatchdogTest {
   }
 
   @Test
-  void aRunThatMissesItsDeadlineAtTheStartIsInconclusive() throws IOException {
+  void runThatMissesItsDeadlineAtTheStartIsInconclusive() throws IOException {
     RunReport report =
         perform(folder(), new Watchdog.Limits(Duration.ZERO, LONG, LONG, LONG, LONG), _ -> {});
 

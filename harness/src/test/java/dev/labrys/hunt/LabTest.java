@@ -61,7 +61,7 @@ final class LabTest {
   }
 
   @Test
-  void aCorrectRaftPassesAndReplaysExactly() throws IOException {
+  void correctRaftPassesAndReplaysExactly() throws IOException {
     Experiment experiment = draw(cluster(source -> source, "goroutine-delays=long"));
     List<Trace.Line> first = new ArrayList<>();
     List<Trace.Line> second = new ArrayList<>();
@@ -82,7 +82,7 @@ final class LabTest {
     "panic, No Crash",
     "busy-loop, No Busy Loop"
   })
-  void aPlantedBugIsReportedWithItsLine(String bug, String property) throws IOException {
+  void plantedBugIsReportedWithItsLine(String bug, String property) throws IOException {
     Experiment.ClusterPlan cluster =
         cluster(source -> source.replace("\"none\"", "\"" + bug + "\""), "busy-loops=report");
     long line =
@@ -104,7 +104,7 @@ final class LabTest {
   }
 
   @Test
-  void aStoryShowsTheStepAtWhichTheLogsDiverged(@TempDir Path runs) throws Exception {
+  void storyShowsTheStepAtWhichTheLogsDiverged(@TempDir Path runs) throws Exception {
     Experiment.ClusterPlan cluster =
         cluster(
             source -> source.replace(" || r.Log[args.PrevLogIndex].Term != args.PrevLogTerm", ""));
@@ -136,7 +136,7 @@ final class LabTest {
   }
 
   @Test
-  void aCompileErrorNamesTheOriginalFile() throws IOException {
+  void compileErrorNamesTheOriginalFile() throws IOException {
     Experiment.ClusterPlan cluster = cluster(source -> source.replace("r.lead()", "r.leed()"));
 
     assertThatThrownBy(() -> Trial.of(draw(cluster)))
@@ -144,7 +144,7 @@ final class LabTest {
   }
 
   @Test
-  void aRaftWithoutPersistenceIsCrashedOnlyOnRequest() throws IOException {
+  void raftWithoutPersistenceIsCrashedOnlyOnRequest() throws IOException {
     UnaryOperator<String> edit =
         source -> source.replace("r.persister.SaveRaftState", "// r.persister.SaveRaftState");
     SystemUnderTest detected = cluster(edit).tested();

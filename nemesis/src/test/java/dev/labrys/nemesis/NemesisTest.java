@@ -80,10 +80,10 @@ final class NemesisTest {
   private final List<Entry> recorded = new ArrayList<>();
   private final Nemesis nemesis = nemesis(cluster);
 
-  private Nemesis nemesis(Cluster hurt) {
+  private Nemesis nemesis(Cluster target) {
     return new Nemesis(
-        hurt,
-        hurt.nodes(),
+        target,
+        target.nodes(),
         new SimTimeline(simulation),
         new Seed(8).stream("nemesis"),
         recorded::add,

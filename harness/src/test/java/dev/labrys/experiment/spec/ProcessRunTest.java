@@ -159,10 +159,10 @@ final class ProcessRunTest {
         """;
 
     String simulated = loseAcknowledgedWrites(Deployment.SIMULATION, schedule);
-    String really = loseAcknowledgedWrites(Deployment.PROCESSES, simulated);
-    String again = loseAcknowledgedWrites(Deployment.SIMULATION, really);
+    String actual = loseAcknowledgedWrites(Deployment.PROCESSES, simulated);
+    String again = loseAcknowledgedWrites(Deployment.SIMULATION, actual);
 
-    assertThat(List.of(simulated, really, again))
+    assertThat(List.of(simulated, actual, again))
         .allMatch(done -> done.contains("timer-drift:target=n2,rate=-20%"))
         .allMatch(done -> done.contains("power-loss:target=n1+n2+n3"));
     nothingIsLeft();

@@ -36,7 +36,7 @@ final class LayeringTest {
 
   /// For each component, the components and libraries that it may use. A component is a package
   /// with those of its subpackages that are not listed here.
-  private static final Map<String, List<String>> ARROWS =
+  private static final Map<String, List<String>> ALLOWED =
       new TreeMap<>(
           Map.ofEntries(
               may("history", "com.fasterxml.jackson.core.."),
@@ -199,7 +199,7 @@ final class LayeringTest {
       Pattern.compile("<artifactId>(labrys-[^<]+)</artifactId>");
 
   /// The top-level components, which may depend on anything, and which nothing may depend on.
-  private static final Set<String> ON_TOP = Set.of("cli", "bench", "tidy");
+  private static final Set<String> TOP_LEVEL = Set.of("cli", "bench", "tidy");
 
   private static Map.Entry<String, List<String>> may(String name, String... used) {
     // The interfaces of clusters use the record's types, such as NodeStatus.
@@ -213,15 +213,15 @@ final class LayeringTest {
 
   @TestFactory
   Stream<DynamicTest> dependenciesAreAllowed() {
-    return ARROWS.keySet().stream()
-        .map(name -> DynamicTest.dynamicTest(name, () -> arrows(name).check(CLASSES)));
+    return ALLOWED.keySet().stream()
+        .map(name -> DynamicTest.dynamicTest(name, () -> dependencyRule(name).check(CLASSES)));
   }
 
   @Test
   void everyModuleIsDeclared() {
     assertThat(CLASSES)
         .extracting(LayeringTest::component)
-        .allMatch(name -> ARROWS.containsKey(name) || ON_TOP.contains(name));
+        .allMatch(name -> ALLOWED.containsKey(name) || TOP_LEVEL.contains(name));
   }
 
   @Test
@@ -266,7 +266,7 @@ final class LayeringTest {
       return type.getPackageName();
     }
     String name = type.getPackageName().substring("dev.labrys.".length());
-    while (name.contains(".") && !ARROWS.containsKey(name)) {
+    while (name.contains(".") && !ALLOWED.containsKey(name)) {
       name = name.substring(0, name.lastIndexOf('.'));
     }
     return name;
@@ -343,7 +343,8 @@ final class LayeringTest {
         Sample.compile(
             "package dev.labrys.history; class Bad { dev.labrys.checker.Verdict v; }", folder);
 
-    assertThat(violations(arrows("history"), wrong)).anyMatch(line -> line.contains("Verdict"));
+    assertThat(violations(dependencyRule("history"), wrong))
+        .anyMatch(line -> line.contains("Verdict"));
   }
 
   @Test
@@ -352,7 +353,7 @@ final class LayeringTest {
         Sample.compile(
             "package dev.labrys.checker; class Bad { org.junit.jupiter.api.Test t; }", folder);
 
-    assertThat(violations(arrows("checker"), wrong)).isNotEmpty();
+    assertThat(violations(dependencyRule("checker"), wrong)).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -400,10 +401,11 @@ final class LayeringTest {
     return rule.evaluate(classes).getFailureReport().getDetails();
   }
 
-  private static ArchRule arrows(String name) {
+  private static ArchRule dependencyRule(String name) {
     String[] allowed =
         Stream.concat(
-                Stream.of("java..", "javax..", name), ARROWS.getOrDefault(name, List.of()).stream())
+                Stream.of("java..", "javax..", name),
+                ALLOWED.getOrDefault(name, List.of()).stream())
             .toArray(String[]::new);
     return noClasses()
         .that(inComponents(List.of(name)))

@@ -56,8 +56,7 @@ final class FileFaultsTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  void aNodeThatStartsKeepsTheDamage(NodeFiles fault, Map<String, String> files)
-      throws IOException {
+  void damagePersistsIfNodeStarts(NodeFiles fault, Map<String, String> files) throws IOException {
     set(fault);
     set(NodeFiles.Whole.INTACT);
 
@@ -97,7 +96,7 @@ final class FileFaultsTest {
   }
 
   @Test
-  void theFilesOfARunningNodeCannotBeChanged() {
+  void cannotChangeFilesOfRunningNode() {
     system.node(1).start();
 
     assertThatThrownBy(() -> set(FLIPPED)).isInstanceOf(IOException.class);

@@ -86,15 +86,15 @@ final class ClockFaultsTest {
   @Test
   void clockJumpAffectsOnlyItsNode() throws IOException {
     assertThatAllAreRight();
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. clock-jump:target=n2,offset=-1h", "0s.. clock-jump:target=n3,offset=2h");
-      ordeal.await(FaultPhase.IN_FORCE, 2);
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. clock-jump:target=n2,offset=-1h", "0s.. clock-jump:target=n3,offset=2h");
+      driver.await(FaultPhase.IN_FORCE, 2);
 
       assertThat(ahead(N2)).isBetween(-3_600_000 - SLACK, -3_600_000 + SLACK);
       assertThat(ahead(nodes.getLast())).isBetween(7_200_000 - SLACK, 7_200_000 + SLACK);
       assertThat(ahead(nodes.getFirst())).isBetween(-SLACK, SLACK);
       three.raft().write(nodes, 1);
-      ordeal.heal();
+      driver.heal();
     }
     assertThatAllAreRight();
     three.raft().write(nodes, 2);
@@ -105,42 +105,42 @@ final class ClockFaultsTest {
   void clockSkewSurvivesRestartAndPause() throws IOException {
     NodeId n3 = nodes.getLast();
     three.cluster().act(NodeAction.PAUSE, n3);
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. clock-jump:target=n2+n3,offset=1h", "0s..1s kill:target=n2");
-      ordeal.await(FaultPhase.HEALED, 1);
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. clock-jump:target=n2+n3,offset=1h", "0s..1s kill:target=n2");
+      driver.await(FaultPhase.HEALED, 1);
       three.cluster().act(NodeAction.RESUME, n3);
 
       assertThat(ahead(N2)).isBetween(3_600_000 - SLACK, 3_600_000 + SLACK);
       assertThat(ahead(n3)).isBetween(3_600_000 - SLACK, 3_600_000 + SLACK);
-      ordeal.heal();
+      driver.heal();
     }
     assertThatAllAreRight();
   }
 
   @Test
   void clockDriftGrowsUntilHealed() throws IOException {
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. clock-drift:target=n2,rate=99%");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. clock-drift:target=n2,rate=99%");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       long first = ahead(N2);
       RaftNodes.until("it has drifted", () -> ahead(N2) > first + 1_500);
-      ordeal.heal();
+      driver.heal();
     }
     assertThatAllAreRight();
   }
 
   @Test
   void clockStrobeAlternates() throws IOException {
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. clock-strobe:target=n2,offset=1h,period=400ms");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. clock-strobe:target=n2,offset=1h,period=400ms");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       for (int jumps = 0; jumps < 3; jumps++) {
         RaftNodes.until("it is ahead", () -> ahead(N2) > 1_800_000);
         RaftNodes.until("it is right", () -> ahead(N2) < 1_800_000);
       }
-      ordeal.heal();
+      driver.heal();
     }
     assertThatAllAreRight();
   }

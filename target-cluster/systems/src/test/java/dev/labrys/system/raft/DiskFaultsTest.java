@@ -126,9 +126,9 @@ final class DiskFaultsTest {
   ///
   /// @param writes the number of writes that may still fit in preallocated space
   private void assertThatAllEnd(String fault, String reason, int writes) throws IOException {
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. " + fault);
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. " + fault);
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       int acknowledged = 0;
       while (isAcknowledged()) {
@@ -143,7 +143,7 @@ final class DiskFaultsTest {
             .content()
             .contains("storage-failed", reason);
       }
-      ordeal.heal();
+      driver.heal();
     }
     three.raft().write(nodes, 3);
     assertThatAllHave(3);
@@ -168,14 +168,14 @@ final class DiskFaultsTest {
 
   @Test
   void acknowledgesNothingWhileMajorityOfDisksStall() throws IOException {
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. disk-stall:target=majority");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. disk-stall:target=majority");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       assertThat(isAcknowledged()).isFalse();
       assertThat(nodes.stream().map(three.cluster()::state))
           .allMatch(state -> state == NodeState.RUNNING);
-      ordeal.heal();
+      driver.heal();
     }
     three.raft().write(nodes, 3);
     assertThatAllHave(3);
@@ -183,13 +183,13 @@ final class DiskFaultsTest {
 
   /// A stalled disk does not prevent killing or pausing a node.
   @Test
-  void aStallOverlapsWithOtherFaults() throws IOException {
+  void stallOverlapsWithOtherFaults() throws IOException {
     assumeNoDisks();
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play(
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play(
           "0s.. disk-stall:target=one", "100ms..1s pause:target=all", "1500ms..2s kill:target=all");
-      ordeal.await(FaultPhase.HEALED, 2);
-      ordeal.heal();
+      driver.await(FaultPhase.HEALED, 2);
+      driver.heal();
     }
     three.raft().write(nodes, 2);
     assertThatAllHave(2);
@@ -198,15 +198,15 @@ final class DiskFaultsTest {
   @Test
   void slowDiskDelaysWrites() throws IOException {
     assumeNoDisks();
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
       // Short enough to allow elections, since a busy machine may depose the leader.
-      ordeal.play("0s.. disk-slow:target=all,delay=100ms");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+      driver.play("0s.. disk-slow:target=all,delay=100ms");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       long start = System.nanoTime();
       three.raft().write(nodes, 2);
       assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(100 * MILLI);
-      ordeal.heal();
+      driver.heal();
     }
     assertThatAllHave(2);
   }
@@ -214,13 +214,13 @@ final class DiskFaultsTest {
   @Test
   void acknowledgedWritesSurviveAClusterWidePowerLoss() throws IOException {
     three.assume(Capability.LOSE_UNSYNCED_WRITES);
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
       IntStream.rangeClosed(2, 50).forEach(value -> three.raft().write(nodes, value));
-      ordeal.play("0s..1s power-loss:target=all");
-      ordeal.await(FaultPhase.HEALED, 1);
+      driver.play("0s..1s power-loss:target=all");
+      driver.await(FaultPhase.HEALED, 1);
       assertThatAllHave(50);
 
-      ordeal.heal();
+      driver.heal();
     }
     three.raft().write(nodes, 51);
     assertThatAllHave(51);

@@ -83,8 +83,8 @@ final class FileFaultsTest {
   /// Injects a fault that stops n2, heals it, and waits until n2 serves again.
   ///
   /// @return the details of the healing
-  private String ordeal(String fault) throws IOException {
-    return ordeal(fault, () -> {});
+  private String driver(String fault) throws IOException {
+    return driver(fault, () -> {});
   }
 
   /// An action to run after the nemesis has finished.
@@ -100,44 +100,44 @@ final class FileFaultsTest {
     three.cluster().act(NodeAction.START, old);
   }
 
-  private String ordeal(String fault, Afterwards afterwards) throws IOException {
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play("0s.. " + fault);
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+  private String driver(String fault, Afterwards afterwards) throws IOException {
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play("0s.. " + fault);
+      driver.await(FaultPhase.IN_FORCE, 1);
       assertThat(three.cluster().state(N2)).isEqualTo(NodeState.STOPPED);
       three.raft().write(nodes, 6);
 
-      ordeal.heal();
+      driver.heal();
       afterwards.happens();
       assertThat(three.raft().read(N2)).isEqualTo(RaftNodes.found(6));
-      return ordeal.details(FaultPhase.HEALED).getFirst();
+      return driver.details(FaultPhase.HEALED).getFirst();
     }
   }
 
   @Test
   void rejectsAnyBitFlipAndServesOnceRestored() throws IOException {
-    assertThat(ordeal("damage:target=n2,file=log,how=flipped"))
+    assertThat(driver("damage:target=n2,file=log,how=flipped"))
         .contains("log is corrupt at offset 0");
-    assertThat(ordeal("damage:target=n2,file=vote,how=flipped")).contains("state is corrupt at");
-    assertThat(ordeal("damage:target=n2,file=snapshot,how=flipped"))
+    assertThat(driver("damage:target=n2,file=vote,how=flipped")).contains("state is corrupt at");
+    assertThat(driver("damage:target=n2,file=snapshot,how=flipped"))
         .contains("snapshot is corrupt at");
   }
 
   @Test
   void rejectsTruncatedFile() throws IOException {
-    assertThat(ordeal("damage:target=n2,file=snapshot,how=cut")).contains("snapshot is corrupt at");
+    assertThat(driver("damage:target=n2,file=snapshot,how=cut")).contains("snapshot is corrupt at");
   }
 
   @Test
   void truncatesTornLastWrite() throws IOException {
-    assertThat(ordeal("damage:target=n2,file=log,how=torn")).isEmpty();
+    assertThat(driver("damage:target=n2,file=log,how=torn")).isEmpty();
 
     assertThat(said()).contains("the last write was incomplete");
   }
 
   @Test
-  void aWipedNodeCatchesUpFromTheNextLeader() throws IOException {
-    assertThat(ordeal("wipe:target=n2", this::changeTheLeader)).isEmpty();
+  void wipedNodeCatchesUpFromTheNextLeader() throws IOException {
+    assertThat(driver("wipe:target=n2", this::changeTheLeader)).isEmpty();
 
     assertThat(lastStart()).contains("\"stored-term\":0", "\"entries\":0");
   }
@@ -146,7 +146,7 @@ final class FileFaultsTest {
   void rollbackRestoresFilesOfLastStart() throws IOException {
     three.cluster().act(NodeAction.KILL, N2);
     three.cluster().act(NodeAction.START, N2);
-    assertThat(ordeal("roll-back:target=n2", this::changeTheLeader)).isEmpty();
+    assertThat(driver("roll-back:target=n2", this::changeTheLeader)).isEmpty();
 
     assertThat(lastStart()).doesNotContain("\"stored-term\":0");
   }
@@ -154,14 +154,14 @@ final class FileFaultsTest {
   /// The first damage wins, and the files from before it are the ones that are preserved.
   @Test
   void damageOverlapsWithOtherFaults() throws IOException {
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, SEED)) {
-      ordeal.play(
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
+      driver.play(
           "0s..600ms damage:target=n2,file=vote,how=flipped",
           "200ms..1s damage:target=n2,file=log,how=flipped",
           "300ms..800ms kill:target=n2",
           "400ms..900ms pause:target=n2");
-      ordeal.await(FaultPhase.HEALED, 4);
-      ordeal.heal();
+      driver.await(FaultPhase.HEALED, 4);
+      driver.heal();
     }
     three.raft().write(nodes, 6);
     assertThat(three.raft().read(N2)).isEqualTo(RaftNodes.found(6));

@@ -79,8 +79,8 @@ final class NemesisOnRealClustersTest {
   void start() throws IOException {
     isStarted = false;
     folder = parent.resolve(deployment.name());
-    proxies = Ordeal.proxies();
-    three = RealCluster.start(deployment, folder, Ordeal.links(proxies), Set.of());
+    proxies = NemesisDriver.proxies();
+    three = RealCluster.start(deployment, folder, NemesisDriver.links(proxies), Set.of());
     isStarted = true;
     cluster = three.cluster();
     raft = three.raft();
@@ -105,32 +105,32 @@ final class NemesisOnRealClustersTest {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     List<NodeId> rest = nodes.stream().filter(node -> !node.equals(old)).toList();
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. isolate:target=leader,direction=both");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
-      assertThat(ordeal.firstFault()).isEqualTo("isolate:target=" + old + ",direction=both");
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. isolate:target=leader,direction=both");
+      driver.await(FaultPhase.IN_FORCE, 1);
+      assertThat(driver.firstFault()).isEqualTo("isolate:target=" + old + ",direction=both");
 
       raft.write(rest, 2);
       NodeId next = raft.leader(rest);
       long behind = raft.committed(old);
       assertThat(raft.committed(next)).isGreaterThan(behind);
 
-      ordeal.heal();
+      driver.heal();
       assertThat(raft.read(old)).isEqualTo(RaftNodes.found(2));
     }
   }
 
   @Test
-  void aPausedLeaderIsSilentUntilResumed() throws IOException {
+  void pausedLeaderIsSilentUntilResumed() throws IOException {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. pause:target=leader");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. pause:target=leader");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       assertThat(cluster.status(old)).isEmpty();
       raft.write(nodes.stream().filter(node -> !node.equals(old)).toList(), 2);
-      ordeal.heal();
+      driver.heal();
 
       assertThat(raft.read(old)).isEqualTo(RaftNodes.found(2));
     }
@@ -141,14 +141,14 @@ final class NemesisOnRealClustersTest {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     long term = cluster.status(old).orElseThrow().term();
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. stall-timers:target=leader");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. stall-timers:target=leader");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       RaftNodes.until(
           "it knows of another term",
           () -> cluster.status(old).filter(now -> now.term() > term).isPresent());
-      ordeal.heal();
+      driver.heal();
       raft.write(nodes, 2);
     }
   }
@@ -157,13 +157,13 @@ final class NemesisOnRealClustersTest {
   void timersRunAtConfiguredRate() throws IOException {
     NodeId n2 = nodes.get(1);
     assertThatTimersGo(n2, 1);
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. timer-drift:target=n2,rate=-50%", "0s..500ms kill:target=n2");
-      ordeal.await(FaultPhase.HEALED, 1);
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. timer-drift:target=n2,rate=-50%", "0s..500ms kill:target=n2");
+      driver.await(FaultPhase.HEALED, 1);
 
       assertThatTimersGo(n2, 0.5);
       assertThatTimersGo(nodes.getLast(), 1);
-      ordeal.heal();
+      driver.heal();
     }
     assertThatTimersGo(n2, 1);
   }
@@ -206,18 +206,18 @@ final class NemesisOnRealClustersTest {
 
   /// Handshakes and pings still pass, so the connections stay open.
   @Test
-  void aLeaderWhoseMessagesAreLostIsReplaced() throws IOException {
+  void leaderWhoseMessagesAreLostIsReplaced() throws IOException {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     long term = cluster.status(old).orElseThrow().term();
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. unreliable:target=leader,drop=100%,duplicate=0%,reorder=0%,delay=0s..0s");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. unreliable:target=leader,drop=100%,duplicate=0%,reorder=0%,delay=0s..0s");
+      driver.await(FaultPhase.IN_FORCE, 1);
 
       RaftNodes.until(
           "it hears of another term",
           () -> cluster.status(old).filter(now -> now.term() > term).isPresent());
-      ordeal.heal();
+      driver.heal();
       raft.write(nodes, 2);
     }
   }
@@ -225,15 +225,15 @@ final class NemesisOnRealClustersTest {
   @Test
   void removedNodeRejoinsWhenHealed() throws IOException {
     raft.write(nodes, 1);
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. remove:target=leader");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
-      NodeId removed = ordeal.hitFirst();
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. remove:target=leader");
+      driver.await(FaultPhase.IN_FORCE, 1);
+      NodeId removed = driver.hitFirst();
       List<NodeId> rest = nodes.stream().filter(node -> !node.equals(removed)).toList();
 
       raft.write(rest, 2);
       RaftNodes.until("the rest is the cluster", () -> raft.voters(raft.leader(rest)).equals(rest));
-      ordeal.heal();
+      driver.heal();
 
       RaftNodes.until("all are the cluster", () -> raft.voters(raft.leader(nodes)).equals(nodes));
       assertThat(raft.read(removed)).isEqualTo(RaftNodes.found(2));
@@ -245,8 +245,8 @@ final class NemesisOnRealClustersTest {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     NodeId next = nodes.stream().filter(node -> !node.equals(old)).findFirst().orElseThrow();
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play(
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play(
           Plan.parse(
               """
               plan:
@@ -257,8 +257,8 @@ final class NemesisOnRealClustersTest {
           () -> 0);
 
       RaftNodes.until(next + " leads", () -> raft.leader(nodes).equals(next));
-      ordeal.await(FaultPhase.IN_FORCE, 1);
-      ordeal.heal();
+      driver.await(FaultPhase.IN_FORCE, 1);
+      driver.heal();
     }
   }
 
@@ -266,15 +266,15 @@ final class NemesisOnRealClustersTest {
   @Test
   void latencyDelaysCommands() throws IOException {
     raft.write(nodes, 1);
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play("0s.. latency:target=followers,delay=40ms,jitter=0s");
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play("0s.. latency:target=followers,delay=40ms,jitter=0s");
+      driver.await(FaultPhase.IN_FORCE, 1);
       NodeId leader = raft.leader(nodes);
 
       long start = System.nanoTime();
       raft.write(List.of(leader), 2);
       assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(40 * MILLI);
-      ordeal.heal();
+      driver.heal();
     }
   }
 
@@ -292,10 +292,10 @@ final class NemesisOnRealClustersTest {
           faults
               .draw(seed.stream("one"), 3_000 * MILLI)
               .and(faults.draw(seed.stream("other"), 3_000 * MILLI));
-      try (Ordeal ordeal = new Ordeal(cluster, nodes, seed)) {
-        ordeal.play(schedule);
-        RaftNodes.until("it is over", () -> ordeal.nowNanos() > 2_500 * MILLI);
-        ordeal.heal();
+      try (NemesisDriver driver = new NemesisDriver(cluster, nodes, seed)) {
+        driver.play(schedule);
+        RaftNodes.until("it is over", () -> driver.nowNanos() > 2_500 * MILLI);
+        driver.heal();
       }
       raft.write(nodes, round);
       for (NodeId node : nodes) {

@@ -45,8 +45,8 @@ final class PlansOnProcessesTest {
 
   @BeforeAll
   void start() throws IOException {
-    proxies = Ordeal.proxies();
-    LinkProxies links = Ordeal.links(proxies);
+    proxies = NemesisDriver.proxies();
+    LinkProxies links = NemesisDriver.links(proxies);
     cluster =
         ProcessCluster.start(
             ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
@@ -84,26 +84,26 @@ final class PlansOnProcessesTest {
               stays: isolate:target=minority,direction=both
             """
                 .formatted(old));
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play(plan, completed::get);
-      while (ordeal.begun().isEmpty()) {
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play(plan, completed::get);
+      while (driver.begun().isEmpty()) {
         raft.writeBriefly(old, "early");
         completed.incrementAndGet();
       }
       assertThat(completed.get()).isGreaterThanOrEqualTo(3);
-      ordeal.await(FaultPhase.IN_FORCE, 1);
+      driver.await(FaultPhase.IN_FORCE, 1);
 
-      while (ordeal.begun().size() < 2) {
+      while (driver.begun().size() < 2) {
         raft.writeBriefly(old, "late");
       }
-      assertThat(ordeal.begun().getLast()).isEqualTo("kill:target=" + old);
-      RaftNodes.until("the plan is over", ordeal::isPlanOver);
-      ordeal.await(FaultPhase.IN_FORCE, 4);
-      assertThat(ordeal.begun())
+      assertThat(driver.begun().getLast()).isEqualTo("kill:target=" + old);
+      RaftNodes.until("the plan is over", driver::isPlanOver);
+      driver.await(FaultPhase.IN_FORCE, 4);
+      assertThat(driver.begun())
           .extracting(fault -> fault.substring(0, fault.indexOf(':')))
           .containsExactly("pause", "kill", "stop", "isolate");
       raft.write(nodes, 6);
-      ordeal.heal();
+      driver.heal();
     }
     for (NodeId node : nodes) {
       assertThat(raft.read(node)).isEqualTo(RaftNodes.found(6));
@@ -111,7 +111,7 @@ final class PlansOnProcessesTest {
   }
 
   @Test
-  void aSimulatedScheduleIsReplayed() throws IOException {
+  void simulatedScheduleIsReplayed() throws IOException {
     List<String> simulated = new ArrayList<>();
     Simulation simulation =
         new Simulation(new SimulatedRaft(RaftSetup.parse(List.of())), 3, 3, SEED);
@@ -160,12 +160,12 @@ final class PlansOnProcessesTest {
 
     Schedule schedule = Schedule.replay(recorder.events().faults());
     List<NodeId> nodes = cluster.nodes();
-    try (Ordeal ordeal = new Ordeal(cluster, nodes, SEED)) {
-      ordeal.play(schedule);
-      ordeal.await(FaultPhase.HEALED, 5);
+    try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
+      driver.play(schedule);
+      driver.await(FaultPhase.HEALED, 5);
 
-      assertThat(ordeal.begun()).isEqualTo(simulated);
-      ordeal.heal();
+      assertThat(driver.begun()).isEqualTo(simulated);
+      driver.heal();
       raft.write(nodes, 7);
     }
   }

@@ -97,15 +97,15 @@ final class UnsyncedWritesTest {
     assertThat(three.cluster().takeRemarks()).isEmpty();
 
     // Active damage is reapplied after a power loss.
-    try (Ordeal ordeal = new Ordeal(three.cluster(), nodes, new Seed(20_270))) {
-      ordeal.play(
+    try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, new Seed(20_270))) {
+      driver.play(
           "0s.. damage:target=%s,file=log,how=flipped".formatted(down),
           "1ms.. power-loss:target=%s".formatted(down));
-      ordeal.await(FaultPhase.IN_FORCE, 2);
+      driver.await(FaultPhase.IN_FORCE, 2);
 
-      ordeal.heal();
+      driver.heal();
 
-      assertThat(ordeal.details(FaultPhase.HEALED))
+      assertThat(driver.details(FaultPhase.HEALED))
           .anySatisfy(
               detail -> assertThat(detail).contains("restored the original files", "is corrupt"));
     }

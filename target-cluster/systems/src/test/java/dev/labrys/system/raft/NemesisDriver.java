@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /// Runs the nemesis on a real cluster, in real time.
-final class Ordeal implements AutoCloseable {
+final class NemesisDriver implements AutoCloseable {
   private static final long TIMEOUT_SECONDS = 120;
 
   private final Cluster cluster;
@@ -39,7 +39,7 @@ final class Ordeal implements AutoCloseable {
   private final ConcurrentLinkedQueue<Throwable> bugs = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isPlanOver = new AtomicBoolean();
 
-  Ordeal(Cluster cluster, List<NodeId> nodes, Seed seed) {
+  NemesisDriver(Cluster cluster, List<NodeId> nodes, Seed seed) {
     this.cluster = cluster;
     this.nodes = nodes;
     this.timeline = new RealTimeline(System.nanoTime(), bugs::add);
@@ -90,7 +90,7 @@ final class Ordeal implements AutoCloseable {
         .toList();
   }
 
-  /// Waits until so many faults have come so far.
+  /// Waits until `count` faults have reached `phase`.
   void await(FaultPhase phase, long count) {
     try {
       RaftNodes.until(
@@ -108,7 +108,7 @@ final class Ordeal implements AutoCloseable {
     return incidents.stream().filter(each -> each.phase() == phase).count();
   }
 
-  /// What was said of all faults that have come so far.
+  /// Returns the details of all faults that have reached `phase`.
   List<String> details(FaultPhase phase) {
     return incidents.stream().filter(each -> each.phase() == phase).map(Incident::detail).toList();
   }
@@ -134,7 +134,8 @@ final class Ordeal implements AutoCloseable {
     assertThat(bugs).isEmpty();
   }
 
-  /// The faults that have come so far, but for events: nothing of those is to be healed.
+  /// Returns the faults that have reached `phase`, except instantaneous ones, which need no
+  /// healing.
   private Set<Long> entries(FaultPhase phase) {
     return incidents.stream()
         .filter(each -> each.phase() == phase && !each.fault().isEvent())
