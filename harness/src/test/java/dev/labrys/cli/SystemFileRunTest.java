@@ -3,13 +3,16 @@ package dev.labrys.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.machine.MachineConditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,6 +89,42 @@ final class SystemFileRunTest {
     String before = Files.readString(path);
     assertThat(before).contains(text);
     Files.writeString(path, before.replace(text, replacement));
+  }
+
+  /// Makes n3 run a Python statement three seconds after the first client request.
+  private void failN3With(String statement) throws IOException {
+    replace(
+        "mystore/node.py",
+        "    if node != \"n1\":\n",
+        """
+            values["requests"] = values.get("requests", 0) + (request != "status")
+            if node == "n3" and values["requests"] == 1:
+                threading.Timer(3, lambda: %s).start()
+            if node != "n1":
+        """
+            .formatted(statement));
+  }
+
+  @Test
+  void powerLossDoesNotHideLoggedCrashes() throws IOException {
+    Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
+    replace(FILE, "status: false", "crash-texts: [FATAL]");
+    failN3With("print('FATAL lost an entry', flush=True)");
+    Files.writeString(folder.resolve("faults"), "500ms..1s power-loss:target=n1\n");
+
+    assertThat(run().out())
+        .startsWith("INVALID")
+        .contains("n3 logged a crash: FATAL lost an entry");
+  }
+
+  @Test
+  void damageDoesNotExcuseOtherNodes() throws IOException {
+    replace(FILE, "status: false", "files: {log: '*'}");
+    failN3With("os._exit(1)");
+    Files.writeString(
+        folder.resolve("faults"), "500ms..1s damage:target=n2,file=log,how=flipped\n");
+
+    assertThat(run().out()).startsWith("INVALID").contains("n3 crashed with exit code 1");
   }
 
   @Test

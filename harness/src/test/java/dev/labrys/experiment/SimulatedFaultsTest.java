@@ -3,6 +3,7 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
@@ -93,5 +94,20 @@ final class SimulatedFaultsTest {
     assertThat(correct.conclusion().status()).isEqualTo(Status.VALID);
     assertThat(correct.history().operations().getLast().callTime()).isLessThan(5_000_000_000L);
     assertThat(stuck.violations()).extracting(Violation::property).containsExactly("replicas");
+  }
+
+  @Test
+  void excusesRefusalToStartWithDamagedFiles() throws IOException {
+    Trial trial = run("1s..2s damage:target=n2,file=log,how=flipped");
+
+    assertThat(trial.conclusion().status()).isEqualTo(Status.VALID);
+    assertThat(trial.record().events().entries(Entry.Repaired.class))
+        .containsExactly(new Entry.Repaired("n2"));
+    assertThat(trial.findings())
+        .filteredOn(finding -> finding.checker().equals("excused"))
+        .extracting(Finding::reason)
+        .singleElement()
+        .asString()
+        .contains("damage:target=n2", "checksum mismatch");
   }
 }
