@@ -18,11 +18,9 @@ import dev.labrys.record.UnexpectedExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -37,11 +35,16 @@ final class ClusterMonitor implements AutoCloseable {
   private final Timeline timeline;
   private final RunRecorder recorder;
 
-  /// The time at which each node's log was last searched.
-  private final Map<NodeId, Long> searchedNanos = new HashMap<>();
+  private final Map<NodeId, Watch> watches = new ConcurrentHashMap<>();
+  private volatile boolean isClosed;
 
-  private final Set<NodeId> nodesWithHash = ConcurrentHashMap.newKeySet();
-  private boolean isClosed;
+  /// What is remembered about one node. Its lock orders the node's failures in the record.
+  private static final class Watch {
+    /// The time at which its log was last searched.
+    private long searchedNanos;
+
+    private volatile boolean hasHash;
+  }
 
   ClusterMonitor(Cluster cluster, Timeline timeline, RunRecorder recorder) {
     this.cluster = cluster;
@@ -60,7 +63,7 @@ final class ClusterMonitor implements AutoCloseable {
   }
 
   private void poll(NodeId node, long dueNanos) {
-    if (isClosed()) {
+    if (isClosed) {
       return;
     }
     timeline.perform(
@@ -81,55 +84,50 @@ final class ClusterMonitor implements AutoCloseable {
   }
 
   private void observe(NodeId node) {
+    Optional<NodeStatus> status = Optional.empty();
+    NodeState state = NodeState.RUNNING;
     try {
-      Optional<NodeStatus> status = cluster.status(node);
-      if (status.filter(reported -> reported.hash().isPresent()).isPresent()) {
-        nodesWithHash.add(node);
-      } else {
-        nodesWithHash.remove(node);
-      }
+      status = cluster.status(node);
+      // An exit must precede the status of the next process in the record.
       recordFailures(node);
-      record(new Entry.Polled(node.name(), cluster.state(node), status));
+      state = cluster.state(node);
     } catch (UncheckedIOException _) {
-      record(new Entry.Polled(node.name(), NodeState.RUNNING, Optional.empty()));
+      // The node's machine is unreachable.
     }
+    watch(node).hasHash = status.filter(reported -> reported.hash().isPresent()).isPresent();
+    recorder.record(new Entry.Polled(node.name(), state, status));
   }
 
-  private synchronized void recordFailures(NodeId node) {
-    for (UnexpectedExit exit : cluster.takeUnexpectedExits(node)) {
-      record(
-          new Entry.Exited(
-              node.name(),
-              new UnexpectedExit(
-                  exit.code(),
-                  exit.isMemoryKill(),
-                  CrashPatterns.excerpt(exit.output()),
-                  exit.start())));
-    }
-    Optional<NodeLog> log = cluster.liveLog(node);
-    if (log.isPresent()) {
-      long fromNanos = searchedNanos.getOrDefault(node, 0L);
-      try {
-        log.get()
-            .takeCrashLine()
-            .ifPresent(line ->
-                record(new Entry.CrashLogged(node.name(), LogTail.truncateLine(line), fromNanos)));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+  private Watch watch(NodeId node) {
+    return watches.computeIfAbsent(node, _ -> new Watch());
+  }
+
+  private void recordFailures(NodeId node) {
+    Watch watch = watch(node);
+    synchronized (watch) {
+      for (UnexpectedExit exit : cluster.takeUnexpectedExits(node)) {
+        String excerpt = CrashPatterns.excerpt(exit.output());
+        recorder.record(
+            new Entry.Exited(
+                node.name(),
+                new UnexpectedExit(exit.code(), exit.isMemoryKill(), excerpt, exit.start())));
       }
-      searchedNanos.put(node, timeline.nowNanos());
+      long nowNanos = timeline.nowNanos();
+      cluster
+          .liveLog(node)
+          .flatMap(ClusterMonitor::takeCrashLine)
+          .ifPresent(line ->
+              recorder.record(new Entry.CrashLogged(node.name(), line, watch.searchedNanos)));
+      watch.searchedNanos = nowNanos;
     }
   }
 
-  /// A poll that is in progress when the monitor is closed records nothing.
-  private synchronized void record(Entry entry) {
-    if (!isClosed) {
-      recorder.record(entry);
+  private static Optional<String> takeCrashLine(NodeLog log) {
+    try {
+      return log.takeCrashLine().map(LogTail::truncateLine);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-  }
-
-  private synchronized boolean isClosed() {
-    return isClosed;
   }
 
   /// Describes the most recently observed leader with the highest term.
@@ -147,14 +145,14 @@ final class ClusterMonitor implements AutoCloseable {
 
   /// Stops polling, and records what has happened since the last poll.
   @Override
-  public synchronized void close() {
+  public void close() {
+    isClosed = true;
     for (NodeId node : cluster.nodes()) {
       // Hashes are compared only at equal indexes, which nodes are most likely to have now.
-      if (nodesWithHash.contains(node)) {
+      if (watch(node).hasHash) {
         observe(node);
       }
       recordFailures(node);
     }
-    isClosed = true;
   }
 }

@@ -32,7 +32,7 @@ public final class StatusCheck {
   /// The time within which a node must have persisted a term that it reported.
   private static final long PERSIST_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /// The maximum age of a status at the time it is recorded.
+  /// The maximum age of a status at the time it is requested.
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RunEvents events;
@@ -42,7 +42,13 @@ public final class StatusCheck {
   /// What one node has reported.
   private static final class Reports {
     private NodeStatus last = new NodeStatus(false, 0, -1);
-    private long lastNanos;
+
+    /// The time of the last poll, and the earliest time at which the last status can have been
+    /// requested.
+    private long pollNanos;
+
+    private long requestedNanos;
+
     private long termSinceNanos;
 
     /// A term that was reported long enough to have been persisted, and the time of its first
@@ -79,6 +85,7 @@ public final class StatusCheck {
       Reports earlier = reports.computeIfAbsent(polled.node(), _ -> new Reports());
       earlier.wasDown |= polled.state() == NodeState.STOPPED;
       polled.status().ifPresent(status -> accept(timed.nanos(), polled.node(), status, earlier));
+      earlier.pollNanos = timed.nanos();
     }
   }
 
@@ -118,7 +125,7 @@ public final class StatusCheck {
       earlier.durableSinceNanos = earlier.termSinceNanos;
     }
     earlier.last = status;
-    earlier.lastNanos = nanos;
+    earlier.requestedNanos = earlier.pollNanos;
     earlier.wasDown = false;
   }
 
@@ -128,7 +135,7 @@ public final class StatusCheck {
   }
 
   private boolean mayHaveRestarted(String node, Reports earlier, long nanos) {
-    long fromNanos = earlier.lastNanos - MAX_AGE_NANOS;
+    long fromNanos = earlier.requestedNanos - MAX_AGE_NANOS;
     return earlier.wasDown
         || isAffected(
             node, fromNanos, nanos, STOPS_PROCESS, MAY_RESTART_PROCESS, CHANGES_MEMBERSHIP)
