@@ -11,7 +11,7 @@ final class CommandGroups {
   private static final List<Group> GROUPS =
       List.of(
           new Group("Test a cluster", List.of("run", "hunt", "suite", "lab", "repro")),
-          new Group("Work with saved runs", List.of("runs", "replay", "shrink")),
+          new Group("Work with saved runs", List.of("replay", "shrink")),
           new Group("Work with histories", List.of("check", "gen", "convert", "models")),
           new Group(
               "Set up systems and faults", List.of("systems", "cluster", "faults", "toxiproxy")),

@@ -17,7 +17,6 @@ import dev.labrys.cli.run.NewSystemCommand;
 import dev.labrys.cli.run.ReplayCommand;
 import dev.labrys.cli.run.ReproCommand;
 import dev.labrys.cli.run.RunCommand;
-import dev.labrys.cli.run.RunsCommand;
 import dev.labrys.cli.run.ShrinkCommand;
 import dev.labrys.cli.run.SleepStallCommand;
 import dev.labrys.cli.run.SuiteAcceptCommand;
@@ -238,8 +237,6 @@ public final class Labrys {
     commandLine.addSubcommand(
         new CommandLine(new ClusterCommand()).addSubcommand(new ClusterCommand.Check(terminal)));
     commandLine.addSubcommand(new FaultsCommand(terminal));
-    commandLine.addSubcommand(
-        new CommandLine(new RunsCommand(terminal)).addSubcommand(new RunsCommand.Prune(terminal)));
     commandLine.addSubcommand(new DoctorCommand(terminal));
     commandLine.addSubcommand(new CleanCommand(terminal));
     commandLine.addSubcommand(new CompletionCommand(terminal));

@@ -11,8 +11,6 @@ import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.spec.MalformedRunException;
-import dev.labrys.experiment.store.FileStamp;
-import dev.labrys.experiment.store.Fingerprint;
 import dev.labrys.experiment.store.NodeLogs;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.ResultsFile;
@@ -73,9 +71,6 @@ public final class RunChecker {
       throw new MalformedRunException(
           folder.history() + " is missing: the runner was killed before the clients started");
     }
-    // Compute these first, because the files may change while the run is judged.
-    String stamp = FileStamp.of(folder);
-    String fingerprint = Fingerprint.of(folder);
     RunRecord record = RunRecord.read(folder.files());
     RunEvents events = record.events();
     RunCheck check = RunCheck.of(record, budget);
@@ -100,7 +95,7 @@ public final class RunChecker {
       stories.add(Stories.of(judged, record, violation));
     }
     RunReport report = judged.withStories(stories);
-    JsonFiles.write(folder.results(), ResultsFile.of(report, fingerprint, stamp));
+    JsonFiles.write(folder.results(), ResultsFile.of(report));
     AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
     return new Result(report, Trial.of(record, check));
   }

@@ -1,5 +1,6 @@
 package dev.labrys.suite;
 
+import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.spec.AtomicFile;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.JsonFiles;
@@ -208,20 +209,11 @@ public final class NightlyRun {
   /// Deletes run folders until the rest fit in `maxBytes`, oldest first and those with a violation
   /// last. Their results are kept.
   public static void prune(List<NightlyRun> nights, long maxBytes) throws IOException {
-    List<RunStore.Summary> runs = new ArrayList<>();
+    List<RunFolder> runs = new ArrayList<>();
     for (NightlyRun night : nights) {
-      runs.addAll(new RunStore(night.runs()).list());
+      runs.addAll(RunStore.list(night.runs()));
     }
-    runs.sort(
-        Comparator.comparing((RunStore.Summary run) -> run.verdict().equals("invalid"))
-            .thenComparing(RunStore.Summary::began));
-    long bytes = runs.stream().mapToLong(RunStore.Summary::bytes).sum();
-    for (RunStore.Summary run : runs) {
-      if (bytes > maxBytes && !run.isInProgress()) {
-        RunStore.delete(run.folder());
-        bytes -= run.bytes();
-      }
-    }
+    RunStore.prune(runs, maxBytes);
   }
 
   public Path folder() {

@@ -51,7 +51,6 @@ final class LabrysTest {
         "shrink",
         "suite",
         "systems",
-        "runs",
         "doctor",
         "toxiproxy"
       })

@@ -50,8 +50,6 @@ final class RunFilesTest {
           run --nodes 1.5                   | 64 | '1.5' is not an int
           run --rate -1                     | 64 | is not a count
           run --time 1000h                  | 64 | the time must be positive and at most 7 days
-          runs --out file                   | 64 | file is a file; expected a directory
-          runs prune --keep 1 --out file    | 64 | file is a file; expected a directory
           """)
   void reportsFileOfWrongKind(String command, int exitCode, String message) {
     String[] words = command.split(" ", -1);
@@ -105,7 +103,6 @@ final class RunFilesTest {
     assertRefused("experiment.json:4:", name);
     Files.writeString(experiment, "{");
     assertRefused("experiment.json:", name);
-    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("damaged");
     Files.write(experiment, BINARY);
     assertRefused("experiment.json is not UTF-8 text", name);
     Files.writeString(experiment, good);
@@ -113,7 +110,6 @@ final class RunFilesTest {
     assertRefused("history.jsonl:1:1", name);
     Files.delete(run.resolve("history.jsonl"));
     assertRefused("the runner was killed before the clients started", name);
-    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("outdated");
   }
 
   private void assertRefused(String message, String run) {

@@ -49,11 +49,8 @@ public final class SavedRunChecker {
       int before = runs.size();
       if (RunFolder.isRunFolder(folder)) {
         runs.add(name);
-      } else if (Files.isDirectory(folder)) {
-        new RunStore(folder)
-            .list().stream()
-                .map(run -> terminal.displayPath(run.folder().path()).toString())
-                .forEach(runs::add);
+      } else {
+        RunStore.list(folder).forEach(run -> runs.add(terminal.displayPath(run.path()).toString()));
       }
       if (runs.size() == before) {
         return List.of();

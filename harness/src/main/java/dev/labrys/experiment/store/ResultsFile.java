@@ -14,13 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// The contents of `results.json`, the machine-readable results of a run.
 ///
 /// @param labrysResults the version of the format
-/// @param fingerprint the [Fingerprint] of the judged files
-/// @param stamp the [FileStamp] of the judged files
 public record ResultsFile(
     int labrysResults,
     String name,
-    String fingerprint,
-    String stamp,
     Status verdict,
     List<String> reasons,
     List<Violation> violations,
@@ -33,9 +29,9 @@ public record ResultsFile(
     List<String> remarks,
     String replay,
     long longestOutageNanos) {
-  /// The fields needed to list a run.
+  /// The part of the file that decides which runs are deleted first.
   @JsonIgnoreProperties(ignoreUnknown = true)
-  record Header(String verdict, String fingerprint, String stamp) {}
+  record Header(Status verdict) {}
 
   /// The result of one check.
   ///
@@ -66,12 +62,10 @@ public record ResultsFile(
     }
   }
 
-  public static ResultsFile of(RunReport report, String fingerprint, String stamp) {
+  public static ResultsFile of(RunReport report) {
     return new ResultsFile(
         1,
         report.run().name(),
-        fingerprint,
-        stamp,
         report.conclusion().status(),
         report.conclusion().reasons(),
         report.violations(),

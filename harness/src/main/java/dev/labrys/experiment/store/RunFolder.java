@@ -100,14 +100,6 @@ public record RunFolder(Path path) {
     return files().history();
   }
 
-  /// Returns the files from which the run is judged and reported.
-  List<Path> inputs() {
-    return Stream.concat(
-            Stream.of(experiment(), history()),
-            Stream.of(files().nodeEvents()).filter(Files::exists))
-        .toList();
-  }
-
   /// Returns the faults that were injected, with their actual times and target nodes.
   public Schedule injectedFaults() throws IOException {
     return Schedule.replay(RunRecord.read(files()).events().faults());

@@ -1,5 +1,6 @@
 package dev.labrys.experiment.store;
 
+import dev.labrys.checker.Status;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.machine.DiskLeftovers;
@@ -19,90 +20,51 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-/// The runs stored in a directory.
-///
-/// @param parent the folder that contains the runs
-public record RunStore(Path parent) {
-  private static final String RUNNING = "running";
+/// Lists and deletes saved runs.
+public final class RunStore {
+  private static final Comparator<RunFolder> OLDEST_FIRST =
+      Comparator.comparingLong(RunStore::startMillis).thenComparing(RunFolder::name);
 
-  /// A summary of a run, read without judging it.
-  ///
-  /// @param verdict the verdict; or `running` for a run in progress, `unfinished` if there is no
-  ///   verdict, or `outdated` if the judged files have changed
-  /// @param system the system; this and the following strings are empty if the folder is damaged
-  /// @param faults the requested faults
-  /// @param began the start of the run
-  public record Summary(
-      RunFolder folder,
-      String verdict,
-      String system,
-      String workload,
-      String deployment,
-      String faults,
-      String seed,
-      Instant began,
-      long bytes) {
+  private RunStore() {}
 
-    /// Returns whether the run is in progress, in which case it cannot be judged or removed.
-    public boolean isInProgress() {
-      return verdict.equals(RUNNING);
-    }
-  }
-
-  /// Returns all runs, the oldest first.
-  public List<Summary> list() throws IOException {
+  /// Returns the runs in `parent`, the oldest first.
+  public static List<RunFolder> list(Path parent) throws IOException {
     if (!Files.isDirectory(parent)) {
       return List.of();
     }
-    List<Path> folders;
     try (Stream<Path> all = Files.list(parent)) {
-      folders = all.filter(RunFolder::isRunFolder).toList();
+      return all.filter(RunFolder::isRunFolder).map(RunFolder::new).sorted(OLDEST_FIRST).toList();
     }
-    List<Summary> runs = new ArrayList<>();
-    for (Path path : folders) {
-      runs.add(summary(new RunFolder(path)));
-    }
-    runs.sort(Comparator.comparing(Summary::began).thenComparing(run -> run.folder().name()));
-    return runs;
   }
 
-  private static Summary summary(RunFolder folder) throws IOException {
-    boolean isWritten = Files.exists(folder.experiment());
-    FileTime began = Files.getLastModifiedTime(isWritten ? folder.experiment() : folder.path());
-    boolean isInProgress = RunnerMarker.isInProgress(folder);
-    long bytes = bytes(folder.path());
+  /// Deletes finished runs until the rest fit in `maxBytes`, oldest first and those with a
+  /// violation last.
+  public static void prune(List<RunFolder> runs, long maxBytes) throws IOException {
+    long bytes = 0;
+    for (RunFolder run : runs) {
+      bytes += bytes(run.path());
+    }
+    List<RunFolder> ordered = new ArrayList<>(runs);
+    ordered.sort(Comparator.comparing(RunStore::isInvalid).thenComparing(OLDEST_FIRST));
+    for (RunFolder run : ordered) {
+      if (bytes > maxBytes && !RunnerMarker.isInProgress(run)) {
+        bytes -= bytes(run.path());
+        delete(run);
+      }
+    }
+  }
+
+  private static long startMillis(RunFolder run) {
+    return (Files.exists(run.experiment()) ? run.experiment() : run.path()).toFile().lastModified();
+  }
+
+  private static boolean isInvalid(RunFolder run) {
     try {
-      Experiment experiment = folder.readExperiment();
-      return new Summary(
-          folder,
-          isInProgress ? RUNNING : verdict(folder),
-          experiment.cluster().system(),
-          experiment.load().workload(),
-          experiment.cluster().deployment().toString(),
-          experiment.nemesis().faults().selection(),
-          Long.toString(experiment.seed()),
-          began.toInstant(),
-          bytes);
+      return JsonFiles.read(run.results(), ResultsFile.Header.class).verdict() == Status.INVALID;
     } catch (IOException e) {
-      String verdict = isInProgress ? RUNNING : "damaged";
-      return new Summary(folder, verdict, "", "", "", "", "", began.toInstant(), bytes);
+      // The run has no verdict, because it is in progress or was killed.
+      return false;
     }
-  }
-
-  private static String verdict(RunFolder folder) throws IOException {
-    if (!Files.exists(folder.results())) {
-      return "unfinished";
-    }
-    ResultsFile.Header results = JsonFiles.read(folder.results(), ResultsFile.Header.class);
-    if (!Files.isRegularFile(folder.history())) {
-      return "outdated";
-    }
-    // An unchanged stamp avoids reading a large history.
-    String stamp = FileStamp.of(folder);
-    boolean isUnchanged = !stamp.equals(FileStamp.NONE) && results.stamp().equals(stamp);
-    return isUnchanged || results.fingerprint().equals(Fingerprint.of(folder))
-        ? results.verdict()
-        : "outdated";
   }
 
   private static long bytes(Path folder) throws IOException {

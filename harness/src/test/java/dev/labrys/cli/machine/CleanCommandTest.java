@@ -1,5 +1,6 @@
 package dev.labrys.cli.machine;
 
+import dev.labrys.experiment.store.RunStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.AbandonedRun;
@@ -110,9 +111,8 @@ final class CleanCommandTest {
     Process killed = AbandonedRun.start(run.resolve("nodes"), folder.resolve("registry"), "disks");
     kill(killed);
 
-    CommandLineResult result = CommandLineResult.in(folder, "runs", "prune", "--keep", "0");
+    RunStore.prune(RunStore.list(folder.resolve("runs")), 0);
 
-    assertThat(result.exitCode()).as(result.err()).isZero();
     assertThat(run).doesNotExist();
     assertThat(clean().out()).doesNotContain("disk");
   }

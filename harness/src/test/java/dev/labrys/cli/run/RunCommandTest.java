@@ -1,5 +1,6 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.experiment.store.RunStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
@@ -107,7 +108,7 @@ final class RunCommandTest {
   }
 
   @Test
-  void checksListsAndPrunesRun() throws IOException {
+  void checksSavedRun() throws IOException {
     run();
     String name = kept().getFileName().toString();
 
@@ -116,20 +117,6 @@ final class RunCommandTest {
     assertThat(judged.out()).startsWith("VALID  register");
     assertThat(CommandLineResult.in(folder, "check", "runs/" + name, "--json").out())
         .contains("\"verdict\" : \"valid\"");
-
-    CommandLineResult listed = CommandLineResult.in(folder, "runs");
-    assertThat(listed.out()).contains("valid", "register", name);
-
-    Files.writeString(kept().resolve("history.jsonl"), "\n", StandardOpenOption.APPEND);
-    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("outdated");
-    assertThat(CommandLineResult.in(folder, "check", "runs/" + name, "-q").exitCode()).isZero();
-    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("valid");
-
-    assertThat(CommandLineResult.in(folder, "runs", "prune", "--keep", "0", "--dry-run").out())
-        .endsWith("1 of 1 runs would be removed\n");
-    assertThat(CommandLineResult.in(folder, "runs", "prune", "--keep", "0").exitCode()).isZero();
-    assertThat(folder.resolve("runs")).isEmptyDirectory();
-    assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("no runs in runs");
   }
 
   @Test
@@ -172,9 +159,7 @@ final class RunCommandTest {
           CommandLineResult.in(folder, "check", "runs/" + kept().getFileName());
       assertThat(judged.exitCode()).isEqualTo(69);
       assertThat(judged.err()).contains("is still in progress");
-      assertThat(CommandLineResult.in(folder, "runs").out()).startsWith("running");
-      assertThat(CommandLineResult.in(folder, "runs", "prune", "--keep", "0").out())
-          .isEqualTo("0 of 1 runs removed\n");
+      RunStore.prune(RunStore.list(folder.resolve("runs")), 0);
     } finally {
       maker.destroyForcibly().onExit().join();
     }

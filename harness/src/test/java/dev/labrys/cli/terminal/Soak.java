@@ -1,5 +1,6 @@
 package dev.labrys.cli.terminal;
 
+import dev.labrys.experiment.store.RunStore;
 import dev.labrys.cli.AbandonedRun;
 import dev.labrys.cli.Labrys;
 import dev.labrys.cluster.machine.ExternalCommand;
@@ -101,7 +102,7 @@ public final class Soak {
     inspection.recordNetworks();
     requireSuccess("clean", "--registry", REGISTRY);
     inspection.requireNone();
-    requireSuccess("runs", "prune", "--keep", "0");
+    RunStore.prune(RunStore.list(machine.resolve("runs")), 0);
     inspection.requireNoFiles();
     counts.merge(end, 1, Integer::sum);
     if (hasInjectedFault) {

@@ -1,5 +1,6 @@
 package dev.labrys.experiment.store;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.experiment.Run;
@@ -16,74 +17,57 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests which verdict is shown for a run whose files may have changed since it was checked.
+/// Tests which runs are deleted to free space.
 @Timeout(120)
 final class RunStoreTest {
+  private static final int RUN_BYTES = 10_000;
+
   @TempDir private Path folder;
 
-  private RunFolder run;
-
-  @BeforeEach
-  void judge() throws IOException {
-    Experiment experiment = Samples.simulated("register", "", 91);
-    run = RunFolder.create(folder.resolve("runs"), experiment.name(), Instant.EPOCH);
-    Run.of(experiment, run, folder.resolve("registry")).perform();
-    Assumptions.assumeFalse(FileStamp.of(run).equals(FileStamp.NONE), "no file system of a Unix");
+  private RunFolder run(String name, long startSecond, String verdict) throws IOException {
+    RunFolder run = new RunFolder(Files.createDirectory(folder.resolve(name)));
+    Files.writeString(run.experiment(), "{}");
+    Files.setLastModifiedTime(run.experiment(), FileTime.from(Instant.ofEpochSecond(startSecond)));
+    Files.write(run.history(), new byte[RUN_BYTES]);
+    Files.writeString(run.results(), "{\"name\":\"run\",\"verdict\":\"%s\"}".formatted(verdict));
+    return run;
   }
 
-  private String verdict() throws IOException {
-    return new RunStore(folder.resolve("runs")).list().getFirst().verdict();
-  }
-
-  /// Afterwards, only the stamp can validate the verdict.
-  private void forgeFingerprint() throws IOException {
-    String results = Files.readString(run.results());
-    Files.writeString(run.results(), results.replace(Fingerprint.of(run), "of something else"));
+  /// Returns the runs that remain.
+  private List<RunFolder> prune(long maxBytes) throws IOException {
+    RunStore.prune(RunStore.list(folder), maxBytes);
+    return RunStore.list(folder);
   }
 
   @Test
-  void doesNotRereadUnchangedRun() throws IOException {
-    forgeFingerprint();
+  void deletesOldestRunsFirstAndViolationsLast() throws IOException {
+    RunFolder invalid = run("c", 1, "invalid");
+    RunFolder old = run("b", 2, "valid");
+    RunFolder recent = run("a", 3, "unknown");
 
-    assertThat(verdict()).isEqualTo("valid");
+    assertThat(prune(4 * RUN_BYTES)).containsExactly(invalid, old, recent);
+    assertThat(prune(3 * RUN_BYTES)).containsExactly(invalid, recent);
+    assertThat(prune(2 * RUN_BYTES)).containsExactly(invalid);
+    assertThat(prune(0)).isEmpty();
   }
 
   @Test
-  void rereadsModifiedRun() throws IOException {
-    FileTime changed = Files.getLastModifiedTime(run.history());
-    Files.setLastModifiedTime(run.history(), changed);
-    assertThat(verdict()).isEqualTo("valid");
-
-    forgeFingerprint();
-
-    assertThat(verdict()).isEqualTo("outdated");
-  }
-
-  @Test
-  void detectsReplacedHistoryWithSameSizeAndTime() throws IOException {
-    FileTime changed = Files.getLastModifiedTime(run.history());
-    String history = Files.readString(run.history());
-    Files.writeString(run.history(), history.replace("\"read\"", "\"raed\""));
-    Files.setLastModifiedTime(run.history(), changed);
-
-    assertThat(verdict()).isEqualTo("outdated");
-  }
-
-  @Test
-  void canRemoveRunOfRunnerKilledAtStart() throws IOException {
-    Files.delete(run.experiment());
+  void deletesRunOfRunnerKilledAtStart() throws IOException {
+    RunFolder run = new RunFolder(Files.createDirectory(folder.resolve("killed")));
     Files.writeString(run.mark(), "{}");
 
-    assertThat(verdict()).isEqualTo("damaged");
+    prune(0);
+
+    assertThat(run.path()).doesNotExist();
   }
 
   @Test
-  void remoteRunIsActiveWhileItsHistoryGrows() throws IOException {
+  void keepsRemoteRunWhileItsHistoryGrows() throws IOException {
+    RunFolder run = run("remote", 1, "valid");
     Files.writeString(run.mark(), "{\"place\":\"elsewhere\",\"pid\":1,\"started\":\"1\"}");
-    assertThat(verdict()).isEqualTo("running");
+    assertThat(prune(0)).containsExactly(run);
 
     Files.setLastModifiedTime(run.history(), FileTime.from(Instant.EPOCH));
-
-    assertThat(verdict()).isNotEqualTo("running");
+    assertThat(prune(0)).isEmpty();
   }
 }
