@@ -159,7 +159,7 @@ public sealed interface FaultPlan {
       }
     }
     for (Fault fault : experiment.nemesis().faults().all()) {
-      if (!fault.addsNodes() && !nodes.containsAll(fault.nodes())) {
+      if (!nodes.containsAll(fault.nodes())) {
         throw new InvalidInputException(
             "%s: the cluster has only the nodes %s; other targets are %s"
                 .formatted(fault, nodes, Target.roles()));

@@ -186,11 +186,6 @@ record DesiredState(
       members.removeAll(requireNamed(targets));
     }
 
-    void add(SortedSet<NodeId> added) {
-      members.addAll(added);
-      added.forEach(node -> nodes.putIfAbsent(node, Node.DEFAULT));
-    }
-
     private static SortedSet<NodeId> requireNamed(SortedSet<NodeId> targets) {
       if (targets.isEmpty()) {
         throw new IllegalArgumentException("the fault names no node");

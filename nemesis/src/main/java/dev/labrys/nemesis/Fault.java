@@ -64,16 +64,7 @@ public final class Fault {
       options.put(option, value == null ? defaults.getFirst() : value);
     });
     options.forEach((option, value) -> option.check(kind, value));
-    if (addsNodes() && !namesNumberedNodes()) {
-      throw new InvalidInputException(
-          "%s: expected names of new nodes such as n6, not %s".formatted(kind, get(TARGET)));
-    }
     this.effects = collect(FaultEffect.class, kind.definition().effects);
-  }
-
-  private boolean namesNumberedNodes() {
-    return !nodes().isEmpty()
-        && nodes().stream().allMatch(node -> node.name().matches("n[1-9]\\d*"));
   }
 
   /// Parses a fault. Options may come in any order.
@@ -191,11 +182,6 @@ public final class Fault {
 
   public boolean changesMembers() {
     return has(FaultEffect.CHANGES_MEMBERSHIP);
-  }
-
-  /// Returns whether the targets are new nodes, which the cluster does not have at its start.
-  public boolean addsNodes() {
-    return kind.definition().addsNodes;
   }
 
   /// Returns whether this fault keeps its targets terminated or paused.

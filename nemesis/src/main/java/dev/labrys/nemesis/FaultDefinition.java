@@ -30,7 +30,6 @@ final class FaultDefinition {
   final List<Conditional<Hazard>> hazards = new ArrayList<>();
   Optional<String> group = Optional.empty();
   boolean acceptsLinks;
-  boolean addsNodes;
   Resolution resolution = TargetResolver::anyNodes;
   Optional<BiConsumer<Fault, DesiredState.Builder>> state = Optional.empty();
   Optional<Request> request = Optional.empty();
@@ -70,12 +69,6 @@ final class FaultDefinition {
   /// Adds the target, and the roles from which random faults draw it. It is required otherwise.
   FaultDefinition targets(Target... roles) {
     return option(FaultOption.TARGET, roles);
-  }
-
-  /// Adds a target that names nodes that are not yet members, and so have no role.
-  FaultDefinition targetsNewNodes() {
-    addsNodes = true;
-    return targets().resolvedBy((targets, fault, _) -> targets.newNodes(fault));
   }
 
   /// Adds the direction of the target's links, and accepts individual links instead of both.

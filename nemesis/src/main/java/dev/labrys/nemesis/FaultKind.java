@@ -282,13 +282,7 @@ public enum FaultKind {
           .state((fault, state) -> state.remove(fault.nodes()))
           .phrases("%s is removed from the cluster", "%s rejoins")
           .unconfirmedPhrases(
-              "the harness requests the removal of %s", "the harness cancels the removal of %s")),
-  ADD(
-      define("Adds spare nodes to the membership; always skipped, because runs have none yet")
-          .targetsNewNodes()
-          .needs(Capability.CHANGE_MEMBERS)
-          .effects(FaultEffect.CHANGES_MEMBERSHIP)
-          .state((fault, state) -> state.add(fault.nodes())));
+              "the harness requests the removal of %s", "the harness cancels the removal of %s"));
 
   // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")
@@ -311,7 +305,7 @@ public enum FaultKind {
   /// Returns a fault of this kind with the default options, on named nodes or links.
   public Fault example() {
     if (definition.defaults.containsKey(TARGET)) {
-      return on(Target.of(List.of(NodeId.numbered(definition.addsNodes ? 6 : 1))));
+      return on(Target.of(List.of(NodeId.numbered(1))));
     }
     return definition.defaults.containsKey(LINKS)
         ? with(LINKS, new LinkSet(List.of(new Link(NodeId.numbered(1), NodeId.numbered(2), true))))

@@ -97,16 +97,6 @@ final class TargetResolver {
     return resolved;
   }
 
-  /// Checks that the target contains no member.
-  Fault newNodes(Fault fault) throws MissedException {
-    for (NodeId added : fault.nodes()) {
-      if (nodes.contains(added)) {
-        throw new MissedException(added + " is already a member");
-      }
-    }
-    return fault;
-  }
-
   private Collection<NodeId> pick(Target target, Optional<NodeId> leader) throws MissedException {
     return switch (target) {
       case Target.Named(SortedSet<NodeId> named) -> named;

@@ -137,7 +137,7 @@ final class FaultEffectsTest {
           pause stall-timers                                         | pause
           timer-drift clock-jump clock-drift clock-strobe            | clock
           isolate split cut cut-clients delay-clients latency        | ''
-          lose-packets transfer snapshot remove add                  | ''
+          lose-packets transfer snapshot remove                      | ''
           """)
   void reportsHazards(String kinds, String hazards) {
     assertThat(kinds.split(" "))

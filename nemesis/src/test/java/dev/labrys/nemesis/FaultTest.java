@@ -55,8 +55,7 @@ final class FaultTest {
           "wipe:target=minority",
           "roll-back:target=n1",
           "transfer:target=one",
-          "remove:target=minority",
-          "add:target=n6+n7");
+          "remove:target=minority");
 
   @Test
   void roundTripsEveryFault() {
@@ -144,8 +143,6 @@ final class FaultTest {
         "kill:target=one,soon=yes             | kill has no option soon; it has target",
         "kill:target=n1+                      | expected nodes such as n1+n3, or one of one, minor",
         "kill:target=Leader                   | kill: target=Leader: expected nodes such as n1+n3",
-        "add:target=one                       | expected names of new nodes",
-        "add:target=lead                      | expected names of new nodes",
         "kill:target=n1/                      | expected nodes",
         "kill:target=n1*2                     | expected nodes",
         "kill:target=n1*0/n2                  | a weight must be from 1 to 1000 and apply to a role"

@@ -86,37 +86,6 @@ final class MembersTest {
     }
   }
 
-  /// Nodes that are not initial members start without a configuration.
-  @Test
-  void addedNodeLeavesWhenHealed() {
-    Simulations.Voters ofLarger = new Simulations.Voters();
-    Simulation larger = Simulations.start(Simulations.raft(), 3, 4, new Seed(13), ofLarger);
-    SimCluster four = new SimCluster(larger);
-    Nemesis replacing =
-        new Nemesis(
-            four,
-            four.nodes().subList(0, 3),
-            new SimTimeline(larger),
-            new Seed(14).stream("nemesis"),
-            _ -> {},
-            incidents::add);
-    larger.node(4).kill();
-    replacing.play(
-        Schedule.parse(
-            "5s..15s remove:target=n2\n5s..15s add:target=n4\n20s..30s add:target=n4+n3\n"
-                + "12s..16s kill:target=n4"));
-
-    larger.run(10 * SECOND);
-    assertThat(ofLarger.seenBy(NodeId.numbered(4))).containsExactly(1, 3, 4);
-    larger.run(8 * SECOND);
-    assertThat(ofLarger.seenBy(NodeId.numbered(2))).containsExactly(1, 2, 3);
-    larger.run(10 * SECOND);
-
-    assertThat(phases()).filteredOn(FaultPhase.IN_FORCE::equals).hasSize(3);
-    assertThat(phases()).filteredOn(FaultPhase.HEALED::equals).hasSize(3);
-    assertThat(incidents.getLast().detail()).isEqualTo("n3 is already a member");
-  }
-
   @Test
   void neverRemovesAllMembers() {
     play("5s.. remove:target=n1+n2+n3", "8s.. remove:target=n4+n5", "9s.. remove:target=all");

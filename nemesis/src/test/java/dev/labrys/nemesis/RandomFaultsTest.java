@@ -32,7 +32,7 @@ final class RandomFaultsTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"CUT", "ADD"})
+      names = "CUT")
   void selectsEveryFaultByName(FaultKind kind) {
     RandomFaults faults = one(kind.toString());
 
@@ -54,7 +54,6 @@ final class RandomFaultsTest {
                     FaultKind.CRASH,
                     FaultKind.DELAY_CLIENTS,
                     FaultKind.SNAPSHOT,
-                    FaultKind.ADD,
                     FaultKind.DAMAGE,
                     FaultKind.WIPE,
                     FaultKind.ROLL_BACK)));

@@ -133,11 +133,7 @@ public final class Soak {
 
   /// Returns the options of a fault that have no default.
   private static String option(FaultKind kind) {
-    return switch (kind) {
-      case CUT -> ",links=n1<>n2";
-      case ADD -> ",target=n4";
-      default -> "";
-    };
+    return kind == FaultKind.CUT ? ",links=n1<>n2" : "";
   }
 
   private String end(int exitCode, boolean isKilled) throws IOException {
