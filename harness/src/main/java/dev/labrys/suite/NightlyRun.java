@@ -1,9 +1,9 @@
 package dev.labrys.suite;
 
-import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.spec.AtomicFile;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.JsonFiles;
+import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +18,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -30,9 +30,7 @@ final class RandomFaultsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = "CUT")
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CUT")
   void selectsEveryFaultByName(FaultKind kind) {
     RandomFaults faults = one(kind.toString());
 

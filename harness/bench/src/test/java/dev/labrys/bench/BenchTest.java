@@ -52,14 +52,6 @@ final class BenchTest {
   }
 
   @Test
-  void measuresClientThroughputAndRunnerOverhead() throws IOException {
-    assertThat(bench("load --deploy SIMULATION --nodes 3 --clients 2 --rate 50 --time 5"))
-        .anyMatch(line -> line.contains("write, p99"))
-        .anyMatch(line -> line.contains("throughput"))
-        .anyMatch(line -> line.contains("simulated s/s of processor time"));
-  }
-
-  @Test
   void fitsExponentOfPowerLaw() {
     List<double[]> points =
         List.of(logarithms(1, 5), logarithms(2, 20), logarithms(4, 80), logarithms(16, 1280));

@@ -1,6 +1,5 @@
 package dev.labrys.cli.machine;
 
-import dev.labrys.experiment.store.RunStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.AbandonedRun;
@@ -8,6 +7,7 @@ import dev.labrys.cli.terminal.CleanedRun;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
+import dev.labrys.experiment.store.RunStore;
 import dev.labrys.history.Seed;
 import dev.labrys.toxiproxy.ToxiproxyOptions;
 import dev.labrys.toxiproxy.ToxiproxyServer;

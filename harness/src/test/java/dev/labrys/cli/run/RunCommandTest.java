@@ -1,15 +1,14 @@
 package dev.labrys.cli.run;
 
-import dev.labrys.experiment.store.RunStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.store.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

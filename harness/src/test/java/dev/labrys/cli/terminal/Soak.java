@@ -1,10 +1,10 @@
 package dev.labrys.cli.terminal;
 
-import dev.labrys.experiment.store.RunStore;
 import dev.labrys.cli.AbandonedRun;
 import dev.labrys.cli.Labrys;
 import dev.labrys.cluster.machine.ExternalCommand;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.store.RunStore;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.FaultKind;
 import java.io.IOException;

@@ -1,18 +1,13 @@
 package dev.labrys.experiment.store;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.experiment.Run;
-import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.spec.Experiment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
