@@ -163,7 +163,6 @@ public final class RunChecker {
         };
     return new RunReport.Fault(
         fault.fault().text(),
-        "",
         fault.startNanos(),
         fault.activeNanos(),
         fault.healingNanos(),

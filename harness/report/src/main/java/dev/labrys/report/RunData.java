@@ -113,7 +113,6 @@ final class RunData {
 
   private void fault(Fault fault) throws IOException {
     text("text", fault.text());
-    text("targets", fault.targets());
     time("begins", fault.startNanos());
     time("inforce", fault.activeNanos());
     time("healing", fault.healingNanos());

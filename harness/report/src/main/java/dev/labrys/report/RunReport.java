@@ -127,7 +127,6 @@ public record RunReport(
   /// A scheduled fault and its actual effect.
   ///
   /// @param text the fault in schedule syntax
-  /// @param targets a description of the targets; empty if there are none or they are unknown
   /// @param startNanos the actual start time, or the scheduled one if it never started
   /// @param activeNanos the time at which it became active; [#NEVER] if that never happened
   /// @param healingNanos the time at which healing began; [#NEVER] if that never happened
@@ -135,7 +134,6 @@ public record RunReport(
   /// @param reason why it was missed or failed; otherwise empty
   public record Fault(
       String text,
-      String targets,
       long startNanos,
       long activeNanos,
       long healingNanos,

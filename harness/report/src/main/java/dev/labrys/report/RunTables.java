@@ -90,7 +90,7 @@ record RunTables(RunReport report) {
     return table(
             "faulttable",
             """
-            <th scope="col">Fault</th><th scope="col">Targets</th>\
+            <th scope="col">Fault</th>\
             <th scope="col" class="number">Started</th><th scope="col" class="number">Active</th>\
             <th scope="col" class="number">Healing</th><th scope="col" class="number">Healed</th>\
             <th scope="col" class="number">Recovery</th><th scope="col">Status</th>\
@@ -106,13 +106,12 @@ record RunTables(RunReport report) {
     String outcome = fault.outcome().name().toLowerCase(Locale.ROOT);
     String reason = fault.reason().isEmpty() ? "" : ": " + escape(fault.reason());
     return """
-    <tr data-fault="%d"><th scope="row"><code>%s</code></th><td>%s</td>%s%s%s%s%s\
+    <tr data-fault="%d"><th scope="row"><code>%s</code></th>%s%s%s%s%s\
     <td><span class="%s">%s</span>%s</td></tr>
     """
         .formatted(
             index,
             escape(fault.text()),
-            escape(fault.targets()),
             time(fault.startNanos()),
             time(fault.activeNanos()),
             time(fault.healingNanos()),

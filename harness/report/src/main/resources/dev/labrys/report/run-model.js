@@ -1,9 +1,6 @@
 /* The data model of a run's charts and logs, decoded from the page's data block. */
 
 const SERVING = 0;
-const SILENT = 1;
-const PAUSED = 2;
-const DOWN = 3;
 const CONDITIONS = ["serving", "unresponsive", "paused", "down", "unknown"];
 const LEVELS = ["error", "warning", "info", "debug"];
 const OUTCOMES = ["ok", "unknown", "failed"];

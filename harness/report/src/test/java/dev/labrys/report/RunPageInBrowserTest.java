@@ -178,11 +178,11 @@ final class RunPageInBrowserTest {
     visit(RunReports.valid());
     String quiet = driver.picture("boardcanvas");
 
-    browser.evaluate("document.querySelectorAll('#faulttable thead button')[6].click()");
+    browser.evaluate("document.querySelectorAll('#faulttable thead button')[5].click()");
     assertThat(driver.text("#faulttable tbody")).contains("pause(n5)");
     assertThat(driver.text("#faulttable tbody tr:nth-child(2)")).startsWith("pause(n5)");
-    browser.evaluate("document.querySelectorAll('#faulttable thead button')[2].click()");
-    browser.evaluate("document.querySelectorAll('#faulttable thead button')[2].click()");
+    browser.evaluate("document.querySelectorAll('#faulttable thead button')[1].click()");
+    browser.evaluate("document.querySelectorAll('#faulttable thead button')[1].click()");
     assertThat(driver.text("#faulttable tbody tr")).startsWith("clock.jump(1h)");
     browser.evaluate("document.querySelector('#faulttable tbody tr:nth-child(2) .link').focus()");
     String pointed = driver.picture("boardcanvas");

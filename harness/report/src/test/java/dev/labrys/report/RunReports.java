@@ -134,9 +134,9 @@ final class RunReports {
                 text, new Violation(text, Violation.Kind.INVARIANT, List.of(text), 5_000, text))),
         checkResult.history(),
         List.of(
-            new Fault(text, text, 100, 200, 3_000_000, 4_000_000, FaultOutcome.HEALED, text),
+            new Fault(text, 100, 200, 3_000_000, 4_000_000, FaultOutcome.HEALED, text),
             new Fault(
-                text, text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
+                text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
         List.of(
             new Node(
                 text,
@@ -292,14 +292,12 @@ final class RunReports {
   private static List<Fault> faults() {
     List<String> texts =
         List.of("partition(leader)", "kill(majority)", "pause(n5)", "links.slow(200ms)");
-    List<String> targets = List.of("n1 | n2 n3 n4 n5", "n2 n3 n4", "n5", "n1 n2 n3 n4 n5");
     List<Fault> faults = new ArrayList<>();
     for (int i = 0; i < TIMES.size(); i++) {
       int[] t = TIMES.get(i);
       faults.add(
           new Fault(
               texts.get(i),
-              targets.get(i),
               tenths(t[0]),
               tenths(t[1]),
               tenths(t[2]),
@@ -310,7 +308,6 @@ final class RunReports {
     faults.add(
         new Fault(
             "clock.jump(1h)",
-            "",
             tenths(240),
             RunReport.NEVER,
             RunReport.NEVER,
