@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.container.ContainerCluster;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
@@ -177,7 +177,7 @@ final class SystemFileInContainersTest {
 
     try (StartedCluster started =
         StartedCluster.open(plan(LOCAL_SYSTEM, 1), run, folder.resolve("registry"))) {
-      Cluster cluster = started.cluster();
+      ContainerCluster cluster = (ContainerCluster) started.cluster();
       NodeId node = cluster.nodes().getFirst();
       cluster.act(NodeAction.STOP, node);
       cluster.act(NodeAction.START, node);
@@ -216,7 +216,7 @@ final class SystemFileInContainersTest {
 
     try (StartedCluster started =
         StartedCluster.open(experiment, run, folder.resolve("registry"))) {
-      Cluster cluster = started.cluster();
+      ContainerCluster cluster = (ContainerCluster) started.cluster();
       NodeId node = cluster.nodes().getFirst();
       cluster.act(NodeAction.CUT_POWER, node);
       cluster.act(NodeAction.START, node);

@@ -122,11 +122,6 @@ final class UnreliableCluster implements Cluster {
   }
 
   @Override
-  public Optional<Path> data(NodeId node) {
-    return cluster.data(node);
-  }
-
-  @Override
   public void close() throws IOException {
     cluster.close();
   }

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -143,12 +142,6 @@ public interface Cluster extends AutoCloseable {
     return leader;
   }
 
-  /// Returns the wall clock of `node` in epoch milliseconds; empty if the request times out or is
-  /// not supported.
-  default OptionalLong clockMillis(NodeId node) {
-    return OptionalLong.empty();
-  }
-
   /// Returns the address at which `viewer` reaches `node`. It is stable until the cluster is
   /// closed.
   ///
@@ -168,9 +161,6 @@ public interface Cluster extends AutoCloseable {
   default Optional<NodeLog> liveLog(NodeId node) {
     return Optional.empty();
   }
-
-  /// Returns the data folder of `node`, if it is locally accessible.
-  Optional<Path> data(NodeId node);
 
   @Override
   void close() throws IOException;

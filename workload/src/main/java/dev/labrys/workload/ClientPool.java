@@ -202,7 +202,7 @@ public final class ClientPool implements AutoCloseable {
     while (slots.hasNext()) {
       Slot slot = slots.next();
       long timeNanos = Math.max(0, timeline.nowNanos() - originNanos);
-      Context context = new Context(timeNanos, slot.number, slot.process, busy);
+      Context context = new Context(timeNanos, slot.number, busy);
       switch (generator.next(context, random)) {
         case Generator.Act(Action action, Generator rest) -> {
           generator = rest;

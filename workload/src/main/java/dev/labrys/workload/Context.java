@@ -4,14 +4,12 @@ package dev.labrys.workload;
 ///
 /// @param timeNanos the nanoseconds since this generator started
 /// @param client the zero-based index of the idle client
-/// @param process the client's current process number, which changes after each unknown outcome
 /// @param busy the number of clients with a pending operation
-public record Context(long timeNanos, int client, int process, int busy) {
+public record Context(long timeNanos, int client, int busy) {
   public Context {
-    if (timeNanos < 0 || client < 0 || process < 0 || busy < 0) {
+    if (timeNanos < 0 || client < 0 || busy < 0) {
       throw new IllegalArgumentException(
-          "time %d, client %d, process %d and busy %d must not be negative"
-              .formatted(timeNanos, client, process, busy));
+          "time %d, client %d and busy %d must not be negative".formatted(timeNanos, client, busy));
     }
   }
 }

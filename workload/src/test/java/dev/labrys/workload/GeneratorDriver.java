@@ -32,7 +32,7 @@ final class GeneratorDriver {
     int vain = 0;
     int client = 0;
     while (given.size() < max && vain < clients) {
-      switch (rest.next(new Context(time, client, client, 0), random)) {
+      switch (rest.next(new Context(time, client, 0), random)) {
         case Generator.Act(Action action, Generator after) -> {
           given.add(new Given(action, client, time));
           rest = after;

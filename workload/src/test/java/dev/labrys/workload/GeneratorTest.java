@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 final class GeneratorTest {
-  private static final Context IDLE = new Context(0, 0, 0, 0);
+  private static final Context IDLE = new Context(0, 0, 0);
 
   @Test
   void eachGivesEveryActionOnce() {
@@ -34,7 +34,7 @@ final class GeneratorTest {
     Generator generator =
         Generator.concat(List.of(named("a").limit(1), named("b"))).atMost(1).limit(2);
     Generator.Act first = (Generator.Act) generator.next(IDLE, random());
-    Generator.Wait waiting = (Generator.Wait) first.rest().next(new Context(0, 1, 1, 1), random());
+    Generator.Wait waiting = (Generator.Wait) first.rest().next(new Context(0, 1, 1), random());
 
     assertThat(functions(waiting.rest(), 5)).containsExactly("b");
   }
@@ -101,9 +101,8 @@ final class GeneratorTest {
   void atMostLimitsConcurrency() {
     Generator generator = named("a").atMost(2);
 
-    assertThat(generator.next(new Context(0, 0, 0, 1), random())).isInstanceOf(Generator.Act.class);
-    assertThat(generator.next(new Context(0, 0, 0, 2), random()))
-        .isInstanceOf(Generator.Wait.class);
+    assertThat(generator.next(new Context(0, 0, 1), random())).isInstanceOf(Generator.Act.class);
+    assertThat(generator.next(new Context(0, 0, 2), random())).isInstanceOf(Generator.Wait.class);
   }
 
   @Test
@@ -139,7 +138,7 @@ final class GeneratorTest {
     assertThatIllegalArgumentException().isThrownBy(() -> named("a").limit(-1));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Generator.Weighted(0, Generator.none()));
-    assertThatIllegalArgumentException().isThrownBy(() -> new Context(0, 0, -1, 0));
+    assertThatIllegalArgumentException().isThrownBy(() -> new Context(0, -1, 0));
     assertThatIllegalArgumentException().isThrownBy(() -> action(" "));
   }
 

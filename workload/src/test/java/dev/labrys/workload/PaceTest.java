@@ -40,11 +40,10 @@ final class PaceTest {
   @Test
   void lateClientsCatchUpOnABoundedBacklog() {
     Generator paced = new Always(_ -> READ).paced(Pace.fixed(1_000));
-    Generator.Act first =
-        (Generator.Act) paced.next(new Context(0, 0, 0, 0), new Seed(1).stream("x"));
+    Generator.Act first = (Generator.Act) paced.next(new Context(0, 0, 0), new Seed(1).stream("x"));
     Generator rest = first.rest();
     int atOnce = 0;
-    while (rest.next(new Context(10 * SECOND, 0, 0, 0), new Seed(1).stream("x"))
+    while (rest.next(new Context(10 * SECOND, 0, 0), new Seed(1).stream("x"))
         instanceof Generator.Act(Action _, Generator after)) {
       rest = after;
       atOnce++;

@@ -70,7 +70,7 @@ final class RotationTest {
     Set<Value> used = new HashSet<>();
     RandomGenerator random = new Seed(1).stream("workload");
     for (int i = 0; i < 10_000; i++) {
-      Generator.Act act = (Generator.Act) rest.next(new Context(i, i % 6, 0, 0), random);
+      Generator.Act act = (Generator.Act) rest.next(new Context(i, i % 6, 0), random);
       rest = act.rest();
       used.add(act.action().key());
     }

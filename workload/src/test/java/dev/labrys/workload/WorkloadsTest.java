@@ -45,7 +45,7 @@ final class WorkloadsTest {
   @Test
   void workloadsHaveFinalReads() {
     Generator.Act act =
-        (Generator.Act) Workloads.named("register").load().next(new Context(0, 0, 0, 0), random());
+        (Generator.Act) Workloads.named("register").load().next(new Context(0, 0, 0), random());
 
     assertThat(GeneratorDriver.of(1, 1).given(act.rest().finalReads(), 10))
         .extracting(GeneratorDriver.Given::action)
@@ -60,7 +60,7 @@ final class WorkloadsTest {
     Generator load = Workloads.named("set").load().limit(50);
     RandomGenerator random = new Seed(1).stream("workload");
     for (int i = 0; i < 50; i++) {
-      load = ((Generator.Act) load.next(new Context(0, i % 4, i % 4, 0), random)).rest();
+      load = ((Generator.Act) load.next(new Context(0, i % 4, 0), random)).rest();
     }
 
     assertThat(GeneratorDriver.of(4, 1).given(load.finalReads(), 100)).hasSize(3);

@@ -135,8 +135,7 @@ final class RunReports {
         checkResult.history(),
         List.of(
             new Fault(text, 100, 200, 3_000_000, 4_000_000, FaultOutcome.HEALED, text),
-            new Fault(
-                text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
+            new Fault(text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
         List.of(
             new Node(
                 text,

@@ -77,7 +77,7 @@ final class LossyStore implements KeyValueStore {
     }
     int process = idle.remove();
     int busy = CLIENTS - 1 - idle.size();
-    switch (load.next(new Context(tick(), process % CLIENTS, process, busy), random)) {
+    switch (load.next(new Context(tick(), process % CLIENTS, busy), random)) {
       case Generator.Act(var action, Generator rest) -> {
         load = rest;
         begun++;

@@ -4,8 +4,6 @@ import java.util.random.RandomGenerator;
 
 /// Random choices that depend only on the random bits, not on the version of the JDK.
 public final class Randoms {
-  private static final int THOUSAND = 1_000;
-
   private Randoms() {}
 
   /// Returns a number from 0 to `bound`, exclusive.
@@ -21,11 +19,5 @@ public final class Randoms {
   /// Returns a number from `min` to `max`, inclusive.
   public static long between(RandomGenerator random, long min, long max) {
     return min + below(random, max - min + 1);
-  }
-
-  /// Returns true with probability `permille`/1000. Consumes no random number if the result is
-  /// certain.
-  public static boolean permille(RandomGenerator random, int permille) {
-    return permille > 0 && (permille >= THOUSAND || below(random, THOUSAND) < permille);
   }
 }

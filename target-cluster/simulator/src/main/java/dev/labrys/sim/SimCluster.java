@@ -228,11 +228,6 @@ public final class SimCluster implements Cluster {
   }
 
   @Override
-  public Optional<Path> data(NodeId node) {
-    return Optional.empty();
-  }
-
-  @Override
   public void close() {
     simulation.close();
   }

@@ -253,7 +253,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
     return program.status(node, table.ports(node));
   }
 
-  @Override
+  /// Returns the wall clock of `node`. See [Program#clockMillis].
   public OptionalLong clockMillis(NodeId node) {
     return program.clockMillis(table.ports(node));
   }
@@ -296,7 +296,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
     return Optional.of(node(node).log());
   }
 
-  @Override
+  /// Returns the data folder of `node`, if it is locally accessible.
   public Optional<Path> data(NodeId node) {
     try {
       return node(node).localData();

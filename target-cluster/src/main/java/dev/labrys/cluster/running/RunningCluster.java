@@ -350,11 +350,6 @@ public final class RunningCluster implements Cluster {
     return Files.exists(log) ? Optional.of(log) : Optional.empty();
   }
 
-  @Override
-  public Optional<Path> data(NodeId node) {
-    return Optional.empty();
-  }
-
   private void restore() throws IOException {
     pods.stopWaiting();
     synchronized (linkLock) {

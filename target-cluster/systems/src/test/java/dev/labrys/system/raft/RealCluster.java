@@ -1,11 +1,11 @@
 package dev.labrys.system.raft;
 
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.container.ContainerCluster;
 import dev.labrys.cluster.container.Engine;
+import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.process.ProcessCluster;
 import dev.labrys.cluster.process.ProcessOptions;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /// Three labrys-raft servers, as processes or in containers.
-record RealCluster(Cluster cluster, RaftNodes raft) implements AutoCloseable {
+record RealCluster(MachineCluster<?> cluster, RaftNodes raft) implements AutoCloseable {
 
   enum Deployment {
     PROCESSES,
