@@ -73,7 +73,7 @@ public final class HostMonitor implements AutoCloseable {
     recordedUntilNanos = report.toNanos();
     recorder.record(
         new Entry.HostMonitored(
-            Math.max(0, recordedUntilNanos - originNanos), report.lateness().longestNanos()));
+            Math.max(0, recordedUntilNanos - originNanos), report.longestDelayNanos()));
   }
 
   private void record(HostStall stall) {

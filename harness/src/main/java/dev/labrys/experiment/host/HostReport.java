@@ -9,14 +9,14 @@ import java.util.Optional;
 ///
 /// @param fromNanos the beginning, on the clock of [System#nanoTime]
 /// @param toNanos the end
-/// @param lateness the histogram of wake-up delays
+/// @param longestDelayNanos the longest wake-up delay
 /// @param stalls the sleeps that were late by 2 ms or more, in order; only the longest of them if
 ///   there were too many
 /// @param blindSpots descriptions of the causes that cannot be detected on this machine
 public record HostReport(
     long fromNanos,
     long toNanos,
-    DelayHistogram lateness,
+    long longestDelayNanos,
     List<HostStall> stalls,
     List<String> blindSpots) {
   private static final double NANOS_PER_SECOND = 1e9;
@@ -37,7 +37,7 @@ public record HostReport(
   /// Summarizes whether the host stalled. Times are relative to the start of the measurement.
   public String verdict(long limitNanos) {
     Optional<HostStall> worst = worst();
-    double longest = Math.max(lateness.longestNanos(), worst.map(HostStall::nanos).orElse(0L));
+    double longest = Math.max(longestDelayNanos, worst.map(HostStall::nanos).orElse(0L));
     if (worst.filter(stall -> stall.nanos() >= limitNanos).isEmpty()) {
       return String.format(
           Locale.ROOT,

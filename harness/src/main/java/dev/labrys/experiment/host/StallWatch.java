@@ -23,7 +23,6 @@ public final class StallWatch implements AutoCloseable {
   private static final int MAX_STALLS = 10_000;
 
   private final long startNanos = System.nanoTime();
-  private final DelayHistogram.Counter lateness = new DelayHistogram.Counter();
   private final List<HostStall> stalls = new ArrayList<>();
   private final Thread thread =
       Thread.ofPlatform().daemon().name("labrys-stall-watch").unstarted(this::watch);
@@ -31,6 +30,7 @@ public final class StallWatch implements AutoCloseable {
   private Counters counters = Counters.read();
   private long lastCounterReadNanos = startNanos;
   private long lastWakeupNanos = startNanos;
+  private long longestDelayNanos;
 
   private StallWatch() {}
 
@@ -56,7 +56,7 @@ public final class StallWatch implements AutoCloseable {
 
   private synchronized void record(long before, long now, long wallNanos) {
     long delay = Math.max(0, now - before - INTERVAL);
-    lateness.add(delay);
+    longestDelayNanos = Math.max(longestDelayNanos, delay);
     lastWakeupNanos = now;
     boolean hasJumped = Math.abs(wallNanos - (now - before)) > CLOCK_STEP;
     if (hasJumped) {
@@ -97,7 +97,7 @@ public final class StallWatch implements AutoCloseable {
     return new HostReport(
         startNanos,
         lastWakeupNanos,
-        lateness.snapshot(),
+        longestDelayNanos,
         stalls.stream().sorted(Comparator.comparingLong(HostStall::startNanos)).toList(),
         Counters.blindSpots());
   }

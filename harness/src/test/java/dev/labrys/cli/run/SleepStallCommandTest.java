@@ -163,7 +163,7 @@ final class SleepStallCommandTest {
     });
 
     assertThat(measuring.get(0, TimeUnit.SECONDS)).isZero();
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("sleeps of 1 ms in", "p99 < ");
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("measured for ", "the host ");
   }
 
   @Test
@@ -179,6 +179,6 @@ final class SleepStallCommandTest {
     CommandLineResult result = CommandLineResult.in(folder, "doctor", "--stalls", "200ms");
 
     assertThat(result.exitCode()).isZero();
-    assertThat(result.out()).contains("sleeps of 1 ms in 0.", "p99 < ", "the host ");
+    assertThat(result.out()).contains("measured for 0.", "the host ");
   }
 }

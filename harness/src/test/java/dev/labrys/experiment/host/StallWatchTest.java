@@ -14,33 +14,17 @@ final class StallWatchTest {
   private static final long MILLI = 1_000_000;
 
   @Test
-  void sleepsAreCounted() {
+  void measuresWakeUpDelays() {
     try (StallWatch watch = StallWatch.start()) {
       Await.untilUninterruptibly(
-          Duration.ofMinutes(1), () -> watch.report().lateness().samples() >= 20);
+          Duration.ofMinutes(1), () -> watch.report().longestDelayNanos() > 0);
       HostReport report = watch.report();
 
       assertThat(report.toNanos()).isGreaterThan(report.fromNanos());
-      assertThat(report.lateness().longestNanos()).isPositive();
+      assertThat(report.longestDelayNanos()).isPositive();
       assertThat(report.verdict(Long.MAX_VALUE))
           .startsWith("the host did not stall significantly: longest stall ");
     }
-  }
-
-  @Test
-  void derivesQuantilesFromBuckets() {
-    DelayHistogram.Counter counter = new DelayHistogram.Counter();
-    for (int i = 0; i < 99; i++) {
-      counter.add(100);
-    }
-    counter.add(1_400 * MILLI);
-    DelayHistogram lateness = counter.snapshot();
-
-    assertThat(lateness.samples()).isEqualTo(100);
-    assertThat(lateness.quantileNanos(0.5)).isEqualTo(1_000);
-    assertThat(lateness.quantileNanos(1)).isEqualTo(1_400 * MILLI);
-    assertThat(lateness.longestNanos()).isEqualTo(1_400 * MILLI);
-    assertThat(DelayHistogram.floorNanos(3)).isEqualTo(4_000);
   }
 
   @Test
@@ -55,12 +39,7 @@ final class StallWatchTest {
   }
 
   private static HostReport report(HostStall stall) {
-    return new HostReport(
-        0,
-        10_000 * MILLI,
-        new DelayHistogram(List.of(1L), stall.nanos()),
-        List.of(stall),
-        List.of());
+    return new HostReport(0, 10_000 * MILLI, stall.nanos(), List.of(stall), List.of());
   }
 
   @Test
