@@ -68,7 +68,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   ///   output
   public static ContainerCluster start(
       Engine engine, Image image, ClusterOptions options, Program program) throws IOException {
-    if (options.allNodes().size() > MAX_NODES) {
+    if (options.nodes().size() > MAX_NODES) {
       throw new IllegalArgumentException(
           "a cluster of containers has at most %d nodes".formatted(MAX_NODES));
     }
@@ -85,7 +85,6 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   }
 
   private void allocate() throws IOException {
-    List<NodeId> allNodes = options.allNodes();
     Files.createDirectories(options.folder());
     ImageDefaults defaults = ImageDefaults.of(engine, image);
     PrivateNetwork network = PrivateNetwork.create(engine, run, "");
@@ -94,11 +93,11 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
       options.links().onBridge(Optional.empty());
     }
     if (program.needsCommonAddresses()) {
-      for (NodeId node : allNodes) {
+      for (NodeId node : options.nodes()) {
         uniquePorts.put(node, FreePorts.take(program.ports().size()));
       }
     }
-    for (NodeId node : allNodes) {
+    for (NodeId node : options.nodes()) {
       allocate(node, network, defaults);
     }
     connect(network.host());
@@ -106,7 +105,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
 
   private void allocate(NodeId node, PrivateNetwork network, ImageDefaults defaults)
       throws IOException {
-    String address = network.address(options.allNodes().indexOf(node));
+    String address = network.address(options.nodes().indexOf(node));
     Map<String, Address> listening = new LinkedHashMap<>();
     Map<String, Address> published = new LinkedHashMap<>();
     Map<Integer, Integer> hostPorts = new TreeMap<>();
@@ -122,7 +121,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     String volume =
         disk.isPresent() ? disk.get().toString() : NodeSlot.createVolume(engine, run, node);
     Map<NodeId, String> hosts =
-        usesHostNames() ? connectByName(node, options.allNodes(), network) : Map.of();
+        usesHostNames() ? connectByName(node, options.nodes(), network) : Map.of();
     NodeSlot slot =
         new NodeSlot(
             run, node, image, network.name(), address, volume, mounts(node), hosts, hostPorts);

@@ -65,7 +65,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
     ProcessCluster cluster = new ProcessCluster(options, program);
     try {
       cluster.allocate(options.network());
-      cluster.startMembers();
+      cluster.startNodes();
       return cluster;
     } catch (IOException | RuntimeException e) {
       BestEffort.closeAfter(e, cluster::close);
@@ -74,18 +74,17 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
   }
 
   private void allocate(ProcessOptions.Network network) throws IOException {
-    List<NodeId> allNodes = options.allNodes();
     Files.createDirectories(options.folder());
-    for (NodeId node : allNodes) {
+    for (NodeId node : options.nodes()) {
       machine.data(node);
     }
     switch (network) {
       case LOOPBACK -> {
         Iterator<Integer> ports =
-            FreePorts.take(allNodes.size() * program.ports().size()).iterator();
-        allNodes.forEach(node -> allocate(node, LOOPBACK, ports));
+            FreePorts.take(options.nodes().size() * program.ports().size()).iterator();
+        options.nodes().forEach(node -> allocate(node, LOOPBACK, ports));
         if (program.needsCommonAddresses()) {
-          HostNames created = new HostNames(options.folder(), allNodes);
+          HostNames created = new HostNames(options.folder(), options.nodes());
           for (String port : program.ports()) {
             if (!port.equals(Program.CLIENT_PORT)) {
               created.connect(options.links(), node -> directAddress(node, port));
@@ -95,10 +94,10 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
         }
       }
       case NAMESPACES -> {
-        Namespaces created = Namespaces.create(allNodes, registry, options.folder());
+        Namespaces created = Namespaces.create(options.nodes(), registry, options.folder());
         namespaces = Optional.of(created);
         options.links().onBridge(Optional.of(created.bridge()));
-        for (NodeId node : allNodes) {
+        for (NodeId node : options.nodes()) {
           allocate(
               node,
               created.address(node),
@@ -118,9 +117,8 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
     add(node, process, nodePorts, Map.of());
   }
 
-  /// Launches all members before waiting for any, because a node may need its peers to become
-  /// ready.
-  private void startMembers() throws IOException {
+  /// Launches all nodes before waiting for any, because a node may need its peers to become ready.
+  private void startNodes() throws IOException {
     Map<NodeId, Readiness> launched = new LinkedHashMap<>();
     for (NodeId node : options.nodes()) {
       launched.put(node, launch(node));

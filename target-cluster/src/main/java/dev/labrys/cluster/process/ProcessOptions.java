@@ -28,7 +28,7 @@ public record ProcessOptions(ClusterOptions cluster, Path registry, Network netw
     registry = registry.toAbsolutePath();
   }
 
-  /// Returns options for the nodes n1 to n`count` on the loopback interface, without spares.
+  /// Returns options for the nodes n1 to n`count` on the loopback interface.
   public static ProcessOptions of(Path folder, int count, Path registry) {
     ClusterOptions cluster =
         ClusterOptions.of(folder, count).withStartTimeout(Duration.ofSeconds(30));

@@ -32,8 +32,7 @@ final class ContainerClusterTest {
   private static final NodeId KILLED = NodeId.numbered(1);
   private static final NodeId PAUSED = NodeId.numbered(2);
   private static final NodeId ASKED_TO_STOP = NodeId.numbered(3);
-  private static final NodeId SPARE = NodeId.numbered(4);
-  private static final NodeId FAILING = NodeId.numbered(5);
+  private static final NodeId FAILING = NodeId.numbered(4);
   private static final Party CLIENT = new Party.Clients();
 
   @TempDir private static Path folder;
@@ -46,7 +45,7 @@ final class ContainerClusterTest {
         ContainerCluster.start(
             engine,
             TestImage.ensure(engine),
-            ClusterOptions.of(folder, 3).withSpares(2),
+            ClusterOptions.of(folder, 4),
             TestProgram.RECORDING_SERVER);
   }
 
@@ -75,7 +74,7 @@ final class ContainerClusterTest {
                         cluster.address(node, CLIENT),
                         cluster.directAddress(node, Program.PEER_PORT))))
         .doesNotHaveDuplicates()
-        .hasSize(10);
+        .hasSize(8);
   }
 
   @Test
@@ -144,19 +143,7 @@ final class ContainerClusterTest {
   }
 
   @Test
-  void startsSpareOnDemand() throws IOException {
-    assertThat(cluster.nodes()).hasSize(5);
-    assertThat(cluster.state(SPARE)).isEqualTo(NodeState.STOPPED);
-    cluster.act(NodeAction.KILL, SPARE);
-
-    cluster.act(NodeAction.START, SPARE);
-
-    assertThat(ask(SPARE, "/starts")).isEqualTo("1");
-  }
-
-  @Test
   void distinguishesExitFromKill() throws IOException {
-    cluster.act(NodeAction.START, FAILING);
     cluster.act(NodeAction.KILL, FAILING);
     cluster.act(NodeAction.START, FAILING);
     assertThat(cluster.takeUnexpectedExits(FAILING)).isEmpty();

@@ -266,15 +266,13 @@ final class ProcessClusterTest {
 
   @Test
   void addressesAreDistinctAndStable() throws IOException {
-    try (ProcessCluster cluster =
-        ProcessCluster.start(with(options(2).cluster().withSpares(1)), Sleeper.GOOD)) {
+    try (ProcessCluster cluster = ProcessCluster.start(options(3), Sleeper.GOOD)) {
       Address before = cluster.address(N1, new Party.Clients());
       cluster.act(NodeAction.KILL, N1);
       cluster.act(NodeAction.START, N1);
 
       assertThat(cluster.address(N1, new Party.Clients())).isEqualTo(before);
       assertThat(cluster.nodes()).hasSize(3);
-      assertThat(cluster.state(NodeId.numbered(3))).isEqualTo(NodeState.STOPPED);
       assertThat(
               cluster.nodes().stream()
                   .flatMap(node ->

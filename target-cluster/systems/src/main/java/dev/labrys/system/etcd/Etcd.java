@@ -129,7 +129,7 @@ public final class Etcd implements Program, Closeable {
   }
 
   private String members(NodeSetup setup) {
-    return joined.getOrDefault(setup.node(), setup.members()).stream()
+    return joined.getOrDefault(setup.node(), setup.nodes()).stream()
         .map(node -> node + "=" + url(setup, node))
         .collect(Collectors.joining(","));
   }

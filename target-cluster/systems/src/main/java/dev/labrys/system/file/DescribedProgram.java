@@ -125,7 +125,7 @@ final class DescribedProgram implements Program, Closeable {
     put(placeholders, CLIENT_PORT, setup.listen(CLIENT_PORT));
     List<String> all = new ArrayList<>();
     List<String> others = new ArrayList<>();
-    for (NodeId member : setup.members()) {
+    for (NodeId member : setup.nodes()) {
       boolean isSelf = member.equals(setup.node());
       String entry =
           file.other()

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/// Starts clusters of three labrys-raft containers and one spare.
+/// Starts clusters of three labrys-raft containers.
 final class RaftContainers {
 
   private RaftContainers() {}
@@ -33,7 +33,7 @@ final class RaftContainers {
     return ContainerCluster.start(
         engine,
         image,
-        ClusterOptions.of(folder, 3).withSpares(1).withLinks(links).providing(provisions),
+        ClusterOptions.of(folder, 3).withLinks(links).providing(provisions),
         RaftProgram.inImage("test", RealCluster.with(defaults, options)));
   }
 

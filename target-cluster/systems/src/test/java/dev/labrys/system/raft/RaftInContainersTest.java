@@ -23,15 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Timeout(600)
 final class RaftInContainersTest {
-  private static final NodeId SPARE = NodeId.numbered(4);
-
   @TempDir private Path folder;
 
   @Test
   void survivesLeaderCrash() throws IOException {
     try (ContainerCluster cluster = RaftContainers.start(Engine.find(), folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
-      List<NodeId> members = without(cluster.nodes(), SPARE);
+      List<NodeId> members = cluster.nodes();
       NodeId first = raft.leader(members);
       raft.write(members, 1);
       for (NodeId node : members) {
@@ -66,7 +64,7 @@ final class RaftInContainersTest {
   void laggingNodeCatchesUpFromSnapshot() throws IOException {
     try (ContainerCluster cluster = RaftContainers.start(Engine.find(), folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
-      List<NodeId> members = without(cluster.nodes(), SPARE);
+      List<NodeId> members = cluster.nodes();
       raft.write(members, 1);
       NodeId away = without(members, raft.leader(members)).getFirst();
       long last = raft.committed(away);
@@ -89,29 +87,30 @@ final class RaftInContainersTest {
 
   @Test
   @EnabledIfSystemProperty(named = "nightly", matches = "containers")
-  void replacesServerAndLeavesNothingBehind() throws IOException {
+  void changesMembersAndLeavesNothingBehind() throws IOException {
     Engine engine = Engine.find();
     String run;
     try (ContainerCluster cluster = RaftContainers.start(engine, folder)) {
       RaftNodes raft = RaftContainers.over(cluster);
       run = cluster.run();
-      List<NodeId> members = without(cluster.nodes(), SPARE);
+      List<NodeId> members = cluster.nodes();
       raft.write(members, 1);
       NodeId leaving = raft.leader(members);
       List<NodeId> target = without(cluster.nodes(), leaving);
 
-      cluster.act(NodeAction.START, SPARE);
       raft.change(members, target);
       cluster.act(NodeAction.STOP, leaving);
       raft.write(target, 2);
-      assertThat(raft.read(SPARE)).isEqualTo(RaftNodes.found(2));
+      cluster.act(NodeAction.START, leaving);
+      raft.change(target, members);
+      assertThat(raft.read(leaving)).isEqualTo(RaftNodes.found(2));
 
       for (NodeId node : cluster.nodes()) {
         cluster.act(NodeAction.STOP, node);
         assertThat(cluster.state(node)).isEqualTo(NodeState.STOPPED);
         assertThat(said(cluster, node)).contains("\"event\":\"stopped\"");
       }
-      assertThat(of(run, engine)).hasSize(9);
+      assertThat(of(run, engine)).hasSize(7);
     }
 
     assertThat(of(run, engine)).isEmpty();
@@ -129,8 +128,8 @@ final class RaftInContainersTest {
 
       runner.destroyForcibly().onExit().join();
 
-      // Three containers, four volumes, and a network.
-      assertThat(of(run, engine)).hasSize(8);
+      // Three containers, three volumes, and a network.
+      assertThat(of(run, engine)).hasSize(7);
       assertThat(leftovers.find(CleanupScope.ORPHANS)).containsAll(of(run, engine));
       assertThat(leftovers.remove(CleanupScope.ORPHANS)).anyMatch(name -> name.contains(run));
       assertThat(of(run, engine)).isEmpty();

@@ -76,9 +76,9 @@ record RealCluster(MachineCluster<?> cluster, RaftNodes raft) implements AutoClo
     return Stream.concat(defaults.stream(), more.stream()).toList();
   }
 
-  /// Returns the three initial members.
+  /// Returns the three members.
   List<NodeId> members() {
-    return cluster.nodes().subList(0, 3);
+    return cluster.nodes();
   }
 
   /// Skips the test if `capability` is missing.
