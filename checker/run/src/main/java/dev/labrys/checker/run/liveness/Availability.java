@@ -6,7 +6,6 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
-import dev.labrys.report.RunReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -100,7 +99,7 @@ public final class Availability {
   }
 
   /// Returns the earliest time at or after `time` at which a request was outstanding, or
-  /// [RunReport#NEVER].
+  /// [RecordedFault#NEVER].
   long nextRequestTime(long time) {
     int next = countUpTo(calls, time);
     if (next > countUpTo(returns, time)) {
@@ -154,7 +153,7 @@ public final class Availability {
   }
 
   /// Returns the time from the first request after `time` to the first success, or
-  /// [RunReport#NEVER] if none succeeded.
+  /// [RecordedFault#NEVER] if none succeeded.
   public long recovery(long time) {
     int next = Arrays.binarySearch(successes, time);
     int at = next >= 0 ? next : -next - 1;
