@@ -9,14 +9,12 @@ import java.util.List;
 public final class Checkers {
   private static final String LINEARIZABLE = "linearizable";
   private static final String LINEARIZABLE_BY_KEY = "linearizable-by-key";
-  private static final String MONOTONIC = "monotonic";
-  private static final String ONE_HOLDER = "one-holder";
 
   private Checkers() {}
 
   /// Returns the names of all checkers.
   public static List<String> names() {
-    return List.of(LINEARIZABLE, LINEARIZABLE_BY_KEY, MONOTONIC, ONE_HOLDER);
+    return List.of(LINEARIZABLE, LINEARIZABLE_BY_KEY);
   }
 
   /// Returns the checker with the given name.
@@ -29,8 +27,7 @@ public final class Checkers {
     return switch (name) {
       case LINEARIZABLE -> LinearizabilityChecker.of(model).within(budget);
       case LINEARIZABLE_BY_KEY -> LinearizabilityChecker.of(Models.byKey(model)).within(budget);
-      case MONOTONIC -> new MonotonicChecker();
-      case ONE_HOLDER -> new OneHolderChecker();
+
       default ->
           throw new IllegalArgumentException(NameSuggestions.unknownName("checker", name, names()));
     };

@@ -22,8 +22,8 @@ final class CheckersTest {
   @Test
   void rejectsUnknownName() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Checkers.named("monotone", Models.counter(), SearchBudget.standard()))
-        .withMessageContaining("monotonic");
+        .isThrownBy(() -> Checkers.named("linearisable", Models.counter(), SearchBudget.standard()))
+        .withMessageContaining("linearizable");
   }
 
   /// A register written under the key north is independent of the one under south.
