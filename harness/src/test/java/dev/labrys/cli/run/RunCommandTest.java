@@ -137,7 +137,7 @@ final class RunCommandTest {
     run("-q");
 
     CommandLineResult result =
-        CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1ms");
+        CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1us");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(2);
     assertThat(result.out()).startsWith("UNKNOWN");

@@ -126,7 +126,7 @@ final class ProcessRunTest {
         .as("%s", report.conclusion())
         .isEqualTo(Status.INCONCLUSIVE);
     assertThat(report.conclusion().reasons().getFirst())
-        .contains("n1 exited with SIGKILL, and no fault explains it; its last output: ");
+        .contains("n1 exited with SIGKILL; its last output: ");
     nothingIsLeft();
   }
 

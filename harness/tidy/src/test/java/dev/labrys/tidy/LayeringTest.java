@@ -132,7 +132,7 @@ final class LayeringTest {
               may("nemesis", "record", "history", "cluster", "com.fasterxml.jackson.core.."),
               may("toxiproxy", "com.fasterxml.jackson.core..", "com.sun.net.httpserver"),
               may(
-                  "hunt",
+                  "hunt", "checker.run",
                   "history",
                   "checker",
                   "cluster",
@@ -143,7 +143,7 @@ final class LayeringTest {
                   "com.sun.management"),
               may("scenario", "history", "cluster", "cluster.running", "nemesis", "experiment"),
               may(
-                  "suite",
+                  "suite", "checker.run",
                   "history",
                   "checker",
                   "cluster",
