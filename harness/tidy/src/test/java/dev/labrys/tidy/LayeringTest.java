@@ -59,23 +59,13 @@ final class LayeringTest {
                   "raft",
                   "raft.store",
                   "raft.mutant",
-                  "raft.protocol"),
+                  "keyvalue"),
               may("sim", "record", "history", "cluster", "keyvalue", "sim.api"),
               may("raft", "keyvalue.wire"),
               may("raft.store", "raft", "keyvalue.store", "keyvalue.wire"),
               may("raft.mutant", "raft", "raft.store", "keyvalue.store", "keyvalue.wire"),
               may("keyvalue.wire"),
               may("keyvalue.line", "record", "cluster", "keyvalue"),
-              may(
-                  "raft.protocol",
-                  "history",
-                  "record",
-                  "cluster",
-                  "keyvalue",
-                  "keyvalue.store",
-                  "keyvalue.wire",
-                  "raft",
-                  "raft.store"),
               may("keyvalue.store", "keyvalue.wire"),
               may("keyvalue", "history", "cluster", "keyvalue.store", "keyvalue.wire"),
               may(
@@ -85,7 +75,7 @@ final class LayeringTest {
                   "raft.mutant",
                   "keyvalue.store",
                   "keyvalue.wire",
-                  "raft.protocol",
+                  "raft.sim",
                   "record"),
               may(
                   "nemesis.links",
@@ -126,7 +116,6 @@ final class LayeringTest {
                   "keyvalue.store",
                   "raft.node",
                   "keyvalue.line",
-                  "raft.protocol",
                   "record"),
               may("workload", "history", "cluster"),
               may("nemesis", "record", "history", "cluster", "com.fasterxml.jackson.core.."),
@@ -328,7 +317,6 @@ final class LayeringTest {
     onlyComputes("keyvalue").check(CLASSES);
     onlyComputes("keyvalue.store").check(CLASSES);
     onlyComputes("sim").check(CLASSES);
-    onlyComputes("raft.protocol").check(CLASSES);
     onlyComputes("raft.sim").check(CLASSES);
   }
 

@@ -5,7 +5,7 @@ import dev.labrys.raft.Input;
 import dev.labrys.raft.RequestId;
 import dev.labrys.raft.Response;
 import dev.labrys.raft.ServerId;
-import dev.labrys.raft.protocol.ClientRequest;
+import dev.labrys.raft.sim.ClientRequest;
 import dev.labrys.record.node.Output;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

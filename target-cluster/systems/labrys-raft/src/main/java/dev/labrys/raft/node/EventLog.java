@@ -7,7 +7,7 @@ import dev.labrys.raft.Message;
 import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.Status;
-import dev.labrys.raft.protocol.EventReporter;
+import dev.labrys.raft.sim.EventReporter;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.Summary;

@@ -12,7 +12,6 @@ import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.ServerId;
 import dev.labrys.raft.Snapshot;
 import dev.labrys.raft.Status;
-import dev.labrys.raft.protocol.ClientRequest;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Output;
 import java.util.List;

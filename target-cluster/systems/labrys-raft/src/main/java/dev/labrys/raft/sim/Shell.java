@@ -29,8 +29,6 @@ import dev.labrys.raft.ServerId;
 import dev.labrys.raft.Snapshot;
 import dev.labrys.raft.Status;
 import dev.labrys.raft.mutant.RaftSetup;
-import dev.labrys.raft.protocol.ClientRequest;
-import dev.labrys.raft.protocol.EventReporter;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.wire.Wire;
 import dev.labrys.record.node.Event;

@@ -11,7 +11,7 @@ import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.keyvalue.NotDoneException;
 import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.keyvalue.line.LineStore;
-import dev.labrys.raft.protocol.SessionClient;
+import dev.labrys.raft.sim.SessionClient;
 import dev.labrys.record.node.Output;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.labrys.raft.protocol;
+package dev.labrys.raft.sim;
 
 import dev.labrys.keyvalue.store.Command;
 import dev.labrys.keyvalue.store.Datum;
