@@ -71,11 +71,11 @@ final class LayeringTest {
               may(
                   "raft.node",
                   "raft",
-                  "raft.store",
                   "raft.mutant",
-                  "keyvalue.store",
                   "keyvalue.wire",
                   "raft.sim",
+                  "sim",
+                  "sim.api",
                   "record"),
               may(
                   "nemesis.links",
@@ -109,6 +109,9 @@ final class LayeringTest {
               may(
                   "system.raft",
                   "raft.sim",
+                  "history",
+                  "sim",
+                  "sim.api",
                   "cluster",
                   "raft",
                   "raft.mutant",

@@ -12,7 +12,7 @@ final class ThreadsTest {
       Pattern.compile("\\b(ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor)\\b");
 
   @Test
-  void onlyNodesOfLabrysRaftUseVirtualThreads() {
+  void nothingUsesVirtualThreads() {
     List<String> users =
         Checkout.files(".java").stream()
             .filter(file -> Checkout.name(file).contains("/src/main/java/"))
@@ -20,9 +20,6 @@ final class ThreadsTest {
             .map(Checkout::name)
             .toList();
 
-    assertThat(users)
-        .containsExactly(
-            "target-cluster/systems/labrys-raft/src/main/java/dev/labrys/raft/node/Listener.java",
-            "target-cluster/systems/labrys-raft/src/main/java/dev/labrys/raft/node/PeerLink.java");
+    assertThat(users).isEmpty();
   }
 }

@@ -144,7 +144,7 @@ public final class OutputCodec {
     };
   }
 
-  private static LineWriter writeSummary(Summary summary, LineWriter line) {
+  public static LineWriter writeSummary(Summary summary, LineWriter line) {
     return summary.kind() == Summary.Kind.OTHER
         ? line
         : line.word(KINDS.word(summary.kind()))

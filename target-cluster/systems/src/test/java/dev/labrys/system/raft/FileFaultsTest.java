@@ -117,22 +117,27 @@ final class FileFaultsTest {
   @Test
   void rejectsAnyBitFlipAndServesOnceRestored() throws IOException {
     assertThat(driver("damage:target=n2,file=log,how=flipped"))
-        .contains("log is corrupt at offset 0");
-    assertThat(driver("damage:target=n2,file=vote,how=flipped")).contains("state is corrupt at");
+        .contains("checksum mismatch in the log file");
+    assertThat(driver("damage:target=n2,file=vote,how=flipped"))
+        .contains("checksum mismatch in the vote file");
     assertThat(driver("damage:target=n2,file=snapshot,how=flipped"))
-        .contains("snapshot is corrupt at");
+        .contains("checksum mismatch in the snapshot file");
   }
 
   @Test
   void rejectsTruncatedFile() throws IOException {
-    assertThat(driver("damage:target=n2,file=snapshot,how=cut")).contains("snapshot is corrupt at");
+    assertThat(driver("damage:target=n2,file=snapshot,how=cut"))
+        .contains("the snapshot file has the wrong length");
   }
 
   @Test
   void truncatesTornLastWrite() throws IOException {
     assertThat(driver("damage:target=n2,file=log,how=torn")).isEmpty();
 
-    assertThat(said()).contains("the last write was incomplete");
+    // Later records would be unreadable if they had been appended behind the torn one.
+    three.cluster().act(NodeAction.KILL, N2);
+    three.cluster().act(NodeAction.START, N2);
+    assertThat(three.raft().read(N2)).isEqualTo(RaftNodes.found(6));
   }
 
   @Test

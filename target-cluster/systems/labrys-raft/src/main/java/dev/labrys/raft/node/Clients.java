@@ -1,159 +1,101 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.raft.Input;
-import dev.labrys.raft.RequestId;
-import dev.labrys.raft.Response;
-import dev.labrys.raft.ServerId;
 import dev.labrys.raft.sim.ClientRequest;
+import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
-import java.util.stream.Stream;
+import java.util.function.LongFunction;
 
 /// Serves the line protocol, with the additional requests that docs/guide/node.md lists.
-final class Clients {
-  private static final long TIMEOUT_SECONDS = 10;
-
-  private final String cluster;
-  private final EventLoop loop;
-  private final Shell shell;
-  private final FaultyFiles files;
-  private final NodeLog log;
-
-  /// The requests that Raft has not answered yet. Accessed only by the event loop.
-  private final Map<RequestId, Pending> pending = new HashMap<>();
-
-  private long lastRequestId;
-
-  /// @param format converts an output of the state machine to a reply
-  private record Pending(CompletableFuture<String> reply, Function<Bytes, String> format) {}
-
-  Clients(String cluster, EventLoop loop, Shell shell, FaultyFiles files, NodeLog log) {
-    this.cluster = cluster;
-    this.loop = loop;
-    this.shell = shell;
-    this.files = files;
-    this.log = log;
-  }
-
+record Clients(NodeOptions options, Host host, Disk disk, NodeLog log) {
   /// Answers the requests of a connection, one at a time.
-  void serve(Connection connection) throws IOException, InterruptedException {
-    for (String line = connection.readLine(); line != null; line = connection.readLine()) {
-      connection.sendLine(call(line));
+  void serve(Socket socket) throws IOException {
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+    StringBuilder line = new StringBuilder();
+    // Unlike readLine, this ignores a request that the end of the connection has cut short.
+    for (int next = in.read(); next >= 0; next = in.read()) {
+      if (next == '\n') {
+        String reply = answer(line.toString().strip()) + "\n";
+        socket.getOutputStream().write(reply.getBytes(StandardCharsets.UTF_8));
+        line.setLength(0);
+      } else {
+        line.append((char) next);
+      }
     }
   }
 
-  private String call(String line) throws InterruptedException {
+  private String answer(String line) {
+    String prefix = line.startsWith("@") ? "@" + options.cluster() + " " : "";
     // Another cluster may have taken over the port of a node that is down.
-    if (line.startsWith("@") && !line.startsWith("@" + cluster + " ")) {
-      return "fail this node belongs to the cluster " + cluster;
+    if (!line.startsWith(prefix)) {
+      return "fail this node belongs to the cluster " + options.cluster();
     }
-    CompletableFuture<String> reply = new CompletableFuture<>();
     try {
-      loop.execute(parse(line.substring(line.startsWith("@") ? cluster.length() + 2 : 0), reply));
-      return reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return execute(line.substring(prefix.length()));
     } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
       return "fail malformed request";
-    } catch (TimeoutException _) {
-      return "unknown deadline";
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("replies never complete exceptionally", e);
     }
   }
 
-  /// Returns the task with which the event loop handles a request.
-  private Runnable parse(String line, CompletableFuture<String> reply) {
+  private String execute(String line) {
     String[] words = line.split(" ", -1);
     return switch (words[0]) {
-      case "get", "put", "cas" -> store(line.getBytes(StandardCharsets.US_ASCII), reply);
-      case "session" -> store(Base64.getDecoder().decode(words[1]), reply);
-      case "status" -> () -> reply.complete("ok " + shell.status());
+      case "get", "put", "cas" ->
+          store(line.getBytes(StandardCharsets.US_ASCII), Output.Reply::text);
+      case "session" ->
+          store(
+              Base64.getDecoder().decode(words[1]),
+              reply -> Base64.getEncoder().encodeToString(reply.data()));
+      case "status" -> "ok " + host.status();
       case "transfer" -> {
-        ServerId target = NodeArguments.server(words[1]);
-        yield submit(id -> new Input.TransferRequested(id, target), new Pending(reply, _ -> "ok"));
+        int target = NodeOptions.number(words[1]);
+        yield request(id -> new Input.Transfer(id, target), Output.Reply::text);
       }
       case "members" -> {
-        List<ServerId> voters =
-            Stream.of(words[1].split(",", -1)).map(NodeArguments::server).distinct().toList();
-        yield submit(
-            id -> new Input.MembershipRequested(id, voters, List.of()),
-            new Pending(reply, _ -> "ok"));
+        List<Integer> voters =
+            NodeOptions.items(words[1]).stream().map(NodeOptions::number).distinct().toList();
+        yield request(id -> new Input.SetMembers(id, voters), Output.Reply::text);
       }
-      case "stall-timers" -> inject(line, shell::stallTimer, Long.parseLong(words[1]), reply);
-      case "drift-timers" -> inject(line, shell::driftTimer, Long.parseLong(words[1]), reply);
-      case "disk" -> {
-        FaultyFiles.Kind kind = FaultyFiles.Kind.valueOf(words[1].toUpperCase(Locale.ROOT));
-        LongConsumer fault = delay -> files.setFault(new FaultyFiles.Fault(kind, delay));
-        yield inject(line, fault, Long.parseLong(words[2]), reply);
-      }
+      default -> inject(line, words);
+    };
+  }
+
+  private String inject(String line, String[] words) {
+    switch (words[0]) {
+      case "stall-timers" -> host.stallTimer(Long.parseLong(words[1]));
+      case "drift-timers" -> host.driftTimer(Long.parseLong(words[1]));
+      case "disk" ->
+          disk.setFault(
+              Disk.Fault.valueOf(words[1].toUpperCase(Locale.ROOT)), Long.parseLong(words[2]));
       default -> throw new IllegalArgumentException("unknown request");
-    };
-  }
-
-  private Runnable store(byte[] data, CompletableFuture<String> reply) {
-    ClientRequest request = ClientRequest.decode(data);
-    return submit(
-        id ->
-            request.isRead()
-                ? new Input.ReadRequested(id, request.bytes())
-                : new Input.Proposed(id, request.bytes()),
-        new Pending(reply, output -> format(request, output)));
-  }
-
-  private static String format(ClientRequest request, Bytes output) {
-    Output.Reply reply = request.reply(0, output);
-    return (reply.result() == Output.Result.OK ? "ok " : "unknown ")
-        + (request.isText() ? reply.text() : Base64.getEncoder().encodeToString(reply.data()));
-  }
-
-  private Runnable submit(Function<RequestId, Input> input, Pending request) {
-    return () -> {
-      RequestId id = new RequestId(++lastRequestId);
-      pending.put(id, request);
-      shell.deliverRequest(input.apply(id));
-    };
-  }
-
-  private Runnable inject(
-      String line, LongConsumer fault, long amount, CompletableFuture<String> reply) {
-    return () -> {
-      log.event("asked", "for", line);
-      fault.accept(amount);
-      reply.complete("ok");
-    };
-  }
-
-  /// Answers a request with the output of the state machine.
-  void answer(RequestId id, Bytes output) {
-    Pending request = pending.remove(id);
-    if (request != null) {
-      request.reply().complete(request.format().apply(output));
     }
+    log.event("asked", "for", line);
+    return "ok";
   }
 
-  /// Answers a request with Raft's own response.
-  void respond(RequestId id, Response response) {
-    String reply =
-        switch (response) {
-          case Response.Done _ -> "ok";
-          case Response.Rejected(Response.RejectReason reason, _) ->
-              (reason.isDefinite() ? "fail " : "unknown ") + Shell.keyword(reason);
-        };
-    Pending request = pending.remove(id);
-    if (request != null) {
-      request.reply().complete(reply);
-    }
+  private String store(byte[] data, Function<Output.Reply, String> value) {
+    // A malformed request must fail here, because it would crash the step function.
+    ClientRequest.decode(data);
+    return request(id -> new Input.Request(id, data), value);
+  }
+
+  private String request(LongFunction<Input> input, Function<Output.Reply, String> value) {
+    Output.Reply reply = host.request(input);
+    return switch (reply.result()) {
+      case OK -> "ok " + value.apply(reply);
+      case FAIL -> "fail " + reply.text();
+      // A leader that cannot accept the request now names itself.
+      case REDIRECT -> reply.leader() == options.node() ? "fail rejected" : "fail not-leader";
+      case UNKNOWN -> "unknown " + reply.text();
+    };
   }
 }

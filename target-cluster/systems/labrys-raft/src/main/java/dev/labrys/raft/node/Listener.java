@@ -1,123 +1,68 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.keyvalue.wire.WireFormatException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /// A listening port of a node, with one thread per connection.
-final class Listener implements AutoCloseable {
-  private static final long ACCEPT_RETRY_DELAY = TimeUnit.MILLISECONDS.toNanos(100);
-
-  private final String name;
-  private final ServerSocket socket;
-  private final HostPort address;
-  private final NodeLog log;
-  private final ExecutorService threads;
-  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+///
+/// @param name `peer` or `client`
+record Listener(String name, ServerSocket socket, NodeLog log) {
+  private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final Executor THREADS = Executors.newCachedThreadPool();
 
   /// Serves a connection until it is closed.
   interface Service {
-    void serve(Connection connection) throws IOException, WireFormatException, InterruptedException;
+    void serve(Socket socket) throws IOException;
   }
 
-  private Listener(String name, ServerSocket socket, NodeLog log) {
-    this.name = name;
-    this.socket = socket;
-    this.address = HostPort.of((InetSocketAddress) socket.getLocalSocketAddress());
-    this.log = log;
-    this.threads =
-        Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(name + "-", 1).factory());
-  }
-
-  /// Binds to `address`, using a free port if its port is 0. Connections are accepted only after
-  /// [#start].
-  ///
-  /// @param name the name of the port: `peer` or `client`
-  /// @throws UnavailableException if the port is not available
-  static Listener bind(String name, HostPort address, NodeLog log) throws UnavailableException {
+  static Listener bind(String name, InetSocketAddress address, NodeLog log) throws IOException {
+    ServerSocket socket = new ServerSocket();
     try {
-      ServerSocket socket = new ServerSocket();
-      try {
-        socket.setReuseAddress(true);
-        socket.bind(address.resolve());
-        return new Listener(name, socket, log);
-      } catch (IOException | RuntimeException e) {
-        socket.close();
-        throw e;
-      }
-    } catch (IOException | RuntimeException e) {
-      throw new UnavailableException(
-          "cannot listen on %s: %s; choose another address with --listen-%s, or port 0 for a free one"
-              .formatted(address, e.getMessage(), name),
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(address.getHostString(), address.getPort()));
+      return new Listener(name, socket, log);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot listen on %s:%d: %s; choose another address with --listen-%s, or port 0 for a free one"
+              .formatted(address.getHostString(), address.getPort(), e.getMessage(), name),
           e);
     }
   }
 
-  HostPort address() {
-    return address;
+  String address() {
+    String host = socket.getInetAddress().getHostAddress();
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + socket.getLocalPort();
   }
 
   void start(Service service) {
-    threads.execute(() -> accept(service));
+    THREADS.execute(() -> accept(service));
   }
 
   private void accept(Service service) {
-    while (!socket.isClosed()) {
+    while (true) {
       try {
         Socket accepted = socket.accept();
-        threads.execute(() -> serve(service, accepted));
+        THREADS.execute(() -> serve(service, accepted));
       } catch (IOException e) {
-        if (!socket.isClosed()) {
-          // Out of file descriptors, most likely.
-          log.event("accept-failed", "port", name, "why", e.toString());
-          try {
-            // Back off instead of spinning.
-            Thread.sleep(Duration.ofNanos(ACCEPT_RETRY_DELAY));
-          } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return;
-          }
-        }
+        log.event("accept-failed", "port", name, "why", e);
+        // Out of file descriptors, most likely.
+        LockSupport.parkNanos(RETRY_DELAY_NANOS);
       }
     }
   }
 
-  private void serve(Service service, Socket accepted) {
-    try (accepted;
-        Connection connection = new Connection(accepted)) {
-      connections.add(connection);
-      try {
-        service.serve(connection);
-      } catch (IOException | WireFormatException e) {
-        connection.refuse(String.valueOf(e.getMessage()));
-      } finally {
-        connections.remove(connection);
-      }
+  private static void serve(Service service, Socket accepted) {
+    try (accepted) {
+      accepted.setTcpNoDelay(true);
+      service.serve(accepted);
     } catch (IOException _) {
-      // The client has disconnected.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+      // The other side has disconnected.
     }
-  }
-
-  /// Closes all connections and accepts no more.
-  @Override
-  public void close() {
-    try {
-      socket.close();
-    } catch (IOException _) {
-      // The socket is closed regardless.
-    }
-    connections.forEach(Connection::close);
-    threads.shutdownNow();
-    threads.close();
   }
 }

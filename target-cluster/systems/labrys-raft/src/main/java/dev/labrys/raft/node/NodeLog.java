@@ -1,111 +1,77 @@
 package dev.labrys.raft.node;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 
-/// The machine-readable log of a node, with one JSON object per line.
-///
-/// A separate thread writes it, so that the server never blocks on a slow reader.
-final class NodeLog implements AutoCloseable {
-  private static final int MAX_QUEUED_LINES = 10_000;
-  private static final long TIMEOUT_MILLIS = 1_000;
-  private static final String END = "";
+/// What a node tells its operator: a log with one JSON object per line, and its exit code.
+record NodeLog(int node) {
+  static final int USAGE = 64;
+  static final int UNAVAILABLE = 69;
 
-  private final PrintStream target;
-  private final String node;
-  private final BlockingQueue<String> queue = new LinkedBlockingQueue<>(MAX_QUEUED_LINES);
-  private final Thread writer;
-  private volatile TermAndRole state = new TermAndRole(0, "follower");
+  private static final int BUG = 70;
+  private static final PrintStream OUT = stream(FileDescriptor.out);
+  private static final PrintStream ERR = stream(FileDescriptor.err);
 
-  /// The state that is included in every line.
-  private record TermAndRole(long term, String role) {}
-
-  /// Creates a log that writes to `target`, which stays open.
-  NodeLog(PrintStream target, String node) {
-    this.target = target;
-    this.node = node;
-    this.writer = Thread.ofPlatform().daemon().name(node + "-log").start(this::write);
+  private static PrintStream stream(FileDescriptor descriptor) {
+    return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
   }
 
-  /// Sets the term and role for all later lines.
-  void setRole(long term, String role) {
-    state = new TermAndRole(term, role);
-  }
-
-  /// Logs `event`, or drops it if the queue is full.
-  ///
   /// @param fields alternating names and values
   void event(String event, Object... fields) {
-    TermAndRole current = state;
-    Object[] common = {
-      "time",
-      Instant.now(),
-      "nanos",
-      System.nanoTime(),
-      "node",
-      node,
-      "term",
-      current.term(),
-      "role",
-      current.role(),
-      "event",
-      event
-    };
-    queue.offer("{%s%s}".formatted(json(common), fields.length == 0 ? "" : "," + json(fields)));
+    String common =
+        json("time", Instant.now(), "nanos", System.nanoTime(), "node", "n" + node, "event", event);
+    synchronized (ERR) {
+      ERR.println("{" + common + (fields.length == 0 ? "" : ",") + json(fields) + "}");
+    }
   }
 
-  /// Formats alternating names and values as the members of a JSON object.
-  static String json(Object... fields) {
+  static void ready(Object... fields) {
+    OUT.println("{" + json("event", "READY") + "," + json(fields) + "}");
+  }
+
+  /// Ends the process normally.
+  void stop() {
+    synchronized (ERR) {
+      event("stopped");
+      Runtime.getRuntime().halt(0);
+    }
+  }
+
+  /// Ends the process because of an error. A failed write is never retried, because the operating
+  /// system may have dropped the data and would report success.
+  void fail(Throwable error) {
+    if (error instanceof IOException) {
+      event("storage-failed", "why", error);
+      exit(UNAVAILABLE, "the disk failed: " + error.getMessage());
+    } else {
+      error.printStackTrace(ERR);
+      exit(BUG, "internal error: " + error);
+    }
+  }
+
+  /// Ends the process, with `message` as the last line.
+  static void exit(int code, String message) {
+    synchronized (ERR) {
+      ERR.println("raft-node: " + message.lines().findFirst().orElse(""));
+      Runtime.getRuntime().halt(code);
+    }
+  }
+
+  private static String json(Object... fields) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < fields.length; i += 2) {
       text.append(i == 0 ? "\"" : ",\"").append(fields[i]).append("\":");
-      if (fields[i + 1] instanceof Number number) {
-        text.append(number);
-      } else {
-        text.append('"');
-        fields[i + 1].toString().chars().forEach(c -> append((char) c, text));
-        text.append('"');
-      }
+      text.append(fields[i + 1] instanceof Number number ? number : quote(fields[i + 1]));
     }
     return text.toString();
   }
 
-  private static void append(char c, StringBuilder text) {
-    if (c == '"' || c == '\\') {
-      text.append('\\').append(c);
-    } else if (c < ' ' || Character.isSurrogate(c)) {
-      text.append("\\u%04x".formatted((int) c));
-    } else {
-      text.append(c);
-    }
-  }
-
-  private void write() {
-    try {
-      for (String line = queue.take(); !line.equals(END); line = queue.take()) {
-        target.println(line);
-        if (queue.isEmpty()) {
-          target.flush();
-        }
-      }
-      target.flush();
-    } catch (InterruptedException _) {
-      // The log was closed while its reader was not reading.
-    }
-  }
-
-  /// Flushes the queued lines, unless the reader has stopped reading.
-  @Override
-  public void close() {
-    try {
-      if (queue.offer(END)) {
-        writer.join(TIMEOUT_MILLIS);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    writer.interrupt();
+  private static String quote(Object value) {
+    String escaped = value.toString().replace("\\", "\\\\").replace("\"", "\\\"");
+    return '"' + escaped.replaceAll("\\p{Cntrl}", " ") + '"';
   }
 }

@@ -1,140 +1,109 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.raft.Message;
-import dev.labrys.raft.ServerId;
-import dev.labrys.raft.wire.Wire;
+import dev.labrys.raft.node.Connection.Frame;
 import java.io.IOException;
-import java.time.Duration;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.locks.LockSupport;
 
-/// An outgoing connection to another server, which reconnects whenever it is lost. It carries Raft
+/// An outgoing connection to another node, which reconnects whenever it is lost. It carries Raft
 /// messages in one direction only, so that each direction can be cut separately.
 ///
 /// Packet loss can leave a connection dead without an error, while TCP backs off exponentially. A
 /// connection whose pings go unanswered is therefore replaced.
-final class PeerLink implements AutoCloseable {
-  private static final long PING = TimeUnit.SECONDS.toNanos(1);
-  private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(3);
+final class PeerLink {
+  private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final int READ_TIMEOUT_MILLIS = 3_000;
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
-  private static final long RECONNECT_DELAY = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final int MAX_QUEUED_MESSAGES = 256;
+  private static final long RECONNECT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final int MAX_QUEUED_MESSAGES = 1_024;
 
-  private final ServerId peer;
-  private final HostPort address;
-  private final Bytes hello;
+  private final String peer;
+  private final InetSocketAddress address;
+  private final Frame hello;
   private final NodeLog log;
-  private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(MAX_QUEUED_MESSAGES);
-  private final ExecutorService threads;
-  private volatile @Nullable Connection connection;
+  private final BlockingQueue<Frame> queue = new ArrayBlockingQueue<>(MAX_QUEUED_MESSAGES);
 
   /// The last connection error that was logged, to suppress repeats.
   private String lastError = "";
 
-  /// @param hello the body of the handshake frame
-  PeerLink(ServerId peer, HostPort address, Bytes hello, NodeLog log) {
+  PeerLink(String peer, InetSocketAddress address, Frame hello, NodeLog log) {
     this.peer = peer;
     this.address = address;
     this.hello = hello;
     this.log = log;
-    this.threads =
-        Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("to-" + peer + "-", 1).factory());
-    threads.execute(this::connect);
-    threads.execute(this::write);
   }
 
-  /// Sends a message, or drops it if there is no connection or the queue is full. Raft retransmits
-  /// as needed.
-  void send(Message message) {
-    if (connection != null) {
-      queue.offer(message);
-    }
+  void start() {
+    Thread.ofPlatform().name("from-" + peer).start(this::connect);
+  }
+
+  /// Sends a message, unless the queue is full or the connection fails first.
+  void send(Frame message) {
+    queue.offer(message);
   }
 
   private void connect() {
-    while (!Thread.currentThread().isInterrupted()) {
-      try (Connection opened = Connection.open(address, CONNECT_TIMEOUT_MILLIS)) {
-        opened.send(Connection.HELLO, hello);
-        // Do not wait for the handshake response: the return path may be cut, and Raft tolerates
-        // message loss.
-        connection = opened;
-        listen(opened);
-      } catch (IOException e) {
-        logError(String.valueOf(e.getMessage()));
-      } finally {
-        connection = null;
-        queue.clear();
-      }
-      try {
-        // Back off before reconnecting.
-        Thread.sleep(Duration.ofNanos(RECONNECT_DELAY));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private void listen(Connection opened) throws IOException {
     while (true) {
-      opened.readUntil(System.nanoTime() + TIMEOUT);
-      if (opened.read().kind() == Connection.WELCOME) {
-        lastError = "";
-        log.event("peer-up", "peer", peer);
-      }
-    }
-  }
-
-  private void logError(String reason) {
-    if (!reason.equals(lastError) && !Thread.currentThread().isInterrupted()) {
-      lastError = reason;
-      log.event("peer-down", "peer", peer, "why", reason);
-    }
-  }
-
-  private void write() {
-    long nextPing = System.nanoTime();
-    try {
-      while (true) {
-        Message message = queue.poll(PING, TimeUnit.NANOSECONDS);
-        Connection open = connection;
-        if (open != null) {
-          boolean isPingDue = System.nanoTime() - nextPing >= 0;
-          nextPing = isPingDue ? System.nanoTime() + PING : nextPing;
-          write(open, message, isPingDue);
+      try (Socket socket = new Socket()) {
+        socket.connect(
+            new InetSocketAddress(address.getHostString(), address.getPort()),
+            CONNECT_TIMEOUT_MILLIS);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(READ_TIMEOUT_MILLIS);
+        use(new Connection(socket));
+      } catch (IOException e) {
+        if (!e.toString().equals(lastError)) {
+          lastError = e.toString();
+          log.event("peer-down", "peer", peer, "why", lastError);
         }
       }
-    } catch (InterruptedException _) {
-      // Closed.
+      queue.clear();
+      // Back off before reconnecting.
+      LockSupport.parkNanos(RECONNECT_DELAY_NANOS);
     }
   }
 
-  private void write(Connection open, @Nullable Message first, boolean isPingDue) {
+  private void use(Connection connection) throws IOException {
+    // Messages do not wait for the response to the handshake, because the return path may be cut.
+    connection.write(hello).flush();
+    Thread writer = Thread.ofPlatform().name("to-" + peer).start(() -> write(connection));
     try {
-      for (Message message = first; message != null; message = queue.poll()) {
-        open.write(Connection.MESSAGE, Wire.encode(message));
+      while (true) {
+        Frame frame = connection.read();
+        if (frame.kind() == Connection.REFUSED) {
+          throw new IOException("refused: " + frame.text());
+        } else if (frame.kind() == Connection.WELCOME) {
+          lastError = "";
+          log.event("peer-up", "peer", peer);
+        }
       }
-      if (isPingDue) {
-        open.write(Connection.PING, Bytes.EMPTY);
-      }
-      open.flush();
-    } catch (IOException _) {
-      open.close();
+    } finally {
+      writer.interrupt();
     }
   }
 
-  @Override
-  public void close() {
-    threads.shutdownNow();
-    Connection open = connection;
-    if (open != null) {
-      open.close();
+  private void write(Connection connection) {
+    long nextPing = System.nanoTime() + PING_NANOS;
+    try {
+      while (true) {
+        Frame message = queue.poll(nextPing - System.nanoTime(), TimeUnit.NANOSECONDS);
+        if (message != null) {
+          connection.write(message);
+        }
+        if (System.nanoTime() - nextPing >= 0) {
+          connection.write(new Frame(Connection.PING, ""));
+          nextPing = System.nanoTime() + PING_NANOS;
+        }
+        if (queue.isEmpty()) {
+          connection.flush();
+        }
+      }
+    } catch (IOException | InterruptedException _) {
+      // The connection is lost, which the reading thread notices too.
     }
-    threads.close();
   }
 }

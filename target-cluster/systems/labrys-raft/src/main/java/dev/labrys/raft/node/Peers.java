@@ -1,95 +1,70 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.keyvalue.wire.WireFormatException;
-import dev.labrys.keyvalue.wire.WireReader;
-import dev.labrys.keyvalue.wire.WireWriter;
-import dev.labrys.raft.Message;
-import dev.labrys.raft.ServerId;
-import dev.labrys.raft.wire.Wire;
+import dev.labrys.raft.node.Connection.Frame;
+import dev.labrys.raft.sim.RaftAdapter;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import java.io.IOException;
+import java.net.Socket;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
-/// The connections to and from the other servers of the cluster.
-final class Peers implements AutoCloseable {
-  private static final String PROTOCOL = "labrys-peer 4";
-
+/// The connections to and from the other nodes of the cluster.
+final class Peers {
   private final NodeOptions options;
-  private final BiConsumer<ServerId, Message> onMessage;
-  private final NodeLog log;
-  private final Map<ServerId, PeerLink> links = new ConcurrentHashMap<>();
+  private final Map<Integer, PeerLink> links = new HashMap<>();
 
-  /// Creates the links of a server.
-  ///
-  /// @param onMessage receives incoming messages, on the thread of each connection
-  Peers(NodeOptions options, BiConsumer<ServerId, Message> onMessage, NodeLog log) {
+  Peers(NodeOptions options, NodeLog log) {
     this.options = options;
-    this.onMessage = onMessage;
-    this.log = log;
+    options
+        .peers()
+        .forEach((peer, address) -> {
+          Frame hello =
+              new Frame(Connection.HELLO, "n" + options.node() + " " + options.identity(peer));
+          links.put(peer, new PeerLink("n" + peer, address, hello, log));
+        });
   }
 
-  /// Opens a link to `peer`.
-  void connect(ServerId peer, HostPort address) {
-    Bytes hello =
-        new WireWriter(100)
-            .text(PROTOCOL)
-            .text(options.cluster())
-            .number(options.node().number())
-            .number(peer.number())
-            .toBytes();
-    PeerLink old = links.put(peer, new PeerLink(peer, address, hello, log));
-    if (old != null) {
-      old.close();
-    }
+  void connect() {
+    links.values().forEach(PeerLink::start);
   }
 
   /// Sends a message, which may be lost.
-  void send(ServerId to, Message message) {
-    PeerLink link = links.get(to);
+  void send(Output.Send message) {
+    PeerLink link = links.get(message.to());
     if (link != null) {
-      link.send(message);
+      link.send(new Frame(Connection.MESSAGE, message.data()));
     }
   }
 
-  /// Receives messages from a server that has connected.
-  void serve(Connection connection) throws IOException, WireFormatException {
-    ServerId from = readHandshake(connection.read(Connection.HELLO));
-    connection.send(Connection.WELCOME, Bytes.EMPTY);
-    while (true) {
-      Connection.Frame frame = connection.read();
-      if (frame.kind() == Connection.MESSAGE) {
-        onMessage.accept(from, Wire.message(frame.body().rest()));
-      } else {
-        connection.send(Connection.PONG, Bytes.EMPTY);
+  /// Passes the messages of a node that has connected to `receiver`.
+  void serve(Socket socket, BiConsumer<Input.Message, Summary> receiver) throws IOException {
+    Connection connection = new Connection(socket);
+    try {
+      int from = sender(connection.read());
+      connection.write(new Frame(Connection.WELCOME, "")).flush();
+      while (true) {
+        Frame frame = connection.read();
+        if (frame.kind() == Connection.MESSAGE) {
+          receiver.accept(new Input.Message(from, frame.body()), RaftAdapter.summary(frame.body()));
+        } else {
+          connection.write(new Frame(Connection.PONG, "")).flush();
+        }
       }
+    } catch (IllegalArgumentException | WireFormatException e) {
+      connection.write(new Frame(Connection.REFUSED, String.valueOf(e.getMessage()))).flush();
     }
   }
 
-  private ServerId readHandshake(WireReader hello) throws IOException, WireFormatException {
-    String protocol = hello.text();
-    if (!protocol.equals(PROTOCOL)) {
-      throw new IOException(
-          "the peer uses protocol '%s', but this server uses '%s'".formatted(protocol, PROTOCOL));
+  private int sender(Frame hello) {
+    String identity = options.identity(options.node());
+    String[] words = hello.text().split(" ", 2);
+    if (hello.kind() != Connection.HELLO || words.length != 2 || !words[1].equals(identity)) {
+      throw new IllegalArgumentException("this is " + identity);
     }
-    String cluster = hello.text();
-    ServerId from = server(hello);
-    ServerId to = server(hello);
-    if (!cluster.equals(options.cluster()) || !to.equals(options.node())) {
-      throw new IOException(
-          "the peer expected %s of cluster %s, but this is %s"
-              .formatted(to, cluster, options.identity()));
-    }
-    return from;
-  }
-
-  private static ServerId server(WireReader hello) throws WireFormatException {
-    return new ServerId((int) hello.numberWithin(1, Integer.MAX_VALUE));
-  }
-
-  @Override
-  public void close() {
-    links.values().forEach(PeerLink::close);
+    return NodeOptions.number(words[0]);
   }
 }

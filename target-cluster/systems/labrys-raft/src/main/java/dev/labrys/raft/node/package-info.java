@@ -1,4 +1,4 @@
-/// A standalone Raft server: the core with TCP transport, disk storage and a client protocol.
+/// A standalone Raft server: the step function of `raft.sim` with real sockets, timers and files.
 @NullMarked
 package dev.labrys.raft.node;
 

@@ -45,7 +45,7 @@ public record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
   }
 
   /// Returns the reply for an output of the state machine.
-  public Output.Reply reply(long id, Bytes output) {
+  Output.Reply reply(long id, Bytes output) {
     if (!isText) {
       return new Output.Reply(id, Output.Result.OK, 0, output.toArray());
     }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Translates the steps of a replica into the simulator's events.
-public final class EventReporter {
+final class EventReporter {
   private final Consumer<Output> out;
 
   /// The positions of the entries that the replica has asked to store, starting with the snapshot.
@@ -28,7 +28,7 @@ public final class EventReporter {
   private @Nullable Configuration configuration;
 
   /// Reports what a node has recovered.
-  public EventReporter(PersistentState stored, Consumer<Output> out) {
+  EventReporter(PersistentState stored, Consumer<Output> out) {
     this.out = out;
     written.add(LogPosition.ZERO);
     snapshot(stored.snapshot().last());
@@ -40,7 +40,7 @@ public final class EventReporter {
   }
 
   /// Reports the changes of one step, and returns the end of the log according to its writes.
-  public LogPosition stepped(List<Effect> effects, Status status) {
+  LogPosition stepped(List<Effect> effects, Status status) {
     for (Effect effect : effects) {
       if (effect instanceof Effect.Persist write) {
         write.entries().forEach(this::append);
@@ -83,7 +83,7 @@ public final class EventReporter {
     out.accept(new Event.Snapshot(last.index(), last.term()));
   }
 
-  public static long hash(Entry entry) {
+  static long hash(Entry entry) {
     return Integer.toUnsignedLong(entry.content().hashCode());
   }
 
@@ -100,7 +100,7 @@ public final class EventReporter {
     };
   }
 
-  public static Summary summary(Message message) {
+  static Summary summary(Message message) {
     long term = message.term();
     return switch (message) {
       case Message.RequestVote request ->

@@ -1,22 +1,50 @@
 package dev.labrys.raft.sim;
 
+import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Replica;
+import dev.labrys.raft.ServerId;
 import dev.labrys.raft.mutant.RaftSetup;
+import dev.labrys.raft.wire.Wire;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import dev.labrys.sim.api.Node;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a [Replica] as a simulated node.
-final class RaftAdapter implements Node {
+/// A [Replica] as a step function, which both the simulator and the server run.
+public final class RaftAdapter implements Node {
   private final RaftSetup setup;
+  private final GroupCommit groupCommit;
   private @Nullable Shell shell;
 
-  RaftAdapter(RaftSetup setup) {
+  /// Which of the writes that are waiting for the disk share one sync.
+  public enum GroupCommit {
+    /// Those with no other effect between them, which gives the simulator more states to crash in.
+    ADJACENT_WRITES,
+    /// All of them. Otherwise, a follower on a real disk handles only one message per sync.
+    ALL_WRITES
+  }
+
+  public RaftAdapter(RaftSetup setup, GroupCommit groupCommit) {
     this.setup = setup;
+    this.groupCommit = groupCommit;
+  }
+
+  /// Returns all files of a node that has stored nothing but the initial voters.
+  public static Map<String, byte[]> initialFiles(List<Integer> voters) {
+    return Storage.initialFiles(
+        new Configuration(voters.stream().map(ServerId::new).toList(), List.of(), List.of()));
+  }
+
+  /// Describes the payload of a message.
+  public static Summary summary(byte[] data) throws WireFormatException {
+    return EventReporter.summary(Wire.message(Bytes.wrap(data, 0, data.length)));
   }
 
   @Override
@@ -26,7 +54,7 @@ final class RaftAdapter implements Node {
     }
     try {
       if (input instanceof Input.Start start) {
-        shell = new Shell(start, setup, outputs);
+        shell = new Shell(start, setup, groupCommit, outputs);
       }
       Objects.requireNonNull(shell).handle(nowNanos, input, outputs);
     } catch (WireFormatException e) {

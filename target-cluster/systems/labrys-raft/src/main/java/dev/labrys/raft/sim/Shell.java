@@ -38,6 +38,7 @@ import dev.labrys.sim.SimRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ final class Shell {
   private static final int TIMER = 0;
 
   private final RaftOptions options;
+  private final RaftAdapter.GroupCommit groupCommit;
   private final Storage storage;
   private final Replica replica;
   private final StateMachine machine;
@@ -64,11 +66,17 @@ final class Shell {
   /// The command that the session layer is handling.
   private Bytes command = Bytes.EMPTY;
 
-  Shell(Input.Start start, RaftSetup setup, Consumer<Output> outputs) throws WireFormatException {
+  Shell(
+      Input.Start start,
+      RaftSetup setup,
+      RaftAdapter.GroupCommit groupCommit,
+      Consumer<Output> outputs)
+      throws WireFormatException {
     ServerId id = new ServerId(start.node());
     boolean isMember = start.members().contains(start.node());
     this.outputs = outputs;
     this.options = setup.options();
+    this.groupCommit = groupCommit;
     this.storage =
         new Storage(
             start.files(),
@@ -161,16 +169,25 @@ final class Shell {
   private void performWaiting() {
     while (syncing.isEmpty() && !waiting.isEmpty()) {
       perform(waiting.remove());
-      // Adjacent writes share one sync.
-      while (!syncing.isEmpty()
-          && (waiting.peek() instanceof Effect.Persist
-              || waiting.peek() instanceof Effect.SaveSnapshot)) {
-        perform(waiting.remove());
+      if (!syncing.isEmpty()) {
+        addWritesToSync();
       }
       if (!syncing.isEmpty() && options.fsync() == RaftOptions.Fsync.NEVER) {
         synced();
       } else if (!syncing.isEmpty()) {
         emit(new Output.Sync(0));
+      }
+    }
+  }
+
+  private void addWritesToSync() {
+    for (Iterator<Effect> effects = waiting.iterator(); effects.hasNext(); ) {
+      Effect effect = effects.next();
+      if (effect instanceof Effect.Persist || effect instanceof Effect.SaveSnapshot) {
+        effects.remove();
+        perform(effect);
+      } else if (groupCommit == RaftAdapter.GroupCommit.ADJACENT_WRITES) {
+        return;
       }
     }
   }

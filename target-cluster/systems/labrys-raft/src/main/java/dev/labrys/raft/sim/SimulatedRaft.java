@@ -29,7 +29,7 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
 
   @Override
   public Nodes open() {
-    return Nodes.of(() -> new RaftAdapter(setup));
+    return Nodes.of(() -> new RaftAdapter(setup, RaftAdapter.GroupCommit.ADJACENT_WRITES));
   }
 
   @Override

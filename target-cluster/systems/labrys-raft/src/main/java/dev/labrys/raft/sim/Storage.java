@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /// Stores the vote, the snapshot and the log in one file each, as records with checksums.
@@ -26,6 +27,11 @@ final class Storage {
 
   /// The length, its complement, and the checksum of the payload.
   private static final int HEADER_BYTES = 12;
+
+  /// The size of the smallest record, a vote. A shorter tail is torn, whatever it contains.
+  private static final int MIN_RECORD_BYTES = HEADER_BYTES + 3;
+
+  private static final int SECTOR_BYTES = 512;
 
   private final List<Entry> entries = new ArrayList<>();
   private HardState state = HardState.INITIAL;
@@ -49,6 +55,13 @@ final class Storage {
       compact();
     }
     out.accept(new Output.Replace(LOG, encode(entries)));
+  }
+
+  static Map<String, byte[]> initialFiles(Configuration initial) {
+    return Map.of(
+        VOTE, frame(List.of(Wire.encode(HardState.INITIAL))),
+        SNAPSHOT, frame(List.of(Wire.encode(Snapshot.initial(initial)))),
+        LOG, new byte[0]);
   }
 
   PersistentState stored() {
@@ -119,7 +132,8 @@ final class Storage {
   private static List<Bytes> records(String file, byte[] data) {
     List<Bytes> records = new ArrayList<>();
     ByteBuffer buffer = ByteBuffer.wrap(data);
-    while (buffer.remaining() >= HEADER_BYTES) {
+    while (buffer.remaining() >= MIN_RECORD_BYTES) {
+      int start = buffer.position();
       int length = buffer.getInt();
       boolean isLengthValid = buffer.getInt() == ~length;
       int checksum = buffer.getInt();
@@ -129,12 +143,22 @@ final class Storage {
       Bytes record =
           Bytes.wrap(data, buffer.position(), buffer.position() + (isLengthValid ? length : 0));
       if (!isLengthValid || checksum != checksum(record)) {
+        if (isUnwritten(data, start, buffer.position() + record.length())) {
+          break;
+        }
         throw new IllegalStateException("checksum mismatch in the %s file".formatted(file));
       }
       records.add(record);
       buffer.position(buffer.position() + length);
     }
     return records;
+  }
+
+  /// Returns whether the file has only zeros from the start of a record, or from that of its last
+  /// sector. After a power loss, a file system may have stored the size of a file but not its data.
+  private static boolean isUnwritten(byte[] data, int start, int end) {
+    int from = Math.max(start, (end - 1) / SECTOR_BYTES * SECTOR_BYTES);
+    return IntStream.range(from, data.length).allMatch(i -> data[i] == 0);
   }
 
   private static int checksum(Bytes record) {

@@ -1,4 +1,4 @@
-/// The simulator adapter of labrys-raft. It uses only the public node interface.
+/// labrys-raft as a step function, which the simulator and the server run, and its client.
 @NullMarked
 package dev.labrys.raft.sim;
 

@@ -11,6 +11,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
+import dev.labrys.history.Seed;
 import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.keyvalue.line.LineStatus;
@@ -19,6 +20,8 @@ import dev.labrys.keyvalue.store.Store;
 import dev.labrys.raft.node.NodeMain;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Output;
+import dev.labrys.sim.ReplicaState;
+import dev.labrys.sim.api.Node;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -82,7 +85,8 @@ public record RaftProgram(
 
   /// Returns the jars or directories that contain the classes of the server.
   private static List<Path> classPath() {
-    return Stream.of(NodeMain.class, Store.class, Output.class)
+    return Stream.of(
+            NodeMain.class, Store.class, Output.class, Node.class, ReplicaState.class, Seed.class)
         .map(RaftProgram::location)
         .distinct()
         .toList();
@@ -193,7 +197,7 @@ public record RaftProgram(
         switch (part) {
           case LOG -> "log";
           case SNAPSHOT -> "snapshot";
-          case VOTE -> "state";
+          case VOTE -> "vote";
         };
     Path file = data.resolve("data").resolve(name);
     return Files.exists(file) ? List.of(file) : List.of();

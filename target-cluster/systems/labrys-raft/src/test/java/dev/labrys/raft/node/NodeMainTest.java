@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class NodeMainTest {
   }
 
   @Test
-  void servesUntilTerminatedAndRejectsFolderOfOtherNode() throws Exception {
+  void servesUntilTerminatedAndRejectsUnusableFolders() throws Exception {
     Process node = start("n1");
     assertThat(node.inputReader().readLine())
         .matches(
@@ -38,6 +39,9 @@ final class NodeMainTest {
 
     assertThat(end(node, 0)).endsWith("\"event\":\"stopped\"}");
     assertThat(end(start("n2"), 69)).contains("belongs to n1 of cluster");
+
+    Files.writeString(folder.resolve("data/vote"), "neither a length nor a checksum");
+    assertThat(end(start("n1"), 69)).contains("is corrupt: checksum mismatch in the vote file");
   }
 
   @Test
@@ -61,24 +65,9 @@ final class NodeMainTest {
   }
 
   private Process start(String node, String... options) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:-UsePerfData",
-                "-cp",
-                System.getProperty("java.class.path"),
-                NodeMain.class.getName(),
-                "--cluster",
-                "demo",
-                "--node",
-                node,
-                "--members",
-                node,
-                "--data",
-                folder.resolve("data").toString()));
+    List<String> command = TestNodes.command();
+    command.addAll(List.of("--cluster", "demo", "--node", node, "--members", node));
+    command.addAll(List.of("--data", folder.resolve("data").toString()));
     command.addAll(List.of(options));
     Process process = new ProcessBuilder(command).start();
     processes.add(process);

@@ -1,5 +1,6 @@
 package dev.labrys.raft.node;
 
+import dev.labrys.cluster.Address;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,14 +35,14 @@ final class Relay implements AutoCloseable {
     BACK
   }
 
-  Relay(HostPort target) throws IOException {
-    this.target = target.resolve();
+  Relay(Address target) throws IOException {
+    this.target = new InetSocketAddress(target.host(), target.port());
     this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
 
-  HostPort address() {
-    return new HostPort("127.0.0.1", listener.getLocalPort());
+  Address address() {
+    return new Address("127.0.0.1", listener.getLocalPort());
   }
 
   /// Returns the number of connections opened so far.

@@ -3,137 +3,157 @@ package dev.labrys.raft.node;
 import dev.labrys.cluster.Address;
 import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.keyvalue.line.LineStatus;
-import dev.labrys.raft.Configuration;
-import dev.labrys.raft.RaftOptions;
-import dev.labrys.raft.ServerId;
-import dev.labrys.raft.store.RaftVariant;
 import dev.labrys.record.NodeStatus;
-import java.io.ByteArrayOutputStream;
+import dev.labrys.system.raft.RaftProgram;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// An in-process cluster on ephemeral ports.
+/// A cluster of node processes on free ports, with one spare node.
 final class TestNodes implements AutoCloseable {
+  private static final String HOST = "127.0.0.1";
+  private static final List<String> TIMEOUTS =
+      List.of("heartbeat=40ms", "election-min=400ms", "election-max=800ms");
 
-  private final Map<ServerId, Node> running = new TreeMap<>();
-  private final Map<ServerId, NodeLog> logs = new TreeMap<>();
   private final Path folder;
-  private final RaftOptions raft;
-  private final ByteArrayOutputStream text = new ByteArrayOutputStream();
-  private final PrintStream target = new PrintStream(text, false, StandardCharsets.UTF_8);
+  private final int voters;
+  private final List<String> settings = new ArrayList<>(TIMEOUTS);
+  private final Map<Integer, Process> running = new TreeMap<>();
 
-  TestNodes(Path folder, String... settings) {
+  /// The peer port and the client port of each node in turn.
+  private final List<Address> ports = new ArrayList<>();
+
+  private final Map<List<Integer>, Address> routes = new HashMap<>();
+
+  TestNodes(Path folder, int voters, String... settings) throws IOException {
     this.folder = folder;
-    this.raft =
-        RaftOptions.parse(
-                List.of(
-                    "heartbeat=40ms", "election-min=300ms", "election-max=600ms", "fsync=never"))
-            .withAll(List.of(settings));
-  }
-
-  /// Starts `count` connected voters.
-  static TestNodes started(Path folder, int count, String... settings) {
-    TestNodes nodes = new TestNodes(folder, settings);
-    Configuration all = Configuration.ofVoters(count);
-    all.voters().forEach(id -> nodes.start(id, all));
-    return nodes;
-  }
-
-  /// Starts or restarts a node, and connects it to all others.
-  Node start(ServerId id, Configuration initial) {
-    NodeOptions options =
-        new NodeOptions(
-            new Identity("test", id),
-            folder.resolve(id.toString()),
-            initial,
-            Map.of(),
-            HostPort.LOOPBACK,
-            HostPort.LOOPBACK,
-            raft);
-    try {
-      NodeLog log = new NodeLog(target, id.toString());
-      logs.put(id, log);
-      Node node =
-          Node.open(
-                  options,
-                  RaftVariant.CORRECT,
-                  new DiskFileLayer(),
-                  log,
-                  OutputStream.nullOutputStream())
-              .start();
-      running.forEach((other, its) -> {
-        its.connect(id, node.peerAddress());
-        node.connect(other, its.peerAddress());
-      });
-      running.put(id, node);
-      return node;
-    } catch (UnavailableException failed) {
-      throw new AssertionError("can't start " + id, failed);
+    this.voters = voters;
+    this.settings.addAll(List.of(settings));
+    List<ServerSocket> reserved = new ArrayList<>();
+    for (int i = 0; i < 2 * (voters + 1); i++) {
+      reserved.add(new ServerSocket(0, 1, InetAddress.getByName(HOST)));
+    }
+    for (ServerSocket socket : reserved) {
+      ports.add(new Address(HOST, socket.getLocalPort()));
+      socket.close();
     }
   }
 
-  Node node(ServerId id) {
-    return Optional.ofNullable(running.get(id)).orElseThrow();
+  /// Returns the command that runs a node, with the class path that clusters use.
+  static List<String> command() {
+    List<String> command = new ArrayList<>(RaftProgram.ofThisJvm("test", List.of()).java());
+    command.add(NodeMain.class.getName());
+    return command;
   }
 
-  List<Node> all() {
-    return List.copyOf(running.values());
+  static String names(List<Integer> nodes) {
+    return nodes.stream().map(node -> "n" + node).collect(Collectors.joining(","));
   }
 
-  /// Stops a node.
-  void end(ServerId id) {
-    Optional.ofNullable(running.remove(id)).orElseThrow().close();
+  /// Starts or restarts all voters.
+  TestNodes startAll() throws IOException {
+    for (int node = 1; node <= voters; node++) {
+      start(node);
+    }
+    return this;
+  }
+
+  void start(int node) throws IOException {
+    String peers =
+        IntStream.rangeClosed(1, voters + 1)
+            .filter(peer -> peer != node)
+            .mapToObj(
+                peer -> "n" + peer + "=" + routes.getOrDefault(List.of(node, peer), peerPort(peer)))
+            .collect(Collectors.joining(","));
+    List<String> command = command();
+    command.addAll(List.of("--cluster", "test", "--node", "n" + node, "--peers", peers));
+    command.addAll(List.of("--data", folder.resolve("n" + node).toString()));
+    command.addAll(List.of("--listen-peer", peerPort(node).toString()));
+    command.addAll(List.of("--listen-client", ports.get(2 * node - 1).toString()));
+    if (node <= voters) {
+      command.addAll(
+          List.of("--members", names(IntStream.rangeClosed(1, voters).boxed().toList())));
+    }
+    settings.forEach(setting -> command.addAll(List.of("--set", setting)));
+    Process process =
+        new ProcessBuilder(command)
+            .redirectError(ProcessBuilder.Redirect.appendTo(folder.resolve("log").toFile()))
+            .start();
+    running.put(node, process);
+    if (process.inputReader().readLine() == null) {
+      throw new AssertionError("n%d did not start: %s".formatted(node, logged()));
+    }
+  }
+
+  Address peerPort(int node) {
+    return ports.get(2 * node - 2);
+  }
+
+  /// Makes one node reach another at `address`, from its next start on.
+  void route(int from, int to, Address address) {
+    routes.put(List.of(from, to), address);
+  }
+
+  List<Integer> all() {
+    return List.copyOf(running.keySet());
+  }
+
+  void kill(int node) {
+    Objects.requireNonNull(running.remove(node)).destroyForcibly().onExit().join();
+  }
+
+  /// Waits until a node exits, and returns its exit code.
+  int exitCode(int node) {
+    return Await.done(Objects.requireNonNull(running.get(node)).onExit()).exitValue();
   }
 
   /// Sends a request to a node, and returns the text after `ok` in the reply.
-  static String send(Node node, String request) throws IOException {
-    return send(node, request, Await.TIMEOUT);
-  }
-
-  static String send(Node node, String request, long timeoutNanos) throws IOException {
-    long deadline = System.nanoTime() + timeoutNanos;
-    try (LineConnection connection = LineConnection.open("node", address(node), deadline)) {
+  String send(int node, String request) throws IOException {
+    long deadline = System.nanoTime() + Await.TIMEOUT;
+    try (LineConnection connection =
+        LineConnection.open("n" + node, ports.get(2 * node - 1), deadline)) {
       return connection.send(request, deadline);
     }
   }
 
-  /// Writes through whichever node accepts it, retrying until one does.
-  void put(String key, long value) {
-    Await.until(
-        "a write",
-        () ->
-            all().stream().anyMatch(node -> attempt(node, "put " + key + " " + value).isPresent()));
+  /// Repeats a request until some node accepts it.
+  void sendToAny(String request) {
+    Await.until(request, () -> all().stream().anyMatch(node -> attempt(node, request).isPresent()));
   }
 
-  static String read(Node node, String key) {
+  void put(String key, long value) {
+    sendToAny("put " + key + " " + value);
+  }
+
+  String read(int node, String key) {
     return Await.found("a read", () -> attempt(node, "get " + key));
   }
 
-  private static Optional<String> attempt(Node node, String request) {
+  private Optional<String> attempt(int node, String request) {
     try {
-      return Optional.of(TestNodes.send(node, request));
+      return Optional.of(send(node, request));
     } catch (IOException _) {
       return Optional.empty();
     }
   }
 
-  private static Address address(Node node) {
-    return new Address(node.clientAddress().host(), node.clientAddress().port());
-  }
-
-  static NodeStatus status(Node node) {
+  NodeStatus status(int node) {
     return Await.found("a status", () -> LineStatus.parse(send(node, "status")));
   }
 
-  /// The node that leads in the latest term.
-  Node leader() {
+  /// Returns the node that leads in the latest term.
+  int leader() {
     return Await.found(
         "a leader",
         () -> {
@@ -145,20 +165,18 @@ final class TestNodes implements AutoCloseable {
   }
 
   /// Returns a running node that is not the leader.
-  Node follower() {
-    Node leader = leader();
-    return all().stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
+  int follower() {
+    int leader = leader();
+    return all().stream().filter(node -> node != leader).findFirst().orElseThrow();
   }
 
-  /// All lines that the nodes have logged so far.
-  String logged() {
-    target.flush();
-    return text.toString(StandardCharsets.UTF_8);
+  /// Returns all lines that the nodes have logged so far.
+  String logged() throws IOException {
+    return Files.readString(folder.resolve("log"));
   }
 
   @Override
   public void close() {
-    running.values().forEach(Node::close);
-    logs.values().forEach(NodeLog::close);
+    all().forEach(this::kill);
   }
 }
