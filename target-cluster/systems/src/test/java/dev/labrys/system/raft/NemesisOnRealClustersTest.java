@@ -125,7 +125,8 @@ final class NemesisOnRealClustersTest {
     raft.write(nodes, 1);
     NodeId old = raft.leader(nodes);
     try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
-      driver.play("0s.. pause:target=leader");
+      // By name, because a busy machine may elect another leader in the meantime.
+      driver.play("0s.. pause:target=" + old);
       driver.await(FaultPhase.IN_FORCE, 1);
 
       assertThat(cluster.status(old)).isEmpty();
