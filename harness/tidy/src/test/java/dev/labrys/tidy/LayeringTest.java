@@ -124,7 +124,8 @@ final class LayeringTest {
               may("nemesis", "record", "history", "cluster", "com.fasterxml.jackson.core.."),
               may("toxiproxy", "com.fasterxml.jackson.core..", "com.sun.net.httpserver"),
               may(
-                  "hunt", "checker.run",
+                  "hunt",
+                  "checker.run",
                   "history",
                   "checker",
                   "cluster",
@@ -135,7 +136,8 @@ final class LayeringTest {
                   "com.sun.management"),
               may("scenario", "history", "cluster", "cluster.running", "nemesis", "experiment"),
               may(
-                  "suite", "checker.run",
+                  "suite",
+                  "checker.run",
                   "history",
                   "checker",
                   "cluster",
