@@ -26,7 +26,7 @@ public final class Consistency {
     this.contactedNodes = contactedNodes;
   }
 
-  /// @param budget the search budget for each model
+  /// Checks each model of the record, with a separate `budget` for each.
   public static List<Finding> check(RunRecord record, SearchBudget budget) {
     RunHistory history = record.history();
     long finalReadsNanos =
