@@ -18,6 +18,7 @@ import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.links.ProxyLeftovers;
+import dev.labrys.record.Entry;
 import dev.labrys.report.RunReport;
 import dev.labrys.toxiproxy.ToxiproxyOptions;
 import dev.labrys.toxiproxy.ToxiproxyServer;
@@ -341,7 +342,7 @@ final class ProcessRunTest {
               assertThat(runner.isAlive()).as("the runner is alive").isTrue();
               return Files.exists(file)
                   && Files.readString(file).lines().count() >= 100
-                  && Files.readString(file).contains("\"watched\"");
+                  && Files.readString(file).contains(Entry.HostMonitored.class.getSimpleName());
             });
     assertThat(inTime).as("heartbeat written in time").isTrue();
   }
