@@ -70,6 +70,7 @@ final class LayeringTest {
               may("keyvalue", "history", "cluster", "keyvalue.store", "keyvalue.wire"),
               may(
                   "raft.node",
+                  "cluster",
                   "raft",
                   "raft.mutant",
                   "keyvalue.wire",
@@ -126,6 +127,7 @@ final class LayeringTest {
               may(
                   "hunt",
                   "checker.run",
+                  "record",
                   "history",
                   "checker",
                   "cluster",
@@ -138,6 +140,7 @@ final class LayeringTest {
               may(
                   "suite",
                   "checker.run",
+                  "record",
                   "history",
                   "checker",
                   "cluster",

@@ -1,19 +1,19 @@
 package dev.labrys.raft.node;
 
+import dev.labrys.cluster.host.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /// A listening port of a node, with one thread per connection.
 ///
 /// @param name `peer` or `client`
 record Listener(String name, ServerSocket socket, NodeLog log) {
-  private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   private static final Executor THREADS = Executors.newCachedThreadPool();
 
   /// Serves a connection until it is closed.
@@ -52,7 +52,7 @@ record Listener(String name, ServerSocket socket, NodeLog log) {
       } catch (IOException e) {
         log.event("accept-failed", "port", name, "why", e);
         // Out of file descriptors, most likely.
-        LockSupport.parkNanos(RETRY_DELAY_NANOS);
+        Await.sleep(RETRY_DELAY);
       }
     }
   }

@@ -1,13 +1,14 @@
 package dev.labrys.raft.node;
 
+import dev.labrys.cluster.host.Await;
 import dev.labrys.raft.node.Connection.Frame;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /// An outgoing connection to another node, which reconnects whenever it is lost. It carries Raft
 /// messages in one direction only, so that each direction can be cut separately.
@@ -18,7 +19,7 @@ final class PeerLink {
   private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int READ_TIMEOUT_MILLIS = 3_000;
   private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
-  private static final long RECONNECT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final Duration RECONNECT_DELAY = Duration.ofMillis(50);
   private static final int MAX_QUEUED_MESSAGES = 1_024;
 
   private final String peer;
@@ -63,7 +64,7 @@ final class PeerLink {
       }
       queue.clear();
       // Back off before reconnecting.
-      LockSupport.parkNanos(RECONNECT_DELAY_NANOS);
+      Await.sleep(RECONNECT_DELAY);
     }
   }
 
