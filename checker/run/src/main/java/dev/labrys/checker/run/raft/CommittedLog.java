@@ -30,6 +30,11 @@ final class CommittedLog {
     return entries.get(index);
   }
 
+  boolean contains(Position position) {
+    Event.Entry entry = entries.get(position.index());
+    return entry != null && entry.term() == position.term();
+  }
+
   /// Commits the entries of `log` up to `index` in `term`.
   void advance(LogView log, long index, long term) {
     for (long next = Math.max(lastIndex, log.snapshot().index()) + 1;

@@ -29,6 +29,10 @@ final class Elections {
   /// The highest term that each node has acted in towards others, by its number.
   private final Map<Integer, Long> sentTerms = new HashMap<>();
 
+  /// The terms whose votes have been counted. A leader that restarts may resume its term, by which
+  /// time its voters may have changed.
+  private final Set<Long> countedTerms = new HashSet<>();
+
   private record Ballot(int voter, long term) {}
 
   private record VoteRequest(Ballot ballot, int candidate) {}
@@ -126,6 +130,10 @@ final class Elections {
   }
 
   private void requireVotes(NodeView node, long term) {
+    // A real node's last events before a restart may be missing, and with them its votes.
+    if (!countedTerms.add(term) || (node.isRecovering && features.contains(Feature.UNORDERED))) {
+      return;
+    }
     if (features.contains(Feature.MESSAGES)
         && !node.isQuorum(voter -> hasVoted(voter, node, term))) {
       List<Integer> voters =

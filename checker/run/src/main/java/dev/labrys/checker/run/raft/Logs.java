@@ -71,6 +71,9 @@ final class Logs {
 
     private long ledTerm;
     private @Nullable Position created;
+
+    /// The last entry of the latest snapshot that it has received.
+    private Position offeredSnapshot = Position.ZERO;
   }
 
   Logs(Set<Feature> features, Elections elections, CommittedLog committed) {
@@ -159,11 +162,24 @@ final class Logs {
   /// Notes that only the entries up to `keptIndex` will remain.
   private void removing(NodeView node, long keptIndex) {
     Obligations nodeObligations = of(node);
-    nodeObligations.committedBeforeRemoval =
-        Math.max(
-            nodeObligations.committedBeforeRemoval, committed.prefixOf(node.log, Long.MAX_VALUE));
+    if (isSuperseded(node)) {
+      nodeObligations.acknowledged =
+          node.log.at(Math.min(nodeObligations.acknowledged.index(), keptIndex));
+    } else {
+      nodeObligations.committedBeforeRemoval =
+          Math.max(
+              nodeObligations.committedBeforeRemoval, committed.prefixOf(node.log, Long.MAX_VALUE));
+    }
     nodeObligations.acknowledgedIndex = Math.min(nodeObligations.acknowledgedIndex, keptIndex);
     node.durableIndex = Math.min(node.durableIndex, keptIndex);
+  }
+
+  /// Returns whether a node has received a snapshot whose last entry is not in its log. It may then
+  /// discard its log before it installs the snapshot (§7): that entry was committed without it, so
+  /// a majority has all earlier ones.
+  private boolean isSuperseded(NodeView node) {
+    Position snapshot = of(node).offeredSnapshot;
+    return !node.log.covers(snapshot) && (!isOrdered || committed.contains(snapshot));
   }
 
   void compact(NodeView node, Position snapshot) {
@@ -194,13 +210,17 @@ final class Logs {
     }
   }
 
-  void received(NodeView leader, int from, Summary message) {
+  void received(NodeView node, int from, Summary message) {
+    if (message.kind() == Summary.Kind.SNAPSHOT_REQUEST
+        && message.index() > of(node).offeredSnapshot.index()) {
+      of(node).offeredSnapshot = new Position(message.index(), message.logTerm());
+    }
     if (!isOrdered
         && message.kind() == Summary.Kind.APPEND_RESPONSE
         && message.isOk()
         && message.index() > 0) {
       matchIndexes.merge(
-          new Acknowledger(leader.number(), message.term(), from), message.index(), Math::max);
+          new Acknowledger(node.number(), message.term(), from), message.index(), Math::max);
     }
   }
 

@@ -25,7 +25,8 @@ final class NodeView {
 
   private Event.Members members;
 
-  /// The members at the start of the current step, which may have made its decisions.
+  /// The members at the start of the current step, which may have made its decisions. What a node
+  /// recovers was decided by its members at the crash, which it may not have replayed yet.
   private Event.Members membersBefore;
 
   NodeView(int number, String name, List<Integer> initialVoters) {
@@ -45,6 +46,7 @@ final class NodeView {
   }
 
   void start() {
+    beginStep();
     log = new LogView();
     state = initialState();
     applied = 0;
@@ -56,7 +58,9 @@ final class NodeView {
   }
 
   void beginStep() {
-    membersBefore = members;
+    if (!isRecovering) {
+      membersBefore = members;
+    }
   }
 
   void setMembers(Event.Members changed) {
@@ -91,6 +95,10 @@ final class NodeView {
   }
 
   boolean isUnanimous(IntPredicate test) {
+    return isUnanimous(members, test) || isUnanimous(membersBefore, test);
+  }
+
+  private static boolean isUnanimous(Event.Members members, IntPredicate test) {
     return members.voters().stream().allMatch(test::test)
         && members.outgoing().stream().allMatch(test::test);
   }

@@ -70,6 +70,17 @@ final class EventScript {
                   send(
                       node,
                       new Summary(Summary.Kind.VOTE_REQUEST, args[1], args[2], args[3], false))));
+      // LEADER TERM LAST-INDEX LAST-TERM
+      case "snapshot-offered" ->
+          invariants.received(
+              0,
+              new Envelope(
+                  0,
+                  args[0],
+                  send(
+                      node,
+                      new Summary(
+                          Summary.Kind.SNAPSHOT_REQUEST, args[1], args[2], args[3], false))));
       default -> invariants.output(0, node, output(name, args));
     }
   }

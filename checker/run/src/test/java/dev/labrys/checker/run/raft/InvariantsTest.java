@@ -234,6 +234,38 @@ final class InvariantsTest {
   }
 
   @Test
+  void judgesRecoveredCommitIndexByTheVotersAtTheCrash() {
+    String restart = "1: crash\n1: entry 1 1 7; voters 1 2 3; follower 1 1 1";
+
+    assertThatCode(() -> new EventScript().play(APPENDED + "1: voters 1\n" + restart))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(APPENDED + restart))
+        .hasMessageContaining("not on a majority");
+  }
+
+  @Test
+  void doesNotRecountTheVotesOfAResumedTerm() {
+    String restart = ELECTED + "1: voters 1 3\n1: crash\n1: voters 1 3; ";
+
+    assertThatCode(() -> new EventScript().play(restart + "leader 1 1 0"))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(restart + "leader 2 1 0"))
+        .hasMessageContaining("not a majority");
+  }
+
+  @Test
+  void allowsTruncationOnlyForASnapshotThatSupersedesTheLog() {
+    String behind =
+        COMMITTED
+            + "1: entry 2 1 8; durable 2 1\n3: entry 1 1 7; entry 2 1 8; durable 2 1\n"
+            + "1: leader 1 1 2\n2: snapshot-offered 1 1 %d 1\n2: truncate 1\n2: snapshot 2 1";
+
+    assertThatCode(() -> new EventScript().play(behind.formatted(2))).doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(behind.formatted(1)))
+        .hasMessageContaining("Log Durability");
+  }
+
+  @Test
   void everyInvariantHasAViolation() {
     assertThat(Stream.concat(clusterViolations().stream(), nodeAndClientViolations().stream()))
         .extracting(Violation::invariant)
