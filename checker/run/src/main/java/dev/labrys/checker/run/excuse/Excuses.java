@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /// The failures that a correct node may have because of a fault. A fault excuses only what it can
 /// cause:
 ///
-/// - Failing writes excuse an exit of that node, until shortly after they succeed again.
+/// - Failing writes excuse an exit of that node, until shortly after they succeed again. A
+///   simulated node never sees a write fail.
 /// - Damage that a node can detect excuses that node until it is repaired.
 /// - An undetectable loss of durable data excuses every node from then on, because the others act
 ///   on what that node tells them.
@@ -56,7 +57,9 @@ public record Excuses(RunEvents events) {
   }
 
   private boolean mayStop(RecordedFault fault, long nanos) {
-    return (fault.has(FAILS_WRITES) && nanos - GRACE_NANOS <= fault.healedNanos())
+    return (fault.has(FAILS_WRITES)
+            && !events.setup().isSimulated()
+            && nanos - GRACE_NANOS <= fault.healedNanos())
         || (fault.has(LOSES_UNSYNCED_DATA) && !events.setup().toleratesPowerLoss());
   }
 

@@ -13,6 +13,7 @@ import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.Setup;
 import dev.labrys.record.UnexpectedExit;
 import java.util.List;
 import java.util.Map;
@@ -163,5 +164,26 @@ final class CrashesTest {
 
     assertThat(run.finding("excused").reason())
         .contains("fault:target=n2 at 1.00 s", "n1 crashed: tocommit is out of range");
+  }
+
+  @Test
+  void stalledDiskDoesNotExcuseASimulatedPanic() {
+    Setup real = RunScript.setup(RunScript.NODES, "register", true, Map.of());
+    RunScript script =
+        new RunScript(
+            new Setup(
+                real.nodes(),
+                real.checks(),
+                true,
+                real.recoveryNanos(),
+                real.electionNanos(),
+                real.faultSource(),
+                Map.of(),
+                true,
+                false));
+    script.inject("n1", FaultEffect.FAILS_WRITES);
+    script.at(1).record(new Entry.Panicked("n1", "index out of range"));
+
+    assertThat(script.finding("crash").status()).isEqualTo(Status.INVALID);
   }
 }
