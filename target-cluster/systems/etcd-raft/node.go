@@ -3,6 +3,7 @@ package main
 
 import (
 	"encoding/binary"
+	"fmt"
 	"io"
 	"log"
 	"reflect"
@@ -216,8 +217,28 @@ func (n *node) finish(ready raft.Ready) {
 
 func (n *node) send(messages []pb.Message) {
 	for i := range messages {
+		n.env.ReportFields(describe(&messages[i]))
 		n.env.Send(messages[i].To, marshal(&messages[i]), summarize(&messages[i]))
 	}
+}
+
+// describe returns the type of a message, and the fields that its summary lacks.
+func describe(m *pb.Message) string {
+	switch {
+	case m.Type == pb.MsgApp:
+		return fmt.Sprintf("MsgApp{Entries:%d Commit:%d}", len(m.Entries), m.Commit)
+	case m.Type == pb.MsgHeartbeat:
+		return fmt.Sprintf("MsgHeartbeat{Commit:%d Context:%x}", m.Commit, m.Context)
+	case m.Type == pb.MsgHeartbeatResp:
+		return fmt.Sprintf("MsgHeartbeatResp{Context:%x}", m.Context)
+	case m.Type == pb.MsgAppResp && m.Reject:
+		return fmt.Sprintf("MsgAppResp{Index:%d RejectHint:%d}", m.Index, m.RejectHint)
+	case m.Type == pb.MsgSnap:
+		return fmt.Sprintf("MsgSnap{Voters:%v}", m.Snapshot.Metadata.ConfState.Voters)
+	case summarize(m).Kind == "":
+		return fmt.Sprintf("%v{Index:%d}", m.Type, m.Index)
+	}
+	return ""
 }
 
 func summarize(m *pb.Message) Summary {
@@ -230,7 +251,10 @@ func summarize(m *pb.Message) Summary {
 		return Summary{Kind: "vote-request", Term: m.Term, Index: m.Index, LogTerm: m.LogTerm}
 	case pb.MsgVoteResp:
 		return Summary{Kind: "vote-response", Term: m.Term, OK: !m.Reject}
-	case pb.MsgApp, pb.MsgHeartbeat:
+	case pb.MsgHeartbeat:
+		// A heartbeat names no previous entry.
+		return Summary{Kind: "append-request", Term: m.Term, Index: UnknownIndex}
+	case pb.MsgApp:
 		return Summary{Kind: "append-request", Term: m.Term, Index: m.Index, LogTerm: m.LogTerm}
 	case pb.MsgAppResp, pb.MsgHeartbeatResp:
 		if m.Reject {

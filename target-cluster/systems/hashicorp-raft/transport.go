@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"time"
 
@@ -31,6 +32,9 @@ type request struct {
 func (n *node) call(to raft.ServerID, r request, response interface{}, summary Summary) error {
 	data, ok := n.Call(parseNumber(string(to)), must(json.Marshal(r)), func() Summary {
 		n.report()
+		if r.Append != nil {
+			n.ReportFields(fmt.Sprintf("{Entries:%d LeaderCommitIndex:%d}", len(r.Append.Entries), r.Append.LeaderCommitIndex))
+		}
 		return summary
 	})
 	if !ok {
@@ -66,6 +70,9 @@ func (n *node) OnCall(call Call) {
 	if r.Install != nil && n.hasUnreportedEntries {
 		n.hasUnreportedEntries = false
 		n.reportLog()
+	}
+	if response, isAppend := result.Response.(*raft.AppendEntriesResponse); isAppend && !response.Success {
+		n.ReportFields(fmt.Sprintf("{LastLog:%d}", response.LastLog))
 	}
 	if result.Error != nil {
 		n.Respond(call, nil, Summary{})

@@ -112,10 +112,15 @@ func intAt(structure reflect.Value, position int) int {
 func (n *node) Inspect() bool {
 	log, term := n.at(logPath), n.at(termPath)
 	if !log.IsValid() || !term.IsValid() {
+		n.inspectSnapshot()
 		return false
 	}
 	e, next := &n.estimate, n.estimate
 	isReadable := !n.isLocked()
+	if !isReadable && e.role == "" {
+		// Nothing is known about a node that has just started.
+		return false
+	}
 	if isReadable {
 		next.term, next.vote, next.commit = intOf(term), -1, -1
 		if vote := n.at(votePath); vote.IsValid() && intOf(vote) >= -1 {
@@ -165,7 +170,7 @@ func (n *node) isLocked() bool {
 	return false
 }
 
-func (n *node) inspectLog(log reflect.Value) {
+func (n *node) inspectSnapshot() {
 	e := &n.estimate
 	if saved := n.savedSnapshot; saved.index > e.snapshot.index {
 		kept := saved.index - e.snapshot.index
@@ -175,7 +180,11 @@ func (n *node) inspectLog(log reflect.Value) {
 		e.snapshot, e.terms = saved, e.terms[kept:]
 		n.reportEstimate("snapshot", saved.index, saved.term)
 	}
-	skip := n.entriesInSnapshot(log)
+}
+
+func (n *node) inspectLog(log reflect.Value) {
+	n.inspectSnapshot()
+	e, skip := &n.estimate, n.entriesInSnapshot(log)
 	if skip < 0 {
 		return
 	}

@@ -21,6 +21,8 @@ var (
 	successField    = regexp.MustCompile(`(?i)succe|^(is)?(ok|accept(ed)?)$`)
 	priorIndexField = regexp.MustCompile(`(?i)^prev?(ious)?_?(log)?_?(index|idx)$`)
 	priorTermField  = regexp.MustCompile(`(?i)^prev?(ious)?_?(log)?_?term$`)
+	lastIndexField  = regexp.MustCompile(`(?i)^last_?(log)?_?(index|idx)$`)
+	lastTermField   = regexp.MustCompile(`(?i)^last_?(log)?_?term$`)
 	entriesField    = regexp.MustCompile(`(?i)entr|logs?$`)
 )
 
@@ -32,8 +34,6 @@ type method struct {
 	term, preVote, priorIndex, entries int
 	priorTerm, replyTerm, accepted     int
 }
-
-const unknownIndex = ^uint64(0)
 
 var methods = findMethods()
 
@@ -69,6 +69,7 @@ func (m *method) identify() {
 	case m.term < 0 || preVoteName.MatchString(m.Name):
 	case voteMethod.MatchString(m.Name):
 		m.kind, m.accepted = "vote-request", field(reply, grantedField, isBool)
+		m.priorIndex, m.priorTerm = field(args, lastIndexField, isInteger), field(args, lastTermField, isInteger)
 	case appendMethod.MatchString(m.Name):
 		m.kind = "append-request"
 	case snapshotMethod.MatchString(m.Name):
@@ -101,8 +102,8 @@ func (m *method) summarize(args reflect.Value) Summary {
 	if !term.IsValid() || intOf(term) < 0 {
 		return Summary{}
 	}
-	summary := Summary{Kind: m.kind, Term: uint64(intOf(term)), Index: unknownIndex}
-	if m.kind == "append-request" && m.priorIndex >= 0 && m.priorTerm >= 0 && args.Type() == indirectType(m.Type.In(1)) {
+	summary := Summary{Kind: m.kind, Term: uint64(intOf(term)), Index: UnknownIndex}
+	if m.kind != "snapshot-request" && m.priorIndex >= 0 && m.priorTerm >= 0 && args.Type() == indirectType(m.Type.In(1)) {
 		summary.Index, summary.LogTerm = uint64(intAt(args, m.priorIndex)), uint64(intAt(args, m.priorTerm))
 	}
 	return summary

@@ -40,12 +40,12 @@ func TestSummarizesOnlyUnambiguousRequests(t *testing.T) {
 		args    interface{}
 		want    Summary
 	}{
-		{"AskForVote", &voteArgs{5, 4}, Summary{Kind: "vote-request", Term: 5, Index: unknownIndex}},
+		{"AskForVote", &voteArgs{5, 4}, Summary{Kind: "vote-request", Term: 5, Index: UnknownIndex}},
 		{"AskForVote", &voteArgs{-1, 4}, Summary{}},
 		{"RequestPreVote", &voteArgs{5, 4}, Summary{}},
 		{"HandleHeartbeat", &appendArgs{5, 9, 4, nil}, Summary{Kind: "append-request", Term: 5, Index: 9, LogTerm: 4}},
 		// Gob matches fields by name, so the caller may use another type.
-		{"HandleHeartbeat", struct{ Other, LeaderTerm int }{1, 5}, Summary{Kind: "append-request", Term: 5, Index: unknownIndex}},
+		{"HandleHeartbeat", struct{ Other, LeaderTerm int }{1, 5}, Summary{Kind: "append-request", Term: 5, Index: UnknownIndex}},
 		{"InstallSnapshot", &ambiguousArgs{5, 5}, Summary{}},
 	} {
 		if got := handler(test.handler).summarize(reflect.ValueOf(test.args)); got != test.want {

@@ -65,6 +65,10 @@ type node struct {
 	savedSnapshot  snapshotHeader
 	estimate       estimate
 
+	// The goroutine that reads applyCh, and the position that sent its current message.
+	applier uint64
+	sender  string
+
 	// The state machine.
 	store             Store
 	applied, restored int
@@ -101,6 +105,7 @@ func start(p *Process) Service {
 	n.recoverPersister()
 	hook.Call, hook.OnSave = n.call, n.save
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, signature.In(3).Elem()), 0)
+	hook.Watch(applyCh)
 	go n.applyAll(applyCh)
 	n.raft = reflect.ValueOf(makeRaft).Call([]reflect.Value{
 		ends, reflect.ValueOf(int(p.ID) - 1), reflect.ValueOf(n.persister), applyCh,
@@ -160,6 +165,7 @@ func (n *node) save() {
 // poll reports the result of GetState, or a deadlock if there is none.
 func (n *node) poll() {
 	var watchdog *time.Timer
+	poller := hook.Goroutine()
 	watchdog = time.AfterFunc(deadlockTimeout, func() {
 		n.Lock()
 		defer n.Unlock()
@@ -167,8 +173,8 @@ func (n *node) poll() {
 			watchdog.Reset(time.Second)
 			return
 		}
-		n.ReportViolation("No Deadlock", fmt.Sprintf("GetState on n%d has been blocked for %v. Goroutines: %s",
-			n.ID, deadlockTimeout, describeGoroutines()))
+		n.ReportViolation("No Deadlock", fmt.Sprintf("GetState on n%d has been blocked for at least %v\t%s",
+			n.ID, deadlockTimeout, strings.Join(describeDeadlock(poller, n.applier), "\t")))
 	})
 	term, isLeader := n.raft.GetState()
 	watchdog.Stop()
@@ -225,11 +231,13 @@ func (n *node) serveWithoutLog(id uint64, command string) {
 
 // applyAll is the only reader of applyCh, and calls the Raft between messages, as the course's tests do.
 func (n *node) applyAll(applyCh reflect.Value) {
+	n.applier = hook.Goroutine()
 	for {
 		message, isOpen := applyCh.Recv()
 		if !isOpen {
 			return
 		}
+		n.sender = hook.Sender()
 		if valid := message.FieldByName("SnapshotValid"); valid.IsValid() && valid.Bool() {
 			n.install(message)
 			continue
@@ -259,7 +267,9 @@ func (n *node) apply(index int, command interface{}) []byte {
 	// Anything but a string is a no-op of the Raft's own.
 	text, _ := command.(string)
 	n.Inspect()
+	n.ReportSource(n.sender)
 	n.ReportApply(uint64(index), Hash([]byte(text)))
+	n.ReportSource("")
 	n.applied = index
 	var id uint64
 	if strings.HasPrefix(text, commandPrefix) {
@@ -291,6 +301,8 @@ func (n *node) install(message reflect.Value) {
 	}
 	n.Lock()
 	defer n.Unlock()
+	n.ReportSource(n.sender)
+	defer n.ReportSource("")
 	if headerOf(snapshot).index != index {
 		n.ReportViolation("Snapshot Integrity", fmt.Sprintf(
 			"n%d applied a snapshot with SnapshotIndex %d, but its data covers the entries up to %d", n.ID, index, headerOf(snapshot).index))

@@ -25,9 +25,8 @@ func (n *node) call(end interface{}, name string, args, reply interface{}) bool 
 	n.Unlock()
 	response, ok := n.Call(n.peers[end], request, func() Summary {
 		summary = n.sending(summary)
-		if n.Inspect() && summary.Kind == "vote-request" && int(summary.Term) == n.estimate.term {
-			index, term := n.estimate.last()
-			summary.Index, summary.LogTerm = uint64(index), uint64(term)
+		if n.Inspect(); summary.Index != UnknownIndex {
+			summary.Index += uint64(n.estimate.shift)
 		}
 		n.ReportSource(source)
 		n.ReportFields(describeFields(reflect.ValueOf(args)))

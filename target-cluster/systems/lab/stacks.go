@@ -7,7 +7,10 @@ import (
 	"regexp"
 	"runtime"
 	"sort"
+	"strconv"
 	"strings"
+
+	"labrys/hook"
 )
 
 const maxFrames = 3
@@ -41,32 +44,80 @@ func describeFrame(function, position string) string {
 	return fmt.Sprintf("%s (%s)", strings.TrimPrefix(function, "(*Raft)."), path.Base(position))
 }
 
-// describeGoroutines returns where the Raft's goroutines are blocked. Those that wait for a lock come
-// last, because they are usually the victims.
-func describeGoroutines() string {
-	dump := make([]byte, 4<<20)
-	state := regexp.MustCompile(`^goroutine \d+ \[([^,\]]+)`)
+// goroutine is one that is blocked in the Raft.
+type goroutine struct {
+	state, stack string
+}
+
+const awaitsLock = "waits for a lock"
+
+// describeDeadlock returns a line for each goroutine in the chain that blocks the goroutine start.
+// The goroutine applier is the reader of applyCh.
+func describeDeadlock(start, applier uint64) (lines []string) {
+	blocked, numbers := blockedGoroutines(), map[uint64]int{}
+	for id := start; numbers[id] == 0; {
+		current, isInRaft := blocked[id]
+		numbers[id] = len(lines) + 1
+		line := fmt.Sprintf("goroutine %d %s in %s", numbers[id], current.state, current.stack)
+		if id == applier {
+			line += ", instead of reading applyCh"
+		}
+		holder, isKnown := hook.Blocker(id)
+		delete(blocked, id)
+		switch _, isApplierBlocked := blocked[applier]; {
+		case !isInRaft && id == start:
+			return describeOthers(blocked)
+		case !isInRaft:
+			return append(lines, fmt.Sprintf("goroutine %d has returned from the Raft's code without unlocking", numbers[id]))
+		case isKnown:
+			id = holder.Goroutine
+			number := numbers[id]
+			if number == 0 {
+				number = len(lines) + 2
+			}
+			lines = append(lines, fmt.Sprintf("%s; goroutine %d took that lock at %s", line, number, holder.Position))
+		case current.state != awaitsLock && isApplierBlocked:
+			id, lines = applier, append(lines, line)
+		default:
+			// Who should unblock it is not known.
+			return append(append(lines, line), describeOthers(blocked)...)
+		}
+	}
+	return lines
+}
+
+func describeOthers(blocked map[uint64]goroutine) (lines []string) {
+	seen := map[goroutine]bool{}
+	for _, other := range blocked {
+		if !seen[other] {
+			seen[other] = true
+			lines = append(lines, fmt.Sprintf("another goroutine %s in %s", other.state, other.stack))
+		}
+	}
+	sort.Strings(lines)
+	return lines
+}
+
+func blockedGoroutines() map[uint64]goroutine {
+	dump := make([]byte, 16<<20)
+	header := regexp.MustCompile(`^goroutine (\d+) \[([^,\]]+)`)
 	frame := regexp.MustCompile(`(?m)^(\S+)\(.*\)\n\t(` + regexp.QuoteMeta(raftPackage) + `/\S+:\d+)`)
-	distinct := map[string]bool{}
-	var descriptions, victims []string
-	for _, goroutine := range strings.Split(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
+	blocked := map[uint64]goroutine{}
+	for _, stack := range strings.Split(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
 		var places []string
-		for _, match := range frame.FindAllStringSubmatch(goroutine, maxFrames) {
+		for _, match := range frame.FindAllStringSubmatch(stack, maxFrames) {
 			places = append(places, describeFrame(match[1], match[2]))
 		}
 		if len(places) == 0 {
 			continue
 		}
-		list, description := &descriptions, state.FindStringSubmatch(goroutine)[1]
-		if strings.Contains(goroutine, "Mutex).") {
-			list, description = &victims, "lock"
+		match := header.FindStringSubmatch(stack)
+		state := "is blocked (" + match[2] + ")"
+		if strings.Contains(stack, "Mutex).") {
+			state = awaitsLock
 		}
-		if description += " in " + strings.Join(places, ", called from "); !distinct[description] {
-			distinct[description] = true
-			*list = append(*list, description)
-		}
+		id, _ := strconv.ParseUint(match[1], 10, 64)
+		blocked[id] = goroutine{state, strings.Join(places, ", called from ")}
 	}
-	sort.Strings(descriptions)
-	sort.Strings(victims)
-	return strings.Join(append(descriptions, victims...), "; ")
+	return blocked
 }

@@ -3,6 +3,7 @@ import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.Output.Reply;
 import dev.labrys.sim.api.Node;
+import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.protocol.ProtocolServer;
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
@@ -130,7 +131,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
     out.watch(((RaftNodeImpl) raft).state());
     raft.start()
         .exceptionally(failure -> {
-          out.accept(new Output.Crash("could not start: " + failure));
+          out.accept(new Output.Crash("could not start: " + Nodes.describe(failure)));
           return null;
         });
   }

@@ -8,3 +8,6 @@ import "runtime"
 const IsExact = true
 
 func seedRuntime(seed uint64) { runtime.LabrysSeed(seed) }
+
+// Goroutine returns the ID of the calling goroutine.
+func Goroutine() uint64 { return runtime.LabrysGoroutine() }

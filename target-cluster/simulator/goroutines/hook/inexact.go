@@ -6,3 +6,6 @@ package hook
 const IsExact = false
 
 func seedRuntime(uint64) {}
+
+// Goroutine returns 0, because an unpatched runtime does not expose the IDs of goroutines.
+func Goroutine() uint64 { return 0 }

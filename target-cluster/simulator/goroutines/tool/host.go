@@ -184,7 +184,7 @@ func (p *process) describeExit() string {
 	for _, frame := range stackFrame.FindAllStringSubmatch(stack, -1) {
 		file := frame[2]
 		if count < maxStackFrames && !strings.HasPrefix(file, "runtime/") && !strings.HasPrefix(file, "reflect/") {
-			description += fmt.Sprintf(" at %s(%s)", path.Base(frame[1]), path.Base(file))
+			description += fmt.Sprintf("\tat %s(%s)", path.Base(frame[1]), path.Base(file))
 			count++
 		}
 	}

@@ -110,16 +110,24 @@ func (w *workspace) addYields(s *source, statements []ast.Stmt) {
 }
 
 func synchronizes(statement ast.Stmt) bool {
-	switch statement := statement.(type) {
+	switch statement.(type) {
 	case *ast.SendStmt, *ast.SelectStmt:
 		return true
-	case *ast.ExprStmt:
-		if call, isCall := statement.X.(*ast.CallExpr); isCall && len(call.Args) == 0 {
-			method, isMethod := call.Fun.(*ast.SelectorExpr)
-			return isMethod && (method.Sel.Name == "Lock" || method.Sel.Name == "RLock")
+	}
+	_, method := methodCall(statement)
+	return method == "Lock" || method == "RLock"
+}
+
+// methodCall returns the parts of a statement of the form "receiver.method()", or else zero values.
+func methodCall(statement ast.Stmt) (receiver ast.Expr, method string) {
+	if expression, isExpression := statement.(*ast.ExprStmt); isExpression {
+		if call, isCall := expression.X.(*ast.CallExpr); isCall && len(call.Args) == 0 {
+			if selector, isMethod := call.Fun.(*ast.SelectorExpr); isMethod {
+				return selector.X, selector.Sel.Name
+			}
 		}
 	}
-	return false
+	return nil, ""
 }
 
 // watchLoop rewrites "for CONDITION {" as "for loop := NewLoop(); CONDITION; { loop.Next()".

@@ -96,3 +96,17 @@ func TestDisablesCallsThatStartThreads(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestTracesLocksAndSends(t *testing.T) {
+	for statement, want := range map[string]string{
+		"rf.mu.Lock()":                   "Locking(&rf.mu);rf.mu.Lock();Locked(0, &rf.mu, true)",
+		"rf.cond.Wait()":                 "rf.cond.Wait();Locked(0, &rf.cond, true)",
+		"imported.Wait()":                "imported.Wait()",
+		"locks[next()].Lock()":           "locks[next()].Lock()",
+		"select { case c <- 1: d <- 2 }": "select { case c <- 1:;Sent(0, c); d <- 2;Sent(1, d); }",
+	} {
+		if got := rewrite(t, "func f() { "+statement+" }", new(workspace).trace); got != "func f() { "+want+" }" {
+			t.Errorf("%s became %s", statement, got)
+		}
+	}
+}

@@ -77,6 +77,12 @@ func methods(file *source, receiver, pattern string) (found []*ast.FuncDecl) {
 // buildLab builds the lab adapter with a tree's Raft.
 func buildLab(raftDir string) {
 	l := newLab(raftDir)
+	l.edit = func(dir string, file *source) {
+		if dir == raftDir && len(methods(file, "Persister", "ReadRaftState")) == 0 {
+			l.trace(file)
+		}
+		l.editFile(dir, file)
+	}
 	l.require(l.raftPackage())
 	l.addNode(bundledFile("../systems/lab"))
 	l.write(nodePackage+"/tree.go", fmt.Sprintf(`package main

@@ -54,6 +54,9 @@ var labrysReadings int64
 // LabrysSeed seeds the order of map iteration and of select, and the generators of math/rand.
 func LabrysSeed(seed uint64) { labrysState = seed }
 
+// LabrysGoroutine returns the ID of the calling goroutine.
+func LabrysGoroutine() uint64 { return uint64(getg().goid) }
+
 //go:nosplit
 func labrysRandom() uint64 {
 	labrysState += 0x9e3779b97f4a7c15

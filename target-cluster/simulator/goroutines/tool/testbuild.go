@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"go/ast"
+	"go/build"
 	"path/filepath"
 )
 
@@ -20,7 +21,7 @@ func buildLabTests(raftDir string) {
 	}
 	l.add(l.raftPackage(), raftDir, true)
 	l.write(l.raftPackage()+"/labrys_test.go", fmt.Sprintf("package %s\n\nimport labryshook %q\n\nfunc init() { labryshook.StartTest() }\n",
-		parse(filepath.Join(raftDir, "raft.go")).tree.Name.Name, hookPackage))
+		must(build.ImportDir(raftDir, 0)).Name, hookPackage))
 	l.compile("test", "-c", "-vet=off", "-o", "test", l.raftPackage())
 }
 

@@ -65,6 +65,9 @@ type Env struct {
 	out  *output
 }
 
+// UnknownIndex is the Index of a request that names no entry.
+const UnknownIndex = ^uint64(0)
+
 // Summary describes a message in terms of the Raft paper, for the feature "messages".
 type Summary struct {
 	// Kind is "prevote-", "vote-", "append-" or "snapshot-" followed by "request" or "response";
@@ -314,12 +317,12 @@ func describePanic(cause interface{}) string {
 	text := "panic: " + regexp.MustCompile(`0x[0-9a-f]{6,}`).ReplaceAllString(fmt.Sprint(cause), "0x?")
 	callers := make([]uintptr, 32)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
-	for count, more := 0, true; more && count < 5; {
+	for count, more := 0, true; more && count < 8; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		name, file := path.Base(frame.Function), path.Base(frame.File)
 		if !strings.HasPrefix(name, "runtime.") && !strings.HasPrefix(name, "log.") && file != "labrys.go" {
-			text += fmt.Sprintf(" at %s(%s:%d)", name, file, frame.Line)
+			text += fmt.Sprintf("\tat %s(%s:%d)", name, file, frame.Line)
 			count++
 		}
 	}

@@ -132,7 +132,7 @@ def serve(node_class, features=()):
                     _dispatch(nodes[number], kind, words)
             except Exception as error:
                 frames = traceback.extract_tb(error.__traceback__)[:-4:-1]
-                places = "".join(f" at {os.path.basename(f.filename)}:{f.lineno}" for f in frames)
+                places = "".join(f"\tat {f.name}({os.path.basename(f.filename)}:{f.lineno})" for f in frames)
                 _outputs.append(f"crash {error!r}{places}".replace("\n", " "))
             _outputs.append("done\n")
             connection.sendall("\n".join(_outputs).encode())

@@ -44,7 +44,8 @@ final class NodeEvents implements Closeable {
             features ->
                 List.of(
                     recorder.nodeEvents(features),
-                    new RaftCheck(recorder.events(), features, true)));
+                    new SnapshotObserver(recorder),
+                    new RaftCheck(recorder.events(), features, _ -> true)));
     var _ = poller.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
   }
 

@@ -206,8 +206,7 @@ final class RealRun {
     }
   }
 
-  /// Adds the version of the started system to the experiment file, and returns it with the name of
-  /// the system.
+  /// Adds the version of the started system to the experiment file, and returns it.
   private Optional<String> recordVersion(StartedCluster started) throws IOException {
     Optional<String> version = started.version();
     if (version.isPresent()) {
@@ -215,7 +214,7 @@ final class RealRun {
           .withSystemVersion(version.get())
           .write(folder.experiment());
     }
-    return version.map(text -> experiment.cluster().tested().name() + " " + text);
+    return version;
   }
 
   private void record(StartedCluster started, FaultPlan plan)
@@ -229,7 +228,11 @@ final class RealRun {
             folder.files(), context.setup(), () -> System.nanoTime() - origin, listener)) {
       recorder.record(new Entry.Origin(origin, System.currentTimeMillis()));
       recording = Optional.of(recorder);
-      version.ifPresent(tested -> recorder.record(new Entry.Remark("tested " + tested)));
+      recorder.record(context.configuration(version));
+      version.ifPresent(text ->
+          recorder.record(
+              new Entry.Remark(
+                  "tested %s %s".formatted(experiment.cluster().tested().name(), text))));
       stopAtInvalidStatus(recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ =

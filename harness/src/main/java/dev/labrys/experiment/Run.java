@@ -5,6 +5,8 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
+import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunnerMarker;
@@ -161,6 +163,9 @@ public final class Run {
   /// Writes the experiment and the replay command to the folder.
   private void write(Experiment experiment) throws IOException {
     ExperimentFile.of(experiment, context.endsAtViolation()).write(folder.experiment());
+    if (!experiment.huntContext().equals(HuntContext.NONE)) {
+      JsonFiles.write(folder.huntContext(), experiment.huntContext());
+    }
     Optional<String> schedule = experiment.nemesis().faults().fileText();
     if (schedule.isPresent()) {
       Files.writeString(folder.schedule(), schedule.get());

@@ -11,10 +11,12 @@ import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.spec.MalformedRunException;
+import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.experiment.store.NodeLogs;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.ResultsFile;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.story.SourceLines;
 import dev.labrys.experiment.story.Stories;
 import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
@@ -30,6 +32,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// Checks a run using only the contents of its folder, whether it has just finished, was killed, or
@@ -66,7 +69,7 @@ public final class RunChecker {
   private static Result check(RunFolder folder, SearchBudget budget, boolean isOwnRun)
       throws IOException {
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
-    Experiment experiment = stored.experiment(folder.experiment());
+    Experiment experiment = folder.readExperiment();
     if (!Files.isRegularFile(folder.history())) {
       throw new MalformedRunException(
           folder.history() + " is missing: the runner was killed before the clients started");
@@ -93,6 +96,21 @@ public final class RunChecker {
     List<Story> stories = new ArrayList<>();
     for (Violation violation : judged.violations()) {
       stories.add(Stories.of(judged, record, violation));
+    }
+    // A report leads with the first story, which should not be that of a known finding.
+    stories.sort(
+        Comparator.comparing(
+            story -> experiment.huntContext().match(story.violation(), events).isPresent()));
+    if (isOwnRun && !stories.isEmpty() && !Files.exists(folder.sourceLines())) {
+      JsonFiles.write(
+          folder.sourceLines(),
+          SourceLines.find(
+              stories,
+              SourcePaths.of(experiment.cluster().system(), experiment.cluster().settings())
+                  .values()));
+    }
+    if (Files.exists(folder.sourceLines())) {
+      stories.replaceAll(JsonFiles.read(folder.sourceLines(), SourceLines.class)::annotate);
     }
     RunReport report = judged.withStories(stories);
     JsonFiles.write(folder.results(), ResultsFile.of(report));

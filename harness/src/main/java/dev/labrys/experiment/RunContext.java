@@ -3,16 +3,21 @@ package dev.labrys.experiment;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.record.Entry;
 import dev.labrys.record.Setup;
 import dev.labrys.workload.Workload;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The shared state of a run: its experiment, its progress, and whether it should stop early.
 public final class RunContext {
@@ -70,6 +75,26 @@ public final class RunContext {
         cluster.isOnKubernetes());
   }
 
+  /// Returns what this run tests.
+  ///
+  /// @param reportedVersion the version that the started system reports
+  Entry.Configured configuration(Optional<String> reportedVersion) {
+    Experiment.ClusterPlan cluster = experiment.cluster();
+    Map<String, String> defaults = cluster.tested().defaultSettings();
+    SortedMap<String, String> settings = new TreeMap<>(defaults);
+    settings.putAll(SystemSettings.parse(cluster.settings()));
+    settings.values().removeIf(SourcePaths::isPath);
+    return new Entry.Configured(
+        reportedVersion
+            .or(() -> cluster.tested().version(cluster.systemSettings()))
+            .orElse(settings.getOrDefault(SourcePaths.LIBRARY, "")),
+        settings,
+        settings.entrySet().stream()
+            .filter(setting -> !defaults.entrySet().contains(setting))
+            .map(setting -> setting.getKey() + "=" + setting.getValue())
+            .toList());
+  }
+
   private Map<String, List<String>> requestedFaults() {
     Faults faults = experiment.nemesis().faults();
     Map<String, List<String>> requested = new HashMap<>();
@@ -84,10 +109,10 @@ public final class RunContext {
   }
 
   private static List<String> recordedKinds(List<Fault> faults) {
-    // A split is recorded as the links that it cuts.
+
     return faults.stream()
         .map(Fault::kind)
-        .map(kind -> kind == FaultKind.SPLIT ? FaultKind.CUT : kind)
+        .map(FaultKind::recordedAs)
         .distinct()
         .map(FaultKind::toString)
         .toList();

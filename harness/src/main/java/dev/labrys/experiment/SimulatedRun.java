@@ -1,8 +1,9 @@
 package dev.labrys.experiment;
 
-import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.excuse.Continuation;
+import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
@@ -31,7 +32,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses.
+/// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses,
+/// unless it is known and has a [Continuation].
 final class SimulatedRun {
   private final RunContext context;
   private final Experiment experiment;
@@ -77,11 +79,18 @@ final class SimulatedRun {
     int nodes = experiment.cluster().nodes();
     try (Simulation simulation = new Simulation(system, nodes, nodes, new Seed(experiment.seed()));
         RunRecorder recorder = recording.open(context.setup(), simulation::nowNanos)) {
-      RaftCheck raft = new RaftCheck(recorder.events(), simulation.features(), true);
+      recorder.record(context.configuration(Optional.empty()));
+      RaftCheck raft =
+          new RaftCheck(
+              recorder.events(),
+              simulation.features(),
+              finding ->
+                  finding.violation().filter(each -> continuePast(each, recorder)).isEmpty());
       setup.accept(simulation);
       // The check comes last, so that the event that violates an invariant is recorded.
       simulation.observe(recorder.nodeEvents(simulation.features()));
       simulation.observe(new RoleObserver(recorder));
+      simulation.observe(new SnapshotObserver(recorder));
       simulation.observe(raft);
       simulation.onCrash((node, reason) -> onCrash(recorder, node, reason));
       try {
@@ -101,11 +110,27 @@ final class SimulatedRun {
     }
   }
 
-  private static void onCrash(RunRecorder recorder, int node, String reason) {
-    recorder.record(new Entry.Panicked(NodeId.numbered(node).name(), reason));
-    if (!Finding.violations(Crashes.check(recorder.events())).isEmpty()) {
+  private void onCrash(RunRecorder recorder, int node, String reason) {
+    String name = NodeId.numbered(node).name();
+    recorder.record(new Entry.Panicked(name, reason));
+    Violation crash = Crashes.violation(recorder.events().all(Entry.Panicked.class).getLast());
+    if (new Excuses(recorder.events())
+            .forCrash(name, crash.timeNanos(), crash.timeNanos())
+            .isEmpty()
+        && !continuePast(crash, recorder)) {
       throw new ViolationException(Violation.NO_CRASH, List.of(node), reason);
     }
+  }
+
+  /// Records that the run continues past a violation, and returns false if it can't.
+  private boolean continuePast(Violation violation, RunRecorder recorder) {
+    boolean continues =
+        Continuation.after(violation.property()).isPresent()
+            && experiment.huntContext().match(violation, recorder.events()).isPresent();
+    if (continues) {
+      recorder.record(new Entry.Continued(violation.property()));
+    }
+    return continues;
   }
 
   private void run(Simulation simulation, RunRecorder recorder)

@@ -7,6 +7,7 @@ import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.History;
 import dev.labrys.record.RunRecord;
@@ -39,6 +40,13 @@ public record Trial(Conclusion conclusion, List<Finding> findings, RunRecord rec
   /// Returns all violations, data loss first.
   public List<Violation> violations() {
     return Finding.violations(findings);
+  }
+
+  /// Returns the violations that `huntContext` does not know, data loss first.
+  public List<Violation> newViolations(HuntContext huntContext) {
+    return violations().stream()
+        .filter(violation -> huntContext.match(violation, record.events()).isEmpty())
+        .toList();
   }
 
   /// Returns this run's violation with the given identity, if it has one.

@@ -9,8 +9,11 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.scenario.Scenario;
 import dev.labrys.scenario.Swarm;
@@ -26,13 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,40 +58,85 @@ public final class Hunt {
   private final Swarm swarm;
   private final Trials trials;
   private final Iterator<Swarm.Slot> slots;
-  private final long deadlineNanos;
+  private volatile long deadlineNanos;
   private final boolean failFast;
   private final Map<Scenario, Long> runsByScenario = new LinkedHashMap<>();
   private final Map<Status, Long> counts = new EnumMap<>(Status.class);
-  private final Map<Violation.Id, Found> found = new LinkedHashMap<>();
+  private final Map<Key, Found> found = new LinkedHashMap<>();
   private final List<String> problems = new ArrayList<>();
-
-  /// Workers hold the read lock during a run, so that the write lock pauses the hunt.
-  private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
 
   /// Is held while a worker waits for idle processors, so that runs are added one at a time.
   private final Lock admission = new ReentrantLock();
 
-  /// The violations that have not been passed to the listener.
-  private final BlockingQueue<Violation.Id> unreported = new LinkedBlockingQueue<>();
+  /// The new violations that have not been passed to the listener.
+  private final BlockingQueue<Found> unreported = new LinkedBlockingQueue<>();
 
   private final Map<InconclusiveGroup.Id, InconclusiveGroup> inconclusiveGroups =
       new LinkedHashMap<>();
   private int consecutiveFailures;
   private long operations;
+  private long knownRuns;
+
+  /// Whether there is a new violation. Simulated runs read this at every step.
+  private volatile boolean hasFound;
+
   private Coverage coverage = Coverage.NONE;
+
+  private record Key(Violation.Id id, Optional<KnownFinding> known) {}
 
   /// A kind of violation.
   ///
-  /// @param slot the first run that showed it
-  /// @param experiment that run
+  /// @param known the entry that describes it; empty if it is new
+  /// @param runs the first runs that showed it, by their place in the hunt
   /// @param times the number of runs that showed it
   /// @param scenarios the scenarios of those runs
+  /// @param circumstances what all those runs have in common
   public record Found(
       Violation violation,
-      Swarm.Slot slot,
-      Experiment experiment,
+      Optional<KnownFinding> known,
+      SortedMap<Swarm.Slot, Experiment> runs,
       long times,
-      Set<Scenario> scenarios) {}
+      Set<Scenario> scenarios,
+      Circumstances circumstances) {
+    public Swarm.Slot slot() {
+      return runs.firstKey();
+    }
+
+    /// Returns the first run.
+    public Experiment experiment() {
+      return runs.firstEntry().getValue();
+    }
+
+    private static Found of(
+        Violation violation, Swarm.Slot slot, Experiment experiment, Trial trial) {
+      SortedMap<Swarm.Slot, Experiment> runs =
+          new TreeMap<>(Comparator.comparingLong(Swarm.Slot::number));
+      runs.put(slot, experiment);
+      return new Found(
+          violation,
+          experiment.huntContext().match(violation, trial.record().events()),
+          runs,
+          1,
+          Set.of(slot.scenario()),
+          Circumstances.of(violation, trial.record().events()));
+    }
+
+    private Found merge(Found other) {
+      SortedMap<Swarm.Slot, Experiment> first = new TreeMap<>(runs);
+      first.putAll(other.runs);
+      if (first.size() > 1 + RunFolder.MAX_OTHERS) {
+        first.remove(first.lastKey());
+      }
+      return new Found(
+          first.firstKey().equals(slot()) ? violation : other.violation,
+          known,
+          first,
+          times + other.times,
+          Stream.concat(scenarios.stream(), other.scenarios.stream())
+              .collect(Collectors.toUnmodifiableSet()),
+          circumstances.intersect(other.circumstances));
+    }
+  }
 
   /// A reason for which runs were neither valid nor invalid.
   ///
@@ -103,18 +151,22 @@ public final class Hunt {
   /// The state of a hunt.
   ///
   /// @param counts the number of runs with each verdict
+  /// @param knownRuns the number of other runs, whose violations are all known
   /// @param runsByScenario the number of runs of each scenario that applies
   /// @param operations the total number of operations
   /// @param coverage what happened in all runs
-  /// @param found all violations, data loss first
+  /// @param found the new violations, data loss first
+  /// @param known the known violations, in the same order
   /// @param problems internal errors, adapter failures, and the reason why the hunt was aborted
   /// @param inconclusiveGroups the reasons for runs without a verdict, the most frequent first
   public record State(
       Map<Status, Long> counts,
+      long knownRuns,
       Map<Scenario, Long> runsByScenario,
       long operations,
       Coverage coverage,
       List<Found> found,
+      List<Found> known,
       List<String> problems,
       List<InconclusiveGroup> inconclusiveGroups) {
     /// Returns the verdict of the whole hunt.
@@ -125,7 +177,7 @@ public final class Hunt {
 
     /// Returns the number of runs.
     public long runs() {
-      return counts.values().stream().mapToLong(Long::longValue).sum();
+      return knownRuns + counts.values().stream().mapToLong(Long::longValue).sum();
     }
   }
 
@@ -170,7 +222,7 @@ public final class Hunt {
     };
   }
 
-  /// Receives each kind of violation when it is first found.
+  /// Receives each new kind of violation when it is first found.
   @FunctionalInterface
   public interface Listener {
     void found(Found finding) throws IOException;
@@ -179,8 +231,7 @@ public final class Hunt {
   /// Executes the runs on `parallel` threads, and returns when the hunt has finished. More real
   /// runs than processors are started only while the machine has time for them.
   ///
-  /// @param listener is called on this thread. A simulated hunt pauses meanwhile, because it would
-  ///   compete for the processors
+  /// @param listener is called on this thread, while the hunt continues
   public State perform(int parallel, Listener listener) throws IOException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int number = 0; number < parallel; number++) {
@@ -191,9 +242,9 @@ public final class Hunt {
     }
     try {
       while (threads.stream().anyMatch(Thread::isAlive) || !unreported.isEmpty()) {
-        Violation.Id id = unreported.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
-        if (id != null) {
-          report(id, listener);
+        Found finding = unreported.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (finding != null) {
+          listener.found(finding);
         }
       }
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -203,21 +254,9 @@ public final class Hunt {
     return state();
   }
 
-  private void report(Violation.Id id, Listener listener) throws IOException {
-    Lock lock =
-        swarm.cluster().deployment() == Deployment.SIMULATION
-            ? pause.writeLock()
-            : pause.readLock();
-    lock.lock();
-    try {
-      listener.found(
-          state().found().stream()
-              .filter(each -> each.violation().id().equals(id))
-              .findFirst()
-              .orElseThrow());
-    } finally {
-      lock.unlock();
-    }
+  /// Starts no run after a new deadline, given as a value of [System#nanoTime]. Thread-safe.
+  public void endAt(long nanos) {
+    deadlineNanos = nanos;
   }
 
   private synchronized boolean isOver() {
@@ -225,7 +264,7 @@ public final class Hunt {
   }
 
   private synchronized boolean shouldStop() {
-    return (failFast && !found.isEmpty())
+    return (failFast && hasFound)
         || problems.size() >= MAX_PROBLEMS
         || consecutiveFailures >= MAX_PROBLEMS;
   }
@@ -272,18 +311,18 @@ public final class Hunt {
   }
 
   private void perform(Swarm.Slot slot) {
-    pause.readLock().lock();
+
     try {
       if (!isOver()) {
         Experiment experiment = swarm.draw(slot.scenario(), slot.seed());
-        Trial _ = trials.perform(experiment, trial -> add(slot, experiment, trial));
+        Trial _ =
+            trials.perform(
+                experiment, () -> failFast && hasFound, trial -> add(slot, experiment, trial));
       }
     } catch (IOException e) {
       addFailure(slot, e);
     } catch (RuntimeException | Error e) {
       add(slot, e);
-    } finally {
-      pause.readLock().unlock();
     }
   }
 
@@ -298,22 +337,25 @@ public final class Hunt {
       return false;
     }
     Status status = trial.conclusion().status();
-    counts.merge(status, 1L, Long::sum);
+    if (status == Status.INVALID && trial.newViolations(experiment.huntContext()).isEmpty()) {
+      knownRuns++;
+    } else {
+      counts.merge(status, 1L, Long::sum);
+    }
     runsByScenario.merge(slot.scenario(), 1L, Long::sum);
     operations += trial.history().size();
     coverage = coverage.plus(trial.coverage());
     consecutiveFailures = 0;
 
     for (Violation violation : violations) {
-      if (!found.containsKey(violation.id())) {
-        unreported.add(violation.id());
+      Found one = Found.of(violation, slot, experiment, trial);
+      if (found.merge(new Key(violation.id(), one.known()), one, Found::merge).times() == 1
+          && one.known().isEmpty()) {
+        unreported.add(one);
+        hasFound = true;
       }
-      found.merge(
-          violation.id(),
-          new Found(violation, slot, experiment, 1, Set.of(slot.scenario())),
-          Hunt::merge);
     }
-    if (failFast && !violations.isEmpty()) {
+    if (failFast && hasFound) {
       trials.stopActiveRuns();
     }
     if (status == Status.VALID || status == Status.INVALID) {
@@ -329,17 +371,6 @@ public final class Hunt {
                 .times()
             == 1
         && sample.isPresent();
-  }
-
-  private static Found merge(Found one, Found other) {
-    Found first = one.slot().number() < other.slot().number() ? one : other;
-    return new Found(
-        first.violation(),
-        first.slot(),
-        first.experiment(),
-        one.times() + other.times(),
-        Stream.concat(one.scenarios().stream(), other.scenarios().stream())
-            .collect(Collectors.toUnmodifiableSet()));
   }
 
   private InconclusiveGroup addInconclusive(
@@ -379,17 +410,24 @@ public final class Hunt {
   public synchronized State state() {
     return new State(
         new EnumMap<>(counts),
+        knownRuns,
         new LinkedHashMap<>(runsByScenario),
         operations,
         coverage,
-        found.values().stream()
-            .sorted(
-                Comparator.comparing((Found result) -> result.violation().kind())
-                    .thenComparingLong(result -> result.slot().number()))
-            .toList(),
+        findings(false),
+        findings(true),
         List.copyOf(problems),
         inconclusiveGroups.values().stream()
             .sorted(Comparator.comparingLong(InconclusiveGroup::times).reversed())
             .toList());
+  }
+
+  private List<Found> findings(boolean areKnown) {
+    return found.values().stream()
+        .filter(each -> each.known().isPresent() == areKnown)
+        .sorted(
+            Comparator.comparing((Found each) -> each.violation().kind())
+                .thenComparingLong(each -> each.slot().number()))
+        .toList();
   }
 }

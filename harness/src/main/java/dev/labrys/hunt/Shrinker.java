@@ -11,6 +11,7 @@ import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.Experiment.Load;
 import dev.labrys.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.nemesis.Schedule;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +27,8 @@ import java.util.stream.IntStream;
 
 /// Minimizes a run with a violation. It truncates the run at the violation, and then removes
 /// faults, time, clients, nodes and settings as long as the same violation occurs. The result never
-/// has more faults than the original run injected.
+/// has more faults than the original run injected. What the user has pinned is kept, and a new
+/// violation is never replaced by a known one.
 ///
 /// A smaller run behaves differently, so each candidate is tried several times: in simulation with
 /// different seeds, and on a real cluster twice as often as the violation has needed on average.
@@ -54,6 +56,7 @@ public final class Shrinker {
   private final Trials trials;
   private volatile OptionalLong deadlineNanos = OptionalLong.empty();
   private final Violation.Id id;
+  private final Optional<KnownFinding> known;
   private final String name;
   private final int maxFaults;
   private final AtomicLong runs = new AtomicLong();
@@ -91,12 +94,17 @@ public final class Shrinker {
   public Shrinker(Trials trials, Experiment failing, Trial original, Violation.Id id) {
     this.trials = trials;
     this.id = id;
-    this.name = failing.name();
+    this.name = failing.name().replaceFirst("(-shrunk)?$", "-shrunk");
     this.best = failing;
     this.sample =
         Sample.of(failing, original, id)
             .orElseThrow(() -> new IllegalArgumentException("the run has no violation " + id));
+    this.known = match(original);
     this.maxFaults = sample.injected().entries().size();
+  }
+
+  private Optional<KnownFinding> match(Trial trial) {
+    return best.huntContext().match(trial.violation(id).orElseThrow(), trial.record().events());
   }
 
   /// Limits the time for shrinking, from now.
@@ -224,10 +232,11 @@ public final class Shrinker {
 
   private Optional<Sample> run(Experiment experiment) {
     try {
-      Trial trial = trials.perform(experiment);
+      Trial trial = trials.perform(experiment, this::isStopped, _ -> false);
       runs.incrementAndGet();
       return Sample.of(experiment, trial, id)
-          .filter(result -> result.injected().entries().size() <= maxFaults);
+          .filter(result ->
+              result.injected().entries().size() <= maxFaults && match(trial).equals(known));
     } catch (IOException | RuntimeException e) {
       if (!isStopped()) {
         failures.add(e);
@@ -410,8 +419,10 @@ public final class Shrinker {
         isSmaller = true;
       }
     }
-    while (best.cluster().nodes() > 1
-        && attempt(with(best.cluster().nodes() - 1, best.cluster().settings()))) {
+    for (int size : smallerSizes()) {
+      if (!attempt(with(size, best.cluster().settings()))) {
+        break;
+      }
       isSmaller = true;
     }
     for (String option : best.cluster().settings()) {
@@ -424,11 +435,25 @@ public final class Shrinker {
     return isSmaller;
   }
 
-  /// Returns whether `setting` may be removed. Settings that all hunts use, such as short timeouts,
-  /// are kept. So are those that the system needs to tolerate the faults of the run.
+  /// Returns the smaller numbers of nodes that the user and the system allow, the largest first.
+  private List<Integer> smallerSizes() {
+    List<Integer> declared = best.cluster().tested().clusterSizes();
+    return best.huntContext().isSizePinned()
+        ? List.of()
+        : IntStream.range(1, best.cluster().nodes())
+            .boxed()
+            .filter(size -> declared.isEmpty() || declared.contains(size))
+            .toList()
+            .reversed();
+  }
+
+  /// Returns whether `setting` may be removed, which requires that a hunt has drawn it. Settings
+  /// that all hunts use, such as short timeouts, are kept. So are those that the system needs to
+  /// tolerate the faults of the run.
   private boolean isRemovable(String setting, List<String> rest) {
     ClusterPlan cluster = best.cluster();
-    return cluster.tested().variedSettings(SystemSettings.of(cluster.deployment())).stream()
+    return best.huntContext().drawnSettings().contains(SystemSettings.key(setting))
+        && cluster.tested().variedSettings(SystemSettings.of(cluster.deployment())).stream()
             .noneMatch(varied -> varied.values().size() == 1 && varied.isSetBy(setting))
         && cluster.with(cluster.nodes(), rest).tolerances().containsAll(cluster.tolerances());
   }

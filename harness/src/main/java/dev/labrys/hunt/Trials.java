@@ -5,10 +5,12 @@ import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Run;
+import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Story;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -27,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -39,6 +42,7 @@ public final class Trials {
   private final Path registry;
   private final Set<Run> activeRuns = ConcurrentHashMap.newKeySet();
   private final Map<Experiment, RunFolder> kept = new ConcurrentHashMap<>();
+  private final Map<RunFolder, List<Story>> stories = new ConcurrentHashMap<>();
   private final int parallel;
   private volatile boolean isStopped;
   private volatile String version = "";
@@ -61,17 +65,20 @@ public final class Trials {
   /// @throws IOException if the cluster can't be started
   /// @throws CancellationException if the trials are stopped during a simulated run
   public Trial perform(Experiment experiment) throws IOException {
-    return perform(experiment, _ -> false);
+    return perform(experiment, () -> false, _ -> false);
   }
 
   /// Executes a run and judges it.
   ///
+  /// @param isCanceled ends a simulated run early, like [#stop]
   /// @param isSample returns whether to keep a run even though it has no violation
-  Trial perform(Experiment experiment, Predicate<Trial> isSample) throws IOException {
+  Trial perform(Experiment experiment, BooleanSupplier isCanceled, Predicate<Trial> isSample)
+      throws IOException {
     if (experiment.cluster().deployment() == Deployment.SIMULATION) {
-      Trial trial = Trial.cancelable(experiment, this::isStopped);
-      // A simulated run has no folder to keep, because it can be repeated on demand.
-      boolean _ = isSample.test(trial);
+      Trial trial = Trial.cancelable(experiment, () -> isStopped || isCanceled.getAsBoolean());
+      if (isSample.test(trial)) {
+        RunFolder _ = folder(experiment);
+      }
       return trial;
     }
     RunFolder folder = RunFolder.create(parent, experiment.name(), Instant.now());
@@ -118,10 +125,20 @@ public final class Trials {
         throw new InterruptedIOException("interrupted before a run showed the violation again");
       }
       folder = RunFolder.create(parent, experiment.name(), Instant.now());
-      Run.of(experiment, folder, registry).perform();
+      stories.put(
+          folder,
+          Run.of(experiment, folder, registry).perform().stories().stream()
+              .map(Story::withoutContext)
+              .toList());
       kept.put(experiment, folder);
     }
     return folder;
+  }
+
+  /// Returns the stories of a kept run.
+  List<Story> stories(RunFolder folder) throws IOException {
+    List<Story> known = stories.get(folder);
+    return known == null ? RunChecker.check(folder).stories() : known;
   }
 
   /// Repeats a run, and returns how often it showed the violation. The first such run is kept.

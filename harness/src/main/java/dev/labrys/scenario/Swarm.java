@@ -1,12 +1,17 @@
 package dev.labrys.scenario;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.history.Seed;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,6 +38,7 @@ public final class Swarm {
   private final ClusterPlan cluster;
   private final OptionalInt nodes;
   private final Capabilities capabilities;
+  private final Choices choices;
   private final List<DrawnCluster> sample;
 
   /// The clusters of the sample that meet the needs of each applicable scenario.
@@ -46,16 +52,61 @@ public final class Swarm {
   /// @param seed the seed from which to [draw][#draw] it
   public record Slot(long number, Scenario scenario, long seed) {}
 
+  /// What the user has chosen for all runs, besides their cluster.
+  ///
+  /// @param restricted the varied settings that are limited to some values
+  /// @param system see [HuntContext#system]
+  record Choices(List<VariedSetting> restricted, String system, List<KnownFinding> known) {
+    static final Choices NONE = new Choices(List.of(), "", List.of());
+  }
+
+  /// Creates a swarm on this machine. A varied setting of `cluster` may list several values,
+  /// separated by commas.
+  ///
+  /// @throws InvalidInputException if a setting is invalid, or no scenario applies
+  /// @throws IOException if the system can't be built, or no container engine is available
+  public static Swarm of(
+      ClusterPlan cluster, OptionalInt nodes, String system, List<KnownFinding> known)
+      throws IOException {
+    Map<String, String> given = SystemSettings.parse(cluster.settings());
+    List<VariedSetting> restricted = new ArrayList<>();
+    ClusterPlan base = cluster;
+    for (VariedSetting varied :
+        cluster.tested().variedSettings(SystemSettings.of(cluster.deployment()))) {
+      String value = given.getOrDefault(varied.name(), "");
+      if (value.contains(",") && !varied.values().contains(value)) {
+        restricted.add(VariedSetting.of(varied.name(), value.split(",", -1)));
+        base =
+            base.overriding(
+                List.of(varied.name() + "=" + restricted.getLast().values().getFirst()));
+      }
+    }
+    base.check();
+    for (VariedSetting setting : restricted) {
+      for (String value : setting.values()) {
+        base.overriding(List.of(setting.name() + "=" + value)).check();
+      }
+    }
+    return new Swarm(
+        base, nodes, Run.capabilities(base), Scenarios.ALL, new Choices(restricted, system, known));
+  }
+
   /// Creates a swarm of all scenarios that apply.
   ///
   /// @param cluster the system, its deployment, and the settings common to all runs
   /// @param nodes the number of nodes; empty to draw it
   /// @throws InvalidInputException if none applies
   public Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabilities) {
-    this(cluster, nodes, capabilities, Scenarios.ALL);
+    this(cluster, nodes, capabilities, Scenarios.ALL, Choices.NONE);
   }
 
-  Swarm(ClusterPlan cluster, OptionalInt nodes, Capabilities capabilities, List<Scenario> table) {
+  Swarm(
+      ClusterPlan cluster,
+      OptionalInt nodes,
+      Capabilities capabilities,
+      List<Scenario> table,
+      Choices choices) {
+    this.choices = choices;
     this.cluster = cluster;
     this.nodes = nodes;
     this.capabilities = capabilities;
@@ -102,7 +153,7 @@ public final class Swarm {
                     Scenarios.names(scenarios())));
       }
     }
-    return new Swarm(cluster, nodes, capabilities, selected);
+    return new Swarm(cluster, nodes, capabilities, selected, choices);
   }
 
   public ClusterPlan cluster() {
@@ -170,9 +221,18 @@ public final class Swarm {
             .orElseGet(() -> choice.anyOf(examples(scenario)));
     Draw draw = new Draw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
     Profile.Timing timing = drawn.profile().timing(draw, drawn);
+    List<String> drawnKeys =
+        drawn.plan().settings().stream()
+            .map(SystemSettings::key)
+            .filter(key -> !SystemSettings.parse(cluster.settings()).containsKey(key))
+            .toList();
     return scenario
         .draw()
-        .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing));
+        .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
+        .toBuilder()
+        .huntContext(
+            new HuntContext(drawnKeys, nodes.isPresent(), choices.system(), choices.known()))
+        .build();
   }
 
   private List<DrawnCluster> examples(Scenario scenario) {
@@ -209,7 +269,13 @@ public final class Swarm {
         }
       }
       settings.addAll(cluster.settings());
-      ClusterPlan drawn = cluster.with(cluster.nodes(), settings);
+      ClusterPlan drawn =
+          cluster
+              .with(cluster.nodes(), settings)
+              .overriding(
+                  choices.restricted().stream()
+                      .map(setting -> setting.name() + "=" + draw.anyOf(setting.values()))
+                      .toList());
       try {
         drawn.electionTimeout();
         return drawn;

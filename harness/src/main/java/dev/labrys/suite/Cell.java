@@ -1,11 +1,12 @@
 package dev.labrys.suite;
 
-import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 
 /// One cell of a suite's test matrix: a combination of a system, a workload and a fault selection.
@@ -42,8 +43,8 @@ public record Cell(
   ///
   /// @throws dev.labrys.cluster.config.InvalidInputException if no scenario applies
   /// @throws IOException if no container engine is available
-  Swarm swarm() throws IOException {
-    return new Swarm(cluster, OptionalInt.of(cluster.nodes()), Run.capabilities(cluster));
+  Swarm swarm(List<KnownFinding> known) throws IOException {
+    return Swarm.of(cluster, OptionalInt.of(cluster.nodes()), system, known);
   }
 
   /// Returns a run of this combination.

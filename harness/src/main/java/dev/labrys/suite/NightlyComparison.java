@@ -2,6 +2,7 @@ package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
 import dev.labrys.experiment.spec.AtomicFile;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.UntrustedOptions;
 import dev.labrys.report.NightPage;
@@ -50,11 +51,7 @@ public final class NightlyComparison {
     this.night = night;
     this.earlier = NightlyRun.recent(earlier);
     this.today = today;
-    Set<String> accepted =
-        suite.known().stream()
-            .filter(known -> !today.isAfter(known.until()))
-            .map(KnownIssue::finding)
-            .collect(Collectors.toSet());
+    List<KnownFinding> accepted = suite.knownOn(today);
     this.outcomes = Outcome.all(suite, night, accepted);
     this.expectedValid =
         suite.cells().stream()
@@ -73,7 +70,7 @@ public final class NightlyComparison {
 
   /// Returns the unexpected violations of this night, and those of the previous night that no
   /// longer occur.
-  private List<NightReport.Finding> findings(Set<String> accepted) {
+  private List<NightReport.Finding> findings(List<KnownFinding> accepted) {
     Set<String> currentFindings = unexpectedViolations(night);
     Set<String> previousFindings =
         earlier.isEmpty() ? Set.of() : unexpectedViolations(earlier.getLast());
@@ -82,7 +79,8 @@ public final class NightlyComparison {
     List<NightReport.Finding> all = new ArrayList<>();
     for (String finding : currentFindings) {
       Novelty novelty =
-          accepted.contains(finding)
+          results(finding, night)
+                  .noneMatch(result -> result.newFindings(accepted).contains(finding))
               ? Novelty.KNOWN
               : previousFindings.contains(finding)
                   ? Novelty.AGAIN
@@ -135,14 +133,11 @@ public final class NightlyComparison {
     details.append(".");
     details.append(describeOrigin(id));
     suite.known().stream()
-        .filter(known -> known.finding().equals(id))
+        .filter(known -> first.matches(known, found))
         .forEach(known ->
             details.append(
-                " Accepted until %s%s: %s."
-                    .formatted(
-                        known.until(),
-                        today.isAfter(known.until()) ? " (expired)" : "",
-                        known.issue())));
+                " Accepted%s by %s."
+                    .formatted(known.hasExpired(today) ? " (expired)" : "", known)));
     return new NightReport.Finding(
         id,
         novelty,
@@ -187,12 +182,17 @@ public final class NightlyComparison {
     return commands;
   }
 
-  /// Returns the first result of a night with a finding. Canaries don't count.
+  /// Returns the first result of a night with a finding, preferring one in which it is not known.
   private Optional<Result> first(String finding, NightlyRun other) {
+    return results(finding, other)
+        .min(Comparator.comparing(result -> !result.newFindings(suite.known()).contains(finding)));
+  }
+
+  /// Returns the results of a night with a finding. Canaries don't count.
+  private Stream<Result> results(String finding, NightlyRun other) {
     return other.results().stream()
         .filter(
-            result -> expectedValid.contains(result.cell()) && result.findings().contains(finding))
-        .findFirst();
+            result -> expectedValid.contains(result.cell()) && result.findings().contains(finding));
   }
 
   /// Returns the earlier nights that had a finding, the oldest first.
@@ -239,7 +239,7 @@ public final class NightlyComparison {
                 new NightReport.History(
                     id, nights.stream().map(other -> mark(id, other)).toList())));
     List<List<Outcome>> byNight =
-        nights.stream().map(other -> Outcome.all(suite, other, Set.of())).toList();
+        nights.stream().map(other -> Outcome.all(suite, other, List.of())).toList();
     for (int i = 0; i < outcomes.size(); i++) {
       List<NightReport.Mark> marks = new ArrayList<>();
       for (int age = 0; age < nights.size(); age++) {

@@ -1,6 +1,7 @@
 package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.hunt.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,8 @@ record Outcome(
 
   /// Checks all combinations of a suite in a night.
   ///
-  /// @param accepted the IDs of the accepted findings
-  static List<Outcome> all(Suite suite, NightlyRun night, Set<String> accepted) {
+  /// @param accepted the known findings that have not expired
+  static List<Outcome> all(Suite suite, NightlyRun night, List<KnownFinding> accepted) {
     Set<String> violatingSystems =
         suite.cells().stream()
             .filter(cell -> cell.expectation() == Cell.Expectation.VIOLATION)
@@ -48,10 +49,9 @@ record Outcome(
 
   /// Checks a combination.
   ///
-  /// @param accepted the names of violations that are known
   /// @param violatingSystems the systems that had a violation in any combination
   static Outcome of(
-      Cell cell, List<Result> results, Set<String> accepted, Set<String> violatingSystems) {
+      Cell cell, List<Result> results, List<KnownFinding> accepted, Set<String> violatingSystems) {
     if (results.isEmpty()) {
       return failed(
           cell,
@@ -80,7 +80,7 @@ record Outcome(
     Optional<Result> unaccepted =
         violations.stream()
             .filter(
-                result -> result.violations().isEmpty() || !accepted.containsAll(result.findings()))
+                result -> result.violations().isEmpty() || !result.newFindings(accepted).isEmpty())
             .findFirst();
     if (unaccepted.isPresent()) {
       return failed(cell, results, Status.INVALID, "violation", unaccepted.get().reason());

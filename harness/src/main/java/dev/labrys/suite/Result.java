@@ -4,11 +4,12 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.experiment.spec.Circumstances;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.report.Story;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -57,8 +58,10 @@ public record Result(
   /// @param runs the number of runs that showed it
   /// @param folder the folder of that run, relative to the night's folder; empty if it was removed
   /// @param replay the command that repeats that run
+  /// @param circumstances what all the runs have in common
 
-  public record Found(Story story, long runs, String folder, String replay) {
+  public record Found(
+      Story story, long runs, String folder, String replay, Circumstances circumstances) {
     public Violation violation() {
       return story.violation();
     }
@@ -115,7 +118,8 @@ public record Result(
                     item.story(),
                     item.runs(),
                     folders.apply(item.folder()),
-                    commands.apply(item.replay())))
+                    commands.apply(item.replay()),
+                    item.circumstances()))
             .toList(),
         runs,
         operations,
@@ -156,14 +160,19 @@ public record Result(
   }
 
   private String name(Found found) {
-    return name(system, found.violation());
+    return KnownFinding.id(system, found.violation());
   }
 
-  /// Returns the stable ID of a violation of a system.
-  static String name(String system, Violation violation) {
-    String title = violation.title().toLowerCase(Locale.ROOT).replaceAll("[^a-z]+", "-");
-    int hash = String.join("\n", system, violation.property(), violation.kind().name()).hashCode();
-    return "%s-%04x".formatted(title, (hash ^ (hash >>> 16)) & 0xffff);
+  /// Returns the IDs of the violations that no entry of `known` describes.
+  List<String> newFindings(List<KnownFinding> known) {
+    return violations.stream()
+        .filter(found -> known.stream().noneMatch(entry -> matches(entry, found)))
+        .map(this::name)
+        .toList();
+  }
+
+  boolean matches(KnownFinding entry, Found found) {
+    return entry.matches(system, found.violation(), found.circumstances());
   }
 
   /// Returns the violation with the given name.

@@ -6,8 +6,10 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
@@ -28,14 +30,21 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Performs the runs of a suite as `labrys run` does.
 ///
 /// @param time the duration of the load
 /// @param registry the folder in which running processes are registered
+/// @param known the findings that hunts look past
 /// @param stops the stop actions of the runs in progress
 /// @param planned the IDs of the findings that have a shrunk plan
-public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String> planned)
+public record Runs(
+    Duration time,
+    Path registry,
+    List<KnownFinding> known,
+    Set<Runnable> stops,
+    Set<String> planned)
     implements SuiteRun.Performer {
   /// Shrinking a finding, and rerunning it, each take about as long as this many ordinary runs.
   private static final int RUNS_PER_FINDING = 3;
@@ -43,8 +52,8 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
   private static final int MAX_RERUNS = 100;
 
   /// @param open the findings that need not be shrunk again
-  public Runs(Duration time, Path registry, List<OpenFinding> open) {
-    this(time, registry, ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet());
+  public Runs(Duration time, Path registry, List<KnownFinding> known, List<OpenFinding> open) {
+    this(time, registry, known, ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet());
     open.forEach(finding -> planned.add(finding.id()));
   }
 
@@ -78,15 +87,23 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     long start = System.nanoTime();
     Trials trials = new Trials(runs, registry);
     Hunt hunt =
-        new Hunt(cell.swarm(), trials, new Seed(seed), maxRuns, start + time.toNanos(), false);
+        new Hunt(cell.swarm(known), trials, new Seed(seed), maxRuns, start + time.toNanos(), false);
     try (Closeable _ = register(trials::stop)) {
       Hunt.State state = hunt.perform(1, _ -> {});
       List<Result.Found> found = new ArrayList<>();
       List<RunFolder> retainedFolders = new ArrayList<>();
-      for (Hunt.Found finding : state.found()) {
+      for (Hunt.Found finding :
+          Stream.concat(state.found().stream(), state.known().stream()).toList()) {
         RunFolder folder = trials.folder(finding.experiment());
         retainedFolders.add(folder);
-        found.add(found(finding.violation(), finding.times(), folder, RunChecker.check(folder)));
+        found.add(
+            found(
+                finding.violation(),
+                finding.circumstances(),
+                finding.times(),
+                folder,
+                RunChecker.check(folder)));
+        folder.addOthers(finding.runs().values().stream().skip(1).toList());
       }
       Optional<Experiment> sample =
           state.inconclusiveGroups().stream()
@@ -100,8 +117,8 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
           cell.id(),
           cell.system(),
           seed,
-          state.verdict(),
-          reason(state),
+          found.isEmpty() ? state.verdict() : Status.INVALID,
+          found.isEmpty() ? reason(state) : found.getFirst().violation().describe(),
           !state.problems().isEmpty(),
           found,
           state.runs(),
@@ -174,7 +191,7 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
   @Override
   public void savePlans(Result result, NightlyRun night) throws IOException {
     for (Result.Found found : result.violations()) {
-      String id = Result.name(result.system(), found.violation());
+      String id = KnownFinding.id(result.system(), found.violation());
       if (!found.folder().isEmpty() && planned.add(id)) {
         RunFolder folder = new RunFolder(night.folder().resolve(found.folder()));
         // The original stands in if the night is killed while it shrinks.
@@ -208,10 +225,8 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
     if (state.verdict() == Status.VALID) {
       return "no violation in %,d random runs".formatted(state.runs());
     }
-    return state.found().stream()
+    return state.problems().stream()
         .findFirst()
-        .map(found -> found.violation().describe())
-        .or(() -> state.problems().stream().findFirst())
         .or(() ->
             state.inconclusiveGroups().stream()
                 .findFirst()
@@ -223,7 +238,11 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
   }
 
   private static Result.Found found(
-      Violation violation, long runs, RunFolder folder, RunReport report) {
+      Violation violation,
+      Circumstances circumstances,
+      long runs,
+      RunFolder folder,
+      RunReport report) {
     return new Result.Found(
         report
             .story(violation.id())
@@ -231,7 +250,8 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
             .orElseGet(() -> Story.of(violation)),
         runs,
         relative(folder),
-        report.run().replay());
+        report.run().replay(),
+        circumstances);
   }
 
   private static String relative(RunFolder folder) {
@@ -251,7 +271,9 @@ public record Runs(Duration time, Path registry, Set<Runnable> stops, Set<String
       throws IOException {
     List<Result.Found> found = new ArrayList<>();
     for (Violation violation : report.violations()) {
-      found.add(found(violation, 1, folder, report));
+      found.add(
+          found(
+              violation, Circumstances.of(violation, trial.record().events()), 1, folder, report));
     }
     long slowest =
         report.availability().recoveries().stream()

@@ -11,6 +11,8 @@ import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.scenario.Swarm;
 import dev.labrys.suite.Cell.Expectation;
@@ -20,15 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A suite file: combinations of systems, workloads and faults. The fields are documented in
@@ -46,7 +45,7 @@ public record Suite(
     Duration time,
     long maxBytes,
     List<Cell> cells,
-    List<KnownIssue> known) {
+    List<KnownFinding> known) {
   private static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
   private static final int DEFAULT_NODES = 3;
   private static final long DEFAULT_BYTES = 10L << 30;
@@ -117,7 +116,7 @@ public record Suite(
         fields.optional("time", YamlFields::duration).orElse(DEFAULT_TIME),
         fields.optional("disk", Suite::bytes).orElse(DEFAULT_BYTES),
         cells,
-        fields.items("known", Suite::known));
+        fields.items("known", KnownFinding::parse));
   }
 
   /// Returns the canaries, and all combinations of the targets with workloads and faults.
@@ -233,14 +232,12 @@ public record Suite(
                       deployment.orElseGet(
                           () -> SystemUnderTest.named(nameOrPath).defaultDeployment()),
                       nodes,
-                      settings)
+                      SourcePaths.resolve(settings, file.resolveSibling("")))
                   .withCompatibleLinks();
       cluster = cluster.withImage(image);
       // Validates the settings.
       cluster.electionTimeout();
-      String name = cluster.running().map(ClusterFile::name).orElse(cluster.tested().name());
-      return new Target(
-          cluster, String.join(" ", name, String.join(" ", settings)).strip(), expectation);
+      return new Target(cluster, cluster.label(settings), expectation);
     } catch (IllegalArgumentException e) {
       throw yaml.error(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -282,7 +279,7 @@ public record Suite(
       }
       cell.cluster().check();
       if (cell.faults().equals(Cell.HUNT)) {
-        Swarm _ = cell.swarm();
+        Swarm _ = cell.swarm(List.of());
       } else {
         Run.check(cell.experiment(1, time));
       }
@@ -296,39 +293,17 @@ public record Suite(
     for (Control control : base.tested().controls()) {
       if (!control.isValid()) {
         // Systems that differ only in the settings of the control share a canary.
-        Set<String> keys = control.settings().stream().map(Suite::key).collect(Collectors.toSet());
-        List<String> settings =
-            Stream.concat(
-                    base.settings().stream().filter(setting -> !keys.contains(key(setting))),
-                    control.settings().stream())
-                .toList();
+        ClusterPlan canary = base.overriding(control.settings());
         cells.add(
             new Cell(
-                String.join(" ", base.tested().name(), String.join(" ", settings)).strip(),
-                base.with(base.nodes(), settings),
+                canary.label(canary.settings()),
+                canary,
                 control.workload().isEmpty() ? "register" : control.workload(),
                 control.faults().isEmpty() ? base.tested().defaultFaults() : control.faults(),
                 Expectation.CANARY));
       }
     }
     return cells;
-  }
-
-  private static String key(String setting) {
-    return setting.split("=", 2)[0];
-  }
-
-  private static KnownIssue known(Yaml yaml) {
-    YamlFields fields = YamlFields.of(yaml, Set.of("finding", "issue", "until"));
-    Yaml until = fields.required("until");
-    try {
-      return new KnownIssue(
-          YamlFields.text(fields.required("finding")),
-          YamlFields.text(fields.required("issue")),
-          LocalDate.parse(YamlFields.text(until)));
-    } catch (DateTimeParseException e) {
-      throw until.error("expected a date, such as 2027-03-01");
-    }
   }
 
   /// Returns the part of this suite that one of `count` machines runs.
@@ -342,13 +317,8 @@ public record Suite(
     return new Suite(file, text, name, budget, time, maxBytes, selected, known);
   }
 
-  /// Returns the suite file entry that marks a violation as known.
-  public static String knownEntry(KnownIssue known) {
-    return String.format(
-        Locale.ROOT,
-        "  - {finding: %s, issue: \"%s\", until: %s}",
-        known.finding(),
-        known.issue(),
-        known.until());
+  /// Returns the known findings that have not expired.
+  public List<KnownFinding> knownOn(LocalDate today) {
+    return known.stream().filter(entry -> !entry.hasExpired(today)).toList();
   }
 }

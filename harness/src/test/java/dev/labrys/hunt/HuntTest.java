@@ -140,10 +140,6 @@ final class HuntTest {
     assertThat(Trial.of(kept.folder()).conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(kept.story()).contains("loses power", found.violation().property());
 
-    assertThat(kept.folder().path().resolve("ViolationTest.java"))
-        .content()
-        .contains("\"replay\"", "\"deployment\" : \"simulation\"", "power-loss")
-        .doesNotContain(folder.toString());
     assertThat(Trial.of(fixed(smallest)).conclusion().status()).isIn(Status.VALID, Status.VACUOUS);
     assertThat(Files.readString(kept.folder().path().resolve("story.txt"))).isEqualTo(kept.story());
   }

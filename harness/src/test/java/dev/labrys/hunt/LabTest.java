@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.finding.Violation;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.Trial;
@@ -21,6 +23,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -124,14 +127,16 @@ final class LabTest {
             .getFirst();
 
     Story story = RunChecker.check(trials.folder(found.experiment())).stories().getFirst();
+    assertThat(story.messages())
+        .anyMatch(message ->
+            message.details().toString().contains("the handler AppendEntries (raft.go:"));
 
     assertThat(story.steps())
-        .filteredOn(step -> step.kind() == Story.Kind.CAUSE)
-        .singleElement()
-        .satisfies(step -> {
+        .filteredOn(step -> step.kind() == Story.Kind.EVENT)
+        .noneMatch(step -> step.text().contains("violates"))
+        .anySatisfy(step -> {
           assertThat(step.text()).contains("receives AppendEntries");
-          assertThat(String.join(" ", step.details()))
-              .contains("PrevLogTerm:", "the handler AppendEntries (raft.go:");
+          assertThat(String.join(" ", step.details())).contains("PrevLogTerm:");
         });
   }
 
@@ -152,5 +157,98 @@ final class LabTest {
     assertThat(detected.notTolerated()).contains(Hazard.KILL, Hazard.POWER_LOSS);
     assertThat(detected.exclusions().orElseThrow()).contains("persistence (3C)");
     assertThat(cluster(edit, "through=3C").tested().notTolerated()).doesNotContain(Hazard.KILL);
+  }
+
+  private Experiment.ClusterPlan withBug(String bug) throws IOException {
+    return cluster(source -> source.replace("\"none\"", "\"" + bug + "\""));
+  }
+
+  private static CommandLineResult labrys(Path directory, String command) {
+    return CommandLineResult.in(directory, command.split(" "));
+  }
+
+  @Test
+  void storyOfADeadlockHasItsCycleAndNoSteps() throws IOException {
+    withBug("deadlock");
+
+    assertThat(labrys(tree, "hunt . --seed 1 --fail-fast --no-shrink").out())
+        .containsPattern(
+            "goroutine 1 waits for a lock in GetState .*; goroutine 2 took that lock at .*\n"
+                + " +goroutine 2 waits for a lock in lead .*; goroutine 2 took")
+        .contains("| r.mu.Lock() // deadlock")
+        .doesNotContain("receives", "another goroutine");
+  }
+
+  @Test
+  void applyOrderNamesTheSendAndIsShrunkWithinTheTimeLimit() throws IOException {
+    draw(
+        cluster(
+            source -> source.replace("entry.Command, applied}", "entry.Command, applied + 1}")));
+    long start = System.nanoTime();
+
+    CommandLineResult hunt = labrys(tree, "hunt . --seed 1 --for 10s --parallel 1");
+
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
+    assertThat(hunt.out())
+        .contains("applied entry 2 after entry 0; sent by raft.go:", "| applyCh <- ApplyMsg{");
+  }
+
+  @Test
+  void shrinkingHonorsTheDeclaredClusterSizes(@TempDir Path runs) throws IOException {
+    Experiment failing =
+        Experiment.builder(withBug("panic").with(5, List.of()))
+            .seed(1)
+            .clients(1)
+            .rate(10)
+            .time(Duration.ofSeconds(2))
+            .build();
+    Trial trial = Trial.of(failing);
+
+    assertThat(
+            new Shrinker(new Trials(runs, runs), failing, trial, trial.violations().getFirst().id())
+                .shrink()
+                .orElseThrow()
+                .cluster()
+                .nodes())
+        .isEqualTo(3);
+  }
+
+  @Test
+  void savedRunTestsTheCheckoutThatContainsIt(@TempDir Path elsewhere) throws IOException {
+    withBug("panic");
+    Files.createDirectory(tree.resolve(".git"));
+    String run =
+        labrys(tree, "hunt . --seed 1 --fail-fast --no-shrink")
+            .out()
+            .split("folder +", -1)[1]
+            .lines()
+            .findFirst()
+            .orElseThrow();
+    Path second = elsewhere.resolve("second");
+    FileTrees.copy(tree, second);
+    Files.move(second.resolve(run), second.resolve("saved"));
+    Files.writeString(
+        second.resolve("raft/raft.go"),
+        Files.readString(tree.resolve("raft/raft.go")).replace("= \"panic\"", "= \"deadlock\""));
+
+    CommandLineResult moved = labrys(second, "replay saved --trust");
+    CommandLineResult ambiguous = labrys(second, "replay " + tree.resolve(run) + " --trust");
+
+    assertThat(moved.err()).contains("testing " + second.toRealPath().resolve("raft"));
+    assertThat(moved.out()).contains("No Deadlock");
+    assertThat(ambiguous.exitCode()).isEqualTo(64);
+    assertThat(ambiguous.err()).contains("--system " + second.resolve("raft"));
+  }
+
+  @Test
+  void listsAllCopiesOfTheLabWhateverTheirNames() throws IOException {
+    withBug("none");
+    Path copy = Files.createDirectories(tree.resolve("a/b/c/d/src/consensus"));
+    Files.copy(tree.resolve("raft/raft.go"), copy.resolve("node.go"));
+
+    CommandLineResult hunt = labrys(tree, "hunt .");
+
+    assertThat(hunt.exitCode()).isEqualTo(64);
+    assertThat(hunt.err()).contains("2 copies", copy.toRealPath().toString());
   }
 }

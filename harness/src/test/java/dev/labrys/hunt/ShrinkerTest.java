@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +71,29 @@ final class ShrinkerTest {
   }
 
   @Test
+  void keepsWhatIsPinnedOrDistinguishesTheViolationFromAKnownOne() throws IOException {
+    Experiment base = stale(Deployment.SIMULATION);
+    List<String> kept = List.of("reads=local", "batch-entries=7", "pre-vote=false");
+    KnownFinding known =
+        KnownFinding.parse(YamlReader.read("{finding: stale-read, set: {pre-vote: true}}"));
+    Experiment failing =
+        base.toBuilder()
+            .cluster(base.cluster().with(4, kept).overriding(List.of("check-quorum=false")))
+            .huntContext(
+                new HuntContext(List.of("pre-vote", "check-quorum"), true, "", List.of(known)))
+            .build();
+    Trial original = Trial.of(failing);
+
+    Experiment smallest =
+        new Shrinker(trials(1), failing, original, original.violations().getFirst().id())
+            .shrink()
+            .orElseThrow();
+
+    assertThat(smallest.cluster().settings()).isEqualTo(kept);
+    assertThat(smallest.cluster().nodes()).isEqualTo(4);
+  }
+
+  @Test
   void timeLimitStopsOnlyItsOwnShrinker() throws IOException {
     Trials trials = trials(1);
     Shrinker limited = shrinker(trials, Deployment.SIMULATION).within(Duration.ZERO);
@@ -109,6 +135,7 @@ final class ShrinkerTest {
     Trial trial =
         trials.perform(
             experiment,
+            () -> false,
             _ -> {
               trials.stop();
               assertThatCode(() -> folders.add(trials.folder(experiment)))

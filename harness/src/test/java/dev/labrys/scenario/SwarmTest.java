@@ -7,6 +7,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
@@ -59,7 +60,8 @@ final class SwarmTest {
   private static Swarm simulated(List<Scenario> table) throws IOException {
     Experiment.ClusterPlan cluster =
         new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, List.of());
-    return new Swarm(cluster, OptionalInt.empty(), Run.capabilities(cluster), table);
+    return new Swarm(
+        cluster, OptionalInt.empty(), Run.capabilities(cluster), table, Swarm.Choices.NONE);
   }
 
   private static Scenario scenario(String name, int weight) {
@@ -363,5 +365,25 @@ final class SwarmTest {
   void onlyDeclaredSettingsCanVary(@TempDir Path folder) {
     assertThatThrownBy(() -> swarm(folder, "vary: {prevote: [true]}\n"))
         .hasMessageContaining("line 6: unknown setting 'prevote'");
+  }
+
+  @Test
+  void restrictsAVariedSettingToTheGivenValues() throws IOException {
+    Swarm swarm =
+        Swarm.of(
+            new Experiment.ClusterPlan(
+                "labrys-raft", Deployment.SIMULATION, 3, List.of("batch-entries=2,3")),
+            OptionalInt.empty(),
+            "",
+            List.of());
+
+    assertThat(
+            swarm
+                .slots(new Seed(1))
+                .limit(20)
+                .map(slot -> swarm.draw(slot.scenario(), slot.seed())))
+        .noneMatch(run -> run.huntContext().drawnSettings().contains("batch-entries"))
+        .extracting(run -> SystemSettings.parse(run.cluster().settings()).get("batch-entries"))
+        .containsOnly("2", "3");
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.JsonFiles;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.NightReport;
 import dev.labrys.report.NightReport.Novelty;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,7 +143,7 @@ final class NightlyComparisonTest {
             workloads: [register]
             faults: [kill]
             """);
-    Runs runs = new Runs(suite.time(), folder.resolve("registry"), List.of());
+    Runs runs = new Runs(suite.time(), folder.resolve("registry"), List.of(), List.of());
     NightlyRun first =
         Samples.night(folder, suite, FIRST, (cell, _, parent) -> runs.perform(cell, 1, parent));
     runs.savePlans(first.results().getFirst(), first);
@@ -192,7 +195,7 @@ final class NightlyComparisonTest {
   void acceptedViolationPassesUntilItsDate() throws Exception {
     NightlyRun night = night(0, Samples.suite(Samples.TEXT), Set.of("old read"));
     String id = night.results().getLast().findings().getFirst();
-    String known = "known:\n" + Suite.knownEntry(new KnownIssue(id, "#1", TODAY));
+    String known = "known:\n" + "  - " + KnownFinding.of(id, "#1", TODAY);
     Suite suite = Samples.suite(Samples.TEXT + known + "\n");
 
     NightlyComparison before = new NightlyComparison(suite, night, List.of(), TODAY);
@@ -253,7 +256,8 @@ final class NightlyComparisonTest {
                             "<img src=x onerror=alert(1)> [a](http://b)")),
                     1,
                     "",
-                    "r")),
+                    "r",
+                    Circumstances.UNKNOWN)),
             1,
             1,
             1,
@@ -285,7 +289,7 @@ final class NightlyComparisonTest {
             .orElseThrow();
     Result stale =
         Samples.result(cell, Status.INVALID, "linearizable register", Violation.Kind.STALE_READ);
-    String known = Suite.knownEntry(new KnownIssue(stale.findings().getFirst(), "#1", TODAY));
+    String known = "  - " + KnownFinding.of(stale.findings().getFirst(), "#1", TODAY);
     Suite suite = Samples.suite(Samples.TEXT + "known:\n" + known + "\n");
 
     night.add(stale);
@@ -313,7 +317,7 @@ final class NightlyComparisonTest {
             .filter(each -> each.faults().equals(Cell.HUNT))
             .findFirst()
             .orElseThrow();
-    Runs runs = new Runs(Duration.ofHours(1), folder.resolve("registry"), List.of());
+    Runs runs = new Runs(Duration.ofHours(1), folder.resolve("registry"), List.of(), List.of());
 
     Result result = runs.hunt(cell, 1, folder.resolve("runs"), 12);
 
@@ -326,5 +330,29 @@ final class NightlyComparisonTest {
           assertThat(Trial.of(new RunFolder(folder.resolve(found.folder()))).violations())
               .contains(found.violation());
         });
+  }
+
+  @Test
+  void acceptedCrashDoesNotAcceptOneElsewhere() throws IOException {
+    Suite plain = Samples.suite(Samples.TEXT);
+    Cell cell =
+        plain.cells().stream()
+            .filter(each -> each.expectation() == Cell.Expectation.VALID)
+            .findFirst()
+            .orElseThrow();
+    Function<String, Result> crashAt =
+        place ->
+            Samples.result(
+                cell,
+                Status.INVALID,
+                new Violation(Violation.NO_CRASH, Violation.Kind.CRASH, List.of(), 0, "", place),
+                "");
+    List<KnownFinding> accepted =
+        List.of(KnownFinding.of(crashAt.apply("commit").findings().getFirst(), "#1", TODAY));
+
+    assertThat(Outcome.of(cell, List.of(crashAt.apply("commit")), accepted, Set.of()).status())
+        .isEqualTo(Status.VALID);
+    assertThat(Outcome.of(cell, List.of(crashAt.apply("restore")), accepted, Set.of()).status())
+        .isEqualTo(Status.INVALID);
   }
 }

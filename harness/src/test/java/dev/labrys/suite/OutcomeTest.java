@@ -34,7 +34,7 @@ final class OutcomeTest {
             "",
             "",
             "");
-    return Outcome.of(cell, List.of(valid, other, valid), Set.of(), Set.of()).status();
+    return Outcome.of(cell, List.of(valid, other, valid), List.of(), Set.of()).status();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Violation;
+import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.report.Story;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,6 +50,10 @@ final class Samples {
 
   static Result result(
       Cell cell, Status status, String property, Violation.Kind kind, String version) {
+    return result(cell, status, new Violation(property, kind, List.of(), 0, "key 1"), version);
+  }
+
+  static Result result(Cell cell, Status status, Violation violation, String version) {
     return new Result(
         cell.id(),
         cell.system(),
@@ -58,11 +63,7 @@ final class Samples {
         false,
         status == Status.INVALID
             ? List.of(
-                new Result.Found(
-                    Story.of(new Violation(property, kind, List.of(), 0, "key 1")),
-                    1,
-                    "",
-                    "./labrys run"))
+                new Result.Found(Story.of(violation), 1, "", "./labrys run", Circumstances.UNKNOWN))
             : List.of(),
         1,
         1_000,

@@ -494,4 +494,9 @@ public enum FaultKind {
       case BOTH -> "messages to and from %s";
     };
   }
+
+  /// Returns the kind under which the record lists this one: a split is the links that it cuts.
+  public FaultKind recordedAs() {
+    return this == SPLIT ? CUT : this;
+  }
 }

@@ -1,7 +1,10 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.credentials.Credentials;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /// The settings of a [SystemUnderTest].
 ///
@@ -29,5 +32,20 @@ public record SystemSettings(
   /// Returns the default settings.
   public static SystemSettings of(Deployment deployment) {
     return new SystemSettings(deployment, List.of(), "", "");
+  }
+
+  /// Returns the value of each key in settings of the form `KEY=VALUE`. The last one counts.
+  public static Map<String, String> parse(Collection<String> options) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String option : options) {
+      String[] parts = option.split("=", 2);
+      values.put(parts[0], parts[parts.length - 1]);
+    }
+    return values;
+  }
+
+  /// Returns the key of a setting of the form `KEY=VALUE`.
+  public static String key(String option) {
+    return option.split("=", 2)[0];
   }
 }

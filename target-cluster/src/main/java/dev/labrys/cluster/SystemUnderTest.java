@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.ServiceLoader;
@@ -159,6 +160,11 @@ public interface SystemUnderTest {
   /// Returns the description of each setting, by its default as `KEY=VALUE`. Empty by default.
   default SequencedMap<String, String> settingDescriptions() {
     return new LinkedHashMap<>();
+  }
+
+  /// Returns the default value of each setting that has one.
+  default Map<String, String> defaultSettings() {
+    return SystemSettings.parse(settingDescriptions().keySet());
   }
 
   /// Returns whether a setting from an untrusted source is safe to use. Settings can name a program

@@ -6,15 +6,16 @@ import java.util.Locale;
 
 /// A proven violation of a property by the system under test.
 ///
-/// Verdicts, deduplication and shrinking use [#property] and [#kind] only. The evidence is for
-/// display only, and no logic may depend on its wording.
+/// Verdicts, deduplication and shrinking use its [#id] only. The evidence is for display only, and
+/// no logic may depend on its wording.
 ///
 /// @param property the name of the property: `linearizable register`, `Election Safety`
 /// @param nodes the nodes involved, the one at fault first; empty if they are not known
 /// @param timeNanos the time since the start of the run at which the violation became certain
-/// @param evidence the observations that prove it
+/// @param evidence the observations that prove it: a sentence, and any further lines of detail
+/// @param place where in the code a node crashed, without line numbers; otherwise empty
 public record Violation(
-    String property, Kind kind, List<String> nodes, long timeNanos, String evidence) {
+    String property, Kind kind, List<String> nodes, long timeNanos, String evidence, String place) {
   /// Orders violations by kind, data loss first, and then by time.
   public static final Comparator<Violation> BY_SEVERITY =
       Comparator.comparing(Violation::kind).thenComparingLong(Violation::timeNanos);
@@ -22,8 +23,17 @@ public record Violation(
   /// The property that a crash violates.
   public static final String NO_CRASH = "No Crash";
 
+  /// The invariant that a node violates when it serves a read from outdated state.
+  public static final String LINEARIZABLE_READS = "Linearizable Reads";
+
   public Violation {
     nodes = List.copyOf(nodes);
+  }
+
+  /// Creates a violation that is not a crash.
+  public Violation(
+      String property, Kind kind, List<String> nodes, long timeNanos, String evidence) {
+    this(property, kind, nodes, timeNanos, evidence, "");
   }
 
   /// The kind of violation, in the order in which violations are reported.
@@ -67,10 +77,10 @@ public record Violation(
   }
 
   /// The identity of a violation. Violations with equal ids are duplicates.
-  public record Id(String property, Kind kind) {}
+  public record Id(String property, Kind kind, String place) {}
 
   public Id id() {
-    return new Id(property, kind);
+    return new Id(property, kind, place);
   }
 
   /// Returns a short name: `lost write`, `Election Safety`.
@@ -78,11 +88,17 @@ public record Violation(
     return kind == Kind.INVARIANT ? property : kind.label();
   }
 
-  /// Returns the title and the evidence as one sentence.
+  /// Returns the title and the first line of the evidence as one sentence.
   public String describe() {
+    String summary = evidence.lines().findFirst().orElse("");
     return kind == Kind.INVARIANT
         ? String.format(
-            Locale.ROOT, "%s is violated at %.3f s: %s", property, timeNanos / 1e9, evidence)
-        : kind.label() + ": " + evidence;
+            Locale.ROOT, "%s is violated at %.3f s: %s", property, timeNanos / 1e9, summary)
+        : kind.label() + ": " + summary;
+  }
+
+  /// Returns the other lines of the evidence, such as the frames of a stack.
+  public List<String> details() {
+    return evidence.lines().skip(1).toList();
   }
 }

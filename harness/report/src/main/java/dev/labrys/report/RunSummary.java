@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The static HTML at the top and bottom of a run's page. The top has the verdict, its reasons and
 /// the key facts; the bottom has the configuration and the replay command.
@@ -30,7 +31,7 @@ record RunSummary(RunReport report) {
   String header() {
     List<String> reasons = report.conclusion().reasons();
     String first =
-        report.violations().stream()
+        Stream.concat(report.stories().stream().map(Story::violation), report.violations().stream())
             .findFirst()
             .map(Violation::describe)
             .orElseGet(reasons::getFirst);
@@ -50,12 +51,22 @@ record RunSummary(RunReport report) {
             mark(report.conclusion().status()),
             capitalize(RunPage.word(report)),
             Html.escape(DisplayText.sentence(first, REASON_LIMIT)),
-            report.stories().isEmpty()
-                ? ""
-                : "<p class=\"rule\"><b>Rule:</b> %s</p>\n"
-                    .formatted(escape(report.stories().getFirst().rule())),
+            report.stories().isEmpty() ? "" : evidence(report.stories().getFirst()),
             otherReasons(reasons),
             facts());
+  }
+
+  /// Returns the details of a violation and its rule. A story with steps shows its notes itself.
+  private static String evidence(Story story) {
+    String details =
+        Stream.concat(
+                story.violation().details().stream(),
+                story.notes().stream().filter(note -> story.steps().isEmpty()))
+            .limit(MAX_REASONS)
+            .map(RunSummary::escape)
+            .collect(Collectors.joining("\n"));
+    return (details.isEmpty() ? "" : "<pre class=\"evidence\">%s</pre>\n".formatted(details))
+        + "<p class=\"rule\"><b>Rule:</b> %s</p>\n".formatted(escape(story.rule()));
   }
 
   private static String otherReasons(List<String> reasons) {
@@ -161,9 +172,7 @@ record RunSummary(RunReport report) {
   /// Returns the story of the violation, and the suggested next commands.
   String story(Story story) throws IOException {
     return """
-    <section class="card" aria-label="Events leading to the violation">
-    %s</section>
-    <section class="card columns" aria-label="Commands">
+    %s<section class="card columns" aria-label="Commands">
     <div>
     %s</div>
     <div>
@@ -171,7 +180,10 @@ record RunSummary(RunReport report) {
     </section>
     """
         .formatted(
-            StoryData.html("story", story),
+            story.steps().isEmpty()
+                ? ""
+                : "<section class=\"card\" aria-label=\"Events leading to the violation\">\n%s</section>\n"
+                    .formatted(StoryData.html("story", story)),
             command(2, "shrink", "Shrink the run", report.run().shrink()),
             replay(2));
   }

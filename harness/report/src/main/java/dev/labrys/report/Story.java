@@ -34,8 +34,7 @@ public record Story(
     FAULT,
     /// A part of the cycle in which a cluster is stuck.
     REPEATED,
-    /// An earlier step that already breaks a rule.
-    CAUSE,
+
     /// The step that proves the violation.
     VIOLATION,
     /// Another event near a step.
@@ -126,6 +125,17 @@ public record Story(
   /// Returns a story without steps, for a violation whose run could not be repeated.
   public static Story of(Violation violation) {
     return new Story(violation, "", List.of(), List.of(), List.of(), List.of());
+  }
+
+  /// Returns this story with further notes.
+  public Story withNotes(List<String> added) {
+    return new Story(
+        violation,
+        rule,
+        indexes,
+        steps,
+        messages,
+        Stream.concat(notes.stream(), added.stream()).toList());
   }
 
   /// Returns this story without its context, which is most of its size.

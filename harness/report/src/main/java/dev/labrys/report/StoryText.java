@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 /// Formats a [Story] for a terminal.
 public final class StoryText {
   private static final int LIMIT = 4_000;
+  private static final int DETAILS_PER_STEP = 2;
   private static final String INDENT = " ".repeat(14);
 
   private final Story story;
@@ -25,6 +26,7 @@ public final class StoryText {
 
   private String format() {
     lines.add(DisplayText.sentence(story.violation().describe(), LIMIT));
+    story.violation().details().forEach(detail -> lines.add("    " + detail));
     if (!story.steps().isEmpty()) {
       lines.addAll(List.of("Rule: " + story.rule(), ""));
     }
@@ -44,15 +46,15 @@ public final class StoryText {
   private void addStep(Story.Step step) {
     String marker =
         switch (step.kind()) {
-          case CAUSE, VIOLATION -> ">";
+          case VIOLATION -> ">";
           case REPEATED -> "*";
           case EVENT, FAULT, CONTEXT, OUTPUT -> " ";
         };
     lines.add(
         String.format(Locale.ROOT, "%s %8.3f s  %s", marker, step.nanos() / 1e9, step.text()));
-    if (marker.equals(">")) {
-      step.details().forEach(detail -> lines.add(INDENT + detail));
-    }
+    step.details().stream()
+        .limit(step.kind() == Story.Kind.VIOLATION ? Long.MAX_VALUE : DETAILS_PER_STEP)
+        .forEach(detail -> lines.add(INDENT + "  " + detail));
   }
 
   private void addReplicas(List<Story.Replica> replicas) {
@@ -70,7 +72,7 @@ public final class StoryText {
       lines.add("%-5s%s  %s".formatted("n" + (node + 1), log, replica.describe()));
     }
     if (!indexes.isEmpty()) {
-      lines.add("      Terms of the entries: [committed] (not committed) ## in a snapshot");
+      lines.add("      Terms of the entries: [up to its commit index] (others) ## in a snapshot");
     }
   }
 

@@ -2,7 +2,7 @@
 
 const CONTEXT_STEPS = 24;
 const MIN_OMITTED = 10;
-const TAGS = { cause: "cause", violation: "violation", repeated: "repeats", output: "output" };
+const TAGS = { violation: "violation", repeated: "repeats", output: "output" };
 
 async function openStories() {
   for (const root of document.querySelectorAll(".story")) new StoryView(root, await readData(root.dataset.story));
@@ -13,7 +13,7 @@ class StoryView {
     this.story = story;
     for (const step of story.steps) step.isContext = step.kind === "context" || step.kind === "output";
     const keySteps = story.steps.filter((step) => !step.isContext);
-    this.selected = keySteps.find((step) => step.kind === "cause") ?? keySteps.findLast((step) => step.kind === "violation") ?? keySteps.at(-1);
+    this.selected = keySteps.findLast((step) => step.kind === "violation") ?? keySteps.at(-1);
     this.expanded = new Set();
     this.#build(root, keySteps.length < story.steps.length);
     this.#list();

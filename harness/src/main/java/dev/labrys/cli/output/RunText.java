@@ -142,7 +142,7 @@ public final class RunText {
         "  faults        %s%s"
             .formatted(
                 injected.isEmpty() ? "none" : injected,
-                skipped == 0 ? "" : ", %d missed".formatted(skipped)));
+                skipped == 0 ? "" : ", %d skipped or unconfirmed".formatted(skipped)));
     report.setup().remarks().forEach(remark -> lines.add("  remark        " + remark));
   }
 

@@ -10,6 +10,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.LinkPlan;
+import dev.labrys.experiment.spec.SourcePaths;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -73,9 +74,10 @@ final class ClusterOptions {
       names = "--set",
       paramLabel = "KEY=VALUE",
       description =
-          "Set an option of the system under test. May be repeated. 'labrys run --list'"
-              + " shows the options of labrys-raft; etcd accepts reads=local and its own flags;"
-              + " a system file defines its options under 'settings'.")
+          "Set an option of the system under test. May be repeated. 'labrys run --list' shows the"
+              + " options of labrys-raft; etcd accepts reads=local and its own flags; a system file"
+              + " defines its options under 'settings'. In a hunt, KEY=A,B restricts a varied"
+              + " option to those values.")
   private List<String> settings = List.of();
 
   @Option(
@@ -142,6 +144,10 @@ final class ClusterOptions {
     return system != null || running != null;
   }
 
+  List<String> settings() {
+    return settings;
+  }
+
   /// Returns the number of nodes if it was given.
   OptionalInt chosenNodes() {
     return nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
@@ -159,7 +165,7 @@ final class ClusterOptions {
       return runningPlan(terminal, running, argument != null || system != null);
     }
     String name = argument == null ? system() : argument;
-    List<String> all = new ArrayList<>(settings);
+    List<String> all = new ArrayList<>(SourcePaths.resolve(settings, terminal.path("")));
     if (command != null) {
       all.add("bin=" + command);
     }

@@ -1,6 +1,5 @@
 package dev.labrys.cli.run;
 
-import dev.labrys.checker.finding.Violation;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cli.terminal.DurationArgument;
@@ -9,13 +8,10 @@ import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.process.Registry;
-import dev.labrys.experiment.Run;
-import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
-import dev.labrys.hunt.Reproduction;
-import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
 import dev.labrys.record.node.Feature;
 import dev.labrys.report.Seconds;
@@ -24,19 +20,17 @@ import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,9 +47,9 @@ import picocli.CommandLine.Spec;
           + " tolerate are injected. Each kind of violation is printed when it is first found; the"
           + " summary says how many runs showed it.",
       "",
-      "Simulated systems run in virtual time, and their violations are automatically shrunk"
-          + " to a minimal reproduction. Other systems run in real time; use"
-          + " 'labrys shrink FOLDER' to shrink their violations."
+      "Simulated systems run in virtual time, and up to a fifth of the time goes into shrinking"
+          + " their violations. Other systems run in real time; use 'labrys shrink FOLDER' to"
+          + " shrink their violations."
     },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
@@ -84,22 +78,14 @@ import picocli.CommandLine.Spec;
     })
 public final class HuntCommand implements Callable<Integer> {
 
-  private static final int INEXACT_REPEATS = 10;
-
   private static final Duration SIMULATED_LIMIT = Duration.ofMinutes(1);
   private static final Duration REAL_LIMIT = Duration.ofMinutes(5);
   private static final Duration MAX_CLEANUP_RESERVE = Duration.ofSeconds(10);
-  private static final Duration MAX_SHRINKING_TIME = Duration.ofMinutes(2);
 
-  /// A finding is shrunk for as long as the hunt has taken so far, but at least for this time.
-  private static final Duration SHRINKING_TIME = Duration.ofSeconds(20);
+  /// Shrinking takes at most one of this many parts of a hunt.
+  private static final int PARTS = 5;
 
   private final Terminal terminal;
-
-  /// The folders of the findings that have been printed.
-  private final Map<Violation.Id, Path> saved = new HashMap<>();
-
-  private int findings;
 
   @Parameters(
       arity = "0..1",
@@ -147,8 +133,15 @@ public final class HuntCommand implements Callable<Integer> {
       description = "Draw runs only from these scenarios. Default: all that apply to the system.")
   private List<String> scenarios = new ArrayList<>();
 
-  @Option(names = "--fail-fast", description = "Stop at the first violation.")
+  @Option(
+      names = "--fail-fast",
+      description = "Stop at the first new violation, and then shrink it.")
   private boolean failFast;
+
+  @Option(names = "--no-shrink", description = "Spend all the time on the search.")
+  private boolean noShrink;
+
+  @Mixin private KnownOptions knownOptions = new KnownOptions();
 
   @Option(
       names = {"-o", "--out"},
@@ -175,12 +168,14 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Experiment.ClusterPlan plan = plan();
+    List<KnownFinding> known = knownOptions.read(terminal);
+    Swarm swarm = swarm(known);
+    Experiment.ClusterPlan plan = swarm.cluster();
     boolean isSimulated = plan.deployment() == Deployment.SIMULATION;
     int parallelism = Hunt.parallel(plan, parallel);
     long number = seed == null ? Seed.random().number() : seed;
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
-    Swarm swarm = swarm(plan);
+
     Duration time = Objects.requireNonNullElse(limit, isSimulated ? SIMULATED_LIMIT : REAL_LIMIT);
     Duration cleanup =
         isSimulated
@@ -196,9 +191,8 @@ public final class HuntCommand implements Callable<Integer> {
             deadlineNanos,
             failFast);
 
-    CountDownLatch done = new CountDownLatch(1);
-    terminal.onInterrupt(trials::stop, done);
-    try (Closeable _ = trials.stopAt(deadlineNanos)) {
+    try (Closeable _ = terminal.stopOnInterrupt(trials::stop);
+        Closeable _ = trials.stopAt(deadlineNanos)) {
       terminal.warn(
           "labrys: hunting for violations in %s %s for %s, seed %d%n"
               .formatted(
@@ -206,11 +200,10 @@ public final class HuntCommand implements Callable<Integer> {
                   RunText.place(plan.deploymentText()),
                   Seconds.format(time.toNanos(), 1),
                   number));
-      long startNanos = System.nanoTime();
-      Hunt.State state =
-          new HuntScreen(terminal, hunt)
-              .watch(parallelism, finding -> show(finding, trials, startNanos, deadlineNanos));
-      terminal.print(HuntText.summary(state, saved));
+      HuntFindings findings = new HuntFindings(terminal, trials);
+      long maxShrinkingNanos = noShrink || !plan.isDeterministic() ? 0 : time.toNanos() / PARTS;
+      Hunt.State state = search(hunt, parallelism, findings, deadlineNanos, maxShrinkingNanos);
+      terminal.print(HuntText.summary(state, known, findings.folders()));
       swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
       if (isSimulated && !plan.isDeterministic()) {
         terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
@@ -224,50 +217,37 @@ public final class HuntCommand implements Callable<Integer> {
       terminal.print(HuntText.scenarios(state, swarm.inapplicable()));
 
       return ExitCode.of(state.verdict()).code();
-    } finally {
-      done.countDown();
     }
   }
 
-  private Experiment.ClusterPlan plan() throws IOException {
+  private Swarm swarm(List<KnownFinding> known) throws IOException {
+    List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
     Experiment.ClusterPlan plan =
         cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
-    plan.check();
-    return plan;
-  }
-
-  private Swarm swarm(Experiment.ClusterPlan plan) throws IOException {
-    List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
-    Swarm swarm = new Swarm(plan, cluster.chosenNodes(), Run.capabilities(plan));
+    terminal.warn(HuntText.sources(plan));
+    Swarm swarm = Swarm.of(plan, cluster.chosenNodes(), plan.label(cluster.settings()), known);
     return selected.isEmpty() ? swarm : swarm.only(selected);
   }
 
-  private void show(Hunt.Found finding, Trials trials, long startNanos, long deadlineNanos)
-      throws IOException {
+  /// Searches until only the time for shrinking the findings is left, and then shrinks them.
+  private Hunt.State search(
+      Hunt hunt, int parallelism, HuntFindings findings, long deadlineNanos, long maxShrinkingNanos)
+      throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    LongSupplier reserve = () -> Math.min(maxShrinkingNanos, findings.shrinkingNanos());
+    Hunt.State state =
+        new HuntScreen(terminal, hunt)
+            .watch(
+                parallelism,
+                finding -> {
+                  findings.show(finding);
+                  hunt.endAt(deadlineNanos - reserve.getAsLong());
+                });
     long now = System.nanoTime();
-    Experiment experiment = finding.experiment();
-    Violation.Id id = finding.violation().id();
-    terminal.print(HuntText.heading(++findings, finding, Duration.ofNanos(now - startNanos)));
-    if (experiment.cluster().isDeterministic()) {
-      long wanted =
-          Math.clamp(now - startNanos, SHRINKING_TIME.toNanos(), MAX_SHRINKING_TIME.toNanos());
-      // Half of the remaining time is left for other findings.
-      long available = (deadlineNanos - now) / (failFast ? 1 : 2);
-      Shrinker shrinker =
-          new Shrinker(trials, experiment, Trial.of(experiment), id)
-              .within(Duration.ofNanos(Math.min(wanted, available)));
-      experiment = new Shrinking(terminal, trials).shrink(shrinker).orElse(experiment);
-    } else if (experiment.cluster().deployment() == Deployment.SIMULATION) {
-      int count = trials.repeat(experiment, id, INEXACT_REPEATS);
-      terminal.print(
-          "   its seed repeated it in %d of %d runs%n".formatted(count, INEXACT_REPEATS));
-      if (count == 0) {
-        terminal.print("   " + finding.violation().evidence() + "\n");
-        return;
-      }
-    }
-    Reproduction reproduction = Reproduction.write(trials, experiment, finding.violation());
-    saved.put(id, terminal.displayPath(reproduction.folder().path()));
-    terminal.print(HuntText.of(terminal, reproduction) + "\n");
+    long budgetNanos = Math.min(reserve.getAsLong(), deadlineNanos - now);
+    // With --runs, the search may end long before the time limit.
+    findings.finish(
+        state, failFast ? budgetNanos : Math.min(budgetNanos, (now - startNanos) / (PARTS - 1)));
+    return state;
   }
 }

@@ -1,10 +1,16 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.experiment.store.Replay;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
@@ -15,45 +21,47 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// Formats the results of a hunt.
 final class HuntText {
 
+  /// Fewer runs than this have too much in common by chance.
+  private static final int MIN_RUNS_TO_COMPARE = 5;
+
   private HuntText() {}
 
-  static String summary(Hunt.State state, Map<Violation.Id, Path> folders) {
-    List<String> lines = new ArrayList<>();
-    String counts =
-        state.counts().entrySet().stream()
-            .map(entry ->
-                "%,d %s"
-                    .formatted(entry.getValue(), entry.getKey().name().toLowerCase(Locale.ROOT)))
-            .collect(Collectors.joining(", "));
-    String result =
-        switch (state.verdict()) {
-          case INVALID -> "FOUND";
-          case VALID -> "NOTHING FOUND";
-          case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT";
-        };
-    lines.add(
-        "%s  in %s%s".formatted(result, runs(state.runs()), counts.isEmpty() ? "" : ": " + counts));
-    if (state.verdict() != Status.VALID && state.found().isEmpty() && state.problems().isEmpty()) {
-      lines.add("  a hunt passes only if at least half of its runs are valid");
+  /// Returns a line for each path of the code under test.
+  static String sources(Experiment.ClusterPlan cluster) {
+    return cluster.sources().values().stream()
+        .map("labrys: testing %s\n"::formatted)
+        .collect(Collectors.joining());
+  }
+
+  /// @param folders the saved runs of each new finding: the original, and then the shrunk one
+  static String summary(
+      Hunt.State state, List<KnownFinding> known, Map<Violation.Id, List<Path>> folders) {
+    List<String> lines = new ArrayList<>(verdict(state));
+    for (Hunt.Found found : state.found()) {
+      List<Path> saved = folders.getOrDefault(found.violation().id(), List.of());
+      lines.add(
+          "  %s in %s%s"
+              .formatted(
+                  title(found.violation()),
+                  runs(found.times()),
+                  saved.isEmpty() ? "" : ": " + saved.getFirst()));
+      saved.stream().skip(1).forEach(shrunk -> lines.add("    shrunk: " + shrunk));
+      common(found).ifPresent(lines::add);
+      lines.add(
+          "    to look past it: --ignore "
+              + Replay.quote(
+                  found.violation().place().isEmpty()
+                      ? KnownFinding.name(found.violation())
+                      : KnownFinding.of(found.violation()).toString()));
     }
-    state
-        .found()
-        .forEach(found ->
-            lines.add(
-                "  %s in %s%s"
-                    .formatted(
-                        title(found.violation()),
-                        runs(found.times()),
-                        folders.containsKey(found.violation().id())
-                            ? ": " + folders.get(found.violation().id())
-                            : "")));
+    known.forEach(entry -> lines.addAll(matches(entry, state)));
     state.problems().forEach(problem -> lines.add("  failed: " + problem));
     Coverage coverage = state.coverage();
     lines.add(
@@ -61,13 +69,93 @@ final class HuntText {
             .formatted(
                 coverage.leaderChanges(),
                 coverage.restarts(),
-                coverage.snapshots() == 0 ? "none seen" : "%,d".formatted(coverage.snapshots())));
+                coverage.snapshots() == 0
+                    ? "not reported by any node"
+                    : "%,d".formatted(coverage.snapshots())));
     lines.add(
         coverage.faults().entrySet().stream()
             .map(fault -> "%s %,d".formatted(fault.getKey(), fault.getValue()))
             .collect(
                 Collectors.joining(", ", "  faults: ", coverage.faults().isEmpty() ? "none" : "")));
     return String.join("\n", lines) + "\n";
+  }
+
+  private static List<String> verdict(Hunt.State state) {
+    List<String> counts = new ArrayList<>();
+    state
+        .counts()
+        .forEach(
+            (status, count) -> counts.add("%,d %s".formatted(count, ExitCode.of(status).word())));
+    if (state.knownRuns() > 0) {
+      counts.add("%,d with known findings".formatted(state.knownRuns()));
+    }
+    String total =
+        "  in " + runs(state.runs()) + (counts.isEmpty() ? "" : ": " + String.join(", ", counts));
+    return switch (state.verdict()) {
+      case INVALID -> List.of("FOUND" + total);
+      case VALID ->
+          List.of(
+              (state.known().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW") + total,
+              limits(state.counts().getOrDefault(Status.VALID, 0L)));
+      case VACUOUS, UNKNOWN, INCONCLUSIVE ->
+          state.problems().isEmpty()
+              ? List.of(
+                  "NO VERDICT" + total,
+                  "  a hunt passes only if at least half of its runs%s are valid"
+                      .formatted(state.knownRuns() > 0 ? " without known findings" : ""))
+              : List.of("NO VERDICT" + total);
+    };
+  }
+
+  /// Says how likely a hunt of this length is to miss a rare bug.
+  private static String limits(long validRuns) {
+    long rarity = 1_000;
+    while (rarity < validRuns) {
+      rarity *= 10;
+    }
+    return "  this is no proof: %s would miss a bug that shows in 1 run of %,d with a probability of %.0f%%"
+        .formatted(
+            Finding.count(validRuns, "valid run"),
+            rarity,
+            Math.floor(100 * Math.pow(1 - 1.0 / rarity, (double) validRuns)));
+  }
+
+  /// Lists the drawn settings and the faults that all runs of a frequent finding share.
+  private static Optional<String> common(Hunt.Found found) {
+    List<String> shared = new ArrayList<>(found.circumstances().faults());
+    found
+        .circumstances()
+        .settings()
+        .forEach((key, value) -> {
+          if (found.experiment().huntContext().drawnSettings().contains(key)) {
+            shared.add(key + "=" + value);
+          }
+        });
+    return Optional.of("    common to all of them: " + String.join(", ", shared))
+        .filter(_ -> found.times() >= MIN_RUNS_TO_COMPARE && !shared.isEmpty());
+  }
+
+  private static List<String> matches(KnownFinding entry, Hunt.State state) {
+    List<String> lines = new ArrayList<>(List.of("  known: " + entry));
+    for (Hunt.Found found : state.known()) {
+      if (found.known().equals(Optional.of(entry))) {
+        String consequence =
+            found.experiment().cluster().deployment() != Deployment.SIMULATION
+                ? ""
+                : Continuation.after(found.violation().property())
+                    .map(next -> ", which continued without checking " + next.suspended())
+                    .orElse(
+                        found.violation().kind() == Violation.Kind.INVARIANT
+                            ? ", which ended there"
+                            : "");
+        lines.add(
+            "    %s in %s%s".formatted(title(found.violation()), runs(found.times()), consequence));
+      }
+    }
+    if (lines.size() == 1) {
+      lines.add("    in no run");
+    }
+    return lines;
   }
 
   /// Lists the runs and findings of each scenario, and why the `inapplicable` ones have none.
@@ -96,10 +184,13 @@ final class HuntText {
             Seconds.format(elapsed.toNanos(), 1));
   }
 
-  private static String title(Violation violation) {
+  static String title(Violation violation) {
     return violation.title().equals(violation.property())
         ? violation.title()
-        : "%s (%s)".formatted(violation.title(), violation.property());
+        : "%s (%s)"
+            .formatted(
+                violation.title(),
+                violation.place().isEmpty() ? violation.property() : violation.place());
   }
 
   /// Lists why runs had no verdict, with a sample run folder for each reason.
@@ -132,11 +223,12 @@ final class HuntText {
 
   /// Returns the summary of a failing run, and the paths of its files.
   static String of(Terminal terminal, Reproduction saved) {
-    return "%n%s%n%n   folder  %s%n   report  %s%n   replay  %s%n"
+    return "%n%s%n%n   folder  %s%n   report  %s%n   replay  %s%n   test    %s%n"
         .formatted(
             saved.story().indent(2).stripTrailing(),
             terminal.displayPath(saved.folder().path()),
             terminal.displayPath(saved.folder().report()),
-            saved.report().run().replay());
+            saved.replay().command(),
+            saved.replay().regressionTest());
   }
 }

@@ -74,8 +74,8 @@ public final class LabCommand implements Callable<Integer> {
     ProgressLine progress = new ProgressLine(terminal);
     CountDownLatch done = new CountDownLatch(1);
     try {
-      progress.show("building the tests");
-      Process tool = new ProcessBuilder(command()).start();
+
+      Process tool = new ProcessBuilder(command(progress)).start();
       // On SIGTERM, the tool kills its processes and prints the results so far.
       terminal.onInterrupt(tool.toHandle()::destroy, done);
       tool.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> show(line, progress));
@@ -89,11 +89,13 @@ public final class LabCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> command() throws IOException {
+  private List<String> command(ProgressLine progress) throws IOException {
     SystemUnderTest system =
         SystemUnderTest.named(terminal.path(directory).toAbsolutePath().toString());
+    terminal.warn("labrys: testing %s%n".formatted(system.reference()));
     List<String> replay = new ArrayList<>(List.of(Replay.launcher()));
     Replay.add(replay, "lab", system.reference());
+    progress.show("building the tests");
     List<String> command = new ArrayList<>(system.buildOwnTests());
     command.addAll(List.of("-tests=" + tests, "-runs=" + runs, "-parallel=" + parallel));
     command.add("-seed=" + Long.toUnsignedString(seed));

@@ -6,6 +6,7 @@ import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
+import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.process.Registry;
@@ -13,14 +14,23 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.Reproduction;
+import dev.labrys.hunt.Retest;
+import dev.labrys.hunt.Trials;
 import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,18 +38,26 @@ import picocli.CommandLine.Option;
 /// `labrys replay`: repeats a stored run.
 @Command(
     name = "replay",
-    header = "Repeat a saved run.",
-    description =
-        "Starts a new run with the same system, workload, faults and seed. A simulated run"
-            + " produces an identical history; on a real cluster, timing varies. The original"
-            + " folder is not modified.",
+    header = "Repeat a saved run, or test a fix with it.",
+    description = {
+      "Starts a new run with the same system, workload, faults and seed. A simulated run"
+          + " produces an identical history; on a real cluster, timing varies. The original"
+          + " folder is not modified.",
+      "",
+      "With --set, --system or --seeds, it also repeats the other runs in which the hunt saw"
+          + " the finding, tries new seeds of the same plan, and says how many runs still fail."
+    },
     footer = {
       "  labrys replay runs/20261121T101500-mixed",
+      "",
+      "  # Test a fix in a working tree",
+      "  labrys replay runs/20261121T101500-hunt --set library=../raft",
       "",
       "  # Show what n2 did with votes",
       "  labrys replay runs/20261121T101500-hunt --trace | grep 'n2 .*vote'"
     })
 public final class ReplayCommand implements Callable<Integer> {
+  private static final int MAX_SEEDS = 100_000;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Terminal terminal;
@@ -52,6 +70,14 @@ public final class ReplayCommand implements Callable<Integer> {
           "Inject the recorded faults at the same times and on the same nodes, instead of"
               + " resolving targets such as 'leader' again.")
   private boolean exactFaults;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description =
+          "Number of new seeds to try. Default with --set or --system: 50 in simulation, otherwise"
+              + " 3.")
+  private @Nullable Integer seeds;
 
   @Option(
       names = "--trace",
@@ -77,12 +103,20 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     RunFolder source = original.folder(terminal);
     ExperimentFile file = ExperimentFile.read(source.experiment());
-    Experiment stored = file.experiment(source.experiment());
+    Experiment stored = source.readExperiment();
     Experiment experiment =
         original.authorize(exactFaults ? withRecordedFaults(stored, source) : stored, terminal);
     boolean isTraced = trace || json;
     if (isTraced && experiment.cluster().deployment() != Deployment.SIMULATION) {
       throw CommandFailure.usage("--trace and --json require a simulated run");
+    }
+    if (seeds != null && (isTraced || seeds < 0 || seeds > MAX_SEEDS)) {
+      throw CommandFailure.usage(
+          "--seeds must be from 0 to %d, and cannot be combined with --trace".formatted(MAX_SEEDS));
+    }
+    terminal.warn(HuntText.sources(experiment.cluster()));
+    if (!isTraced && (seeds != null || original.hasOverrides())) {
+      return retest(experiment, source).code();
     }
     RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
     Run run = Run.of(experiment, folder, Registry.ofUser()).endingAtViolation(file.failFast());
@@ -97,6 +131,73 @@ public final class ReplayCommand implements Callable<Integer> {
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
     }
+  }
+
+  private ExitCode retest(Experiment experiment, RunFolder source) throws IOException {
+    List<Experiment> others = new ArrayList<>();
+    for (Experiment other : source.readOthers()) {
+      others.add(original.authorize(other, terminal));
+    }
+    int parallel =
+        Math.min(
+            Hunt.defaultParallel(experiment.cluster()), Runtime.getRuntime().availableProcessors());
+    Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallel);
+    Retest retest = new Retest(trials);
+    try (Closeable _ = terminal.stopOnInterrupt(trials::stop)) {
+      perform(retest, "the saved run", List.of(experiment));
+      perform(retest, "other runs of the finding", others);
+      perform(
+          retest,
+          "new seeds of its plan",
+          Retest.withNewSeeds(experiment, seeds == null ? Replay.defaultSeeds(experiment) : seeds));
+      terminal.print(
+          switch (retest.verdict()) {
+            case INVALID -> "FAILS\n";
+            case VALID -> "PASSES\n";
+            case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT\n";
+          });
+      List<RunFolder> kept = new ArrayList<>();
+      for (Retest.Failure failure : retest.failures()) {
+        kept.add(Reproduction.write(trials, failure.experiment(), failure.violation()).folder());
+        terminal.print(
+            "  %s in %s: %s%n"
+                .formatted(
+                    HuntText.title(failure.violation()),
+                    HuntText.runs(failure.times()),
+                    terminal.displayPath(kept.getLast().path())));
+      }
+      trials.deleteAllBut(kept);
+      retest.problems().stream()
+          .findFirst()
+          .ifPresent(problem -> terminal.print("  failed: " + problem + "\n"));
+      return ExitCode.of(retest.verdict());
+    }
+  }
+
+  private void perform(Retest retest, String group, List<Experiment> runs) {
+    if (runs.isEmpty()) {
+      return;
+    }
+    ProgressLine line = new ProgressLine(terminal);
+    AtomicInteger done = new AtomicInteger();
+    Retest.Tally tally =
+        retest.perform(
+            runs,
+            () -> {
+              synchronized (done) {
+                line.show("%s: %d of %d".formatted(group, done.incrementAndGet(), runs.size()));
+              }
+            });
+    line.clear();
+    terminal.print(
+        "%-26s %d of %d fail%s%n"
+            .formatted(
+                group,
+                tally.failed(),
+                tally.runs(),
+                tally.undecided() == 0
+                    ? ""
+                    : ", %d without a verdict".formatted(tally.undecided())));
   }
 
   private void print(Trace.Line line) {

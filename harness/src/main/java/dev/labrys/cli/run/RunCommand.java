@@ -10,6 +10,7 @@ import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentBuilder;
+import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
 import java.io.Closeable;
@@ -122,9 +123,14 @@ public final class RunCommand implements Callable<Integer> {
     try {
       Experiment.ClusterPlan plan = cluster.plan(terminal);
       ExperimentBuilder builder = Experiment.builder(plan).seed(output.seed());
+      builder.huntContext(
+          new HuntContext(List.of(), cluster.chosenNodes().isPresent(), "", List.of()));
       load.applyTo(builder);
       output.name().ifPresent(builder::name);
       Experiment experiment = builder.nemesis(nemesis.nemesis(plan, terminal)).build();
+      if (!output.isQuiet()) {
+        terminal.warn(HuntText.sources(plan));
+      }
       // Validate before starting the cluster.
       List<String> omitted = Run.check(experiment);
       if (!output.isQuiet()) {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,8 +30,8 @@ import picocli.CommandLine.Option;
     description = {
       "Truncates the run at the violation, then repeatedly removes faults, clients,"
           + " nodes and options and shortens the run, as long as the same violation still"
-          + " occurs. The result is saved as a new run with a summary, a fault schedule, a"
-          + " report and a JUnit test. The original run is not modified.",
+          + " occurs. Options and a number of nodes that you chose are kept. The result is saved"
+          + " as a new run; the original is not modified.",
       "",
       "Shrinking a simulated run usually takes less than a minute. On a real cluster,"
           + " each step requires several real-time runs. Press Ctrl-C to stop and keep the"
@@ -73,12 +74,15 @@ public final class ShrinkCommand implements Callable<Integer> {
     RunFolder folder = stored.folder(terminal);
     Trial original = Trial.of(folder);
     Violation violation =
-        original.violations().stream()
+        Stream.concat(
+                original.newViolations(folder.readExperiment().huntContext()).stream(),
+                original.violations().stream())
             .findFirst()
             .orElseThrow(() ->
                 CommandFailure.usage(
                     folder.name() + " has no violation, so there is nothing to shrink"));
     Experiment failing = stored.authorize(folder.readExperiment(), terminal);
+    terminal.warn(HuntText.sources(failing.cluster()));
     int parallelism = Hunt.parallel(failing.cluster(), parallel);
     if (parallel == null) {
       parallelism = Math.min(parallelism, Runtime.getRuntime().availableProcessors());
@@ -104,7 +108,14 @@ public final class ShrinkCommand implements Callable<Integer> {
       return ExitCode.INCONCLUSIVE;
     }
     trials.deleteAllBut(List.of(trials.folder(smallest.get())));
-    terminal.print(HuntText.of(terminal, Reproduction.write(trials, smallest.get(), violation)));
+    Reproduction saved = Reproduction.write(trials, smallest.get(), violation);
+    saved
+        .folder()
+        .addOthers(
+            Stream.concat(Stream.of(failing), stored.folder(terminal).readOthers().stream())
+                .distinct()
+                .toList());
+    terminal.print(HuntText.of(terminal, saved));
     return ExitCode.SUCCESS;
   }
 }

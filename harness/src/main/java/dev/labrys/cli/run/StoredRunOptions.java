@@ -4,16 +4,24 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.UntrustedOptions;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,6 +47,23 @@ final class StoredRunOptions {
       description = "Cluster file. Required if the run tested an existing cluster.")
   private @Nullable String clusterFile;
 
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Override a setting of the saved run, such as library=PATH. May be repeated.")
+  private List<String> settings = List.of();
+
+  @Option(
+      names = "--system",
+      paramLabel = "PATH",
+      description = "Test this system file or directory of the MIT labs instead of the saved one.")
+  private @Nullable String system;
+
+  /// Returns whether the user tests something other than what was saved.
+  boolean hasOverrides() {
+    return system != null || !settings.isEmpty();
+  }
+
   /// Returns the folder of the run, which must have finished.
   RunFolder folder(Terminal terminal) throws IOException {
     if (!RunFolder.isRunFolder(terminal.path(run))) {
@@ -50,8 +75,26 @@ final class StoredRunOptions {
   /// Returns the experiment to repeat, after the same checks as in `labrys run`.
   Experiment authorize(Experiment stored, Terminal terminal) throws IOException {
     ClusterPlan cluster = cluster(stored.cluster(), terminal);
-    requireTrust(UntrustedOptions.of(cluster));
-    Experiment experiment = stored.toBuilder().cluster(cluster).build();
+    List<String> overrides = SourcePaths.resolve(settings, terminal.path(""));
+    cluster =
+        (system == null ? cluster : cluster.withSystem(terminal.system(system)))
+            .overriding(overrides);
+    Set<String> chosen = new HashSet<>(SystemSettings.parse(overrides).keySet());
+    if (system != null) {
+      chosen.add(SourcePaths.SYSTEM);
+    }
+    requireTrust(UntrustedOptions.of(cluster, chosen));
+    for (Map.Entry<String, Path> source :
+        SourcePaths.of(cluster.system(), cluster.settings()).entrySet()) {
+      if (!chosen.contains(source.getKey()) && cluster.running().isEmpty()) {
+        requireUnambiguous(source.getKey(), source.getValue(), terminal);
+      }
+    }
+    Experiment experiment =
+        stored.toBuilder()
+            .cluster(cluster)
+            .huntContext(stored.huntContext().pinning(chosen))
+            .build();
     try {
       Run.check(experiment);
     } catch (InvalidInputException | UnsupportedOperationException e) {
@@ -72,11 +115,26 @@ final class StoredRunOptions {
 
       return stored;
     }
-    List<String> settings = new ArrayList<>(stored.settings());
-    stored.running().orElseThrow().settings().forEach(settings::remove);
+    List<String> own = new ArrayList<>(stored.settings());
+    stored.running().orElseThrow().settings().forEach(own::remove);
     ClusterFile file = ClusterCommand.read(terminal, clusterFile).running().orElseThrow();
+    return ClusterPlan.of(file, own);
+  }
 
-    return ClusterPlan.of(file, settings);
+  /// Keeps a run from silently testing another checkout than the one that the user works in.
+  private void requireUnambiguous(String key, Path path, Terminal terminal) throws IOException {
+    String option = key.equals(SourcePaths.SYSTEM) ? "--system " : "--set " + key + "=";
+    if (!Files.exists(path)) {
+      throw CommandFailure.usage(
+          "%s tests %s, which does not exist; specify its location with %sPATH"
+              .formatted(run, path, option));
+    }
+    Optional<Path> counterpart = SourcePaths.counterpart(path, terminal.path(""));
+    if (counterpart.isPresent()) {
+      throw CommandFailure.usage(
+          "%s tests another checkout than that of the working directory; add one of:%n  %s%n  %s"
+              .formatted(run, option + counterpart.get(), option + path));
+    }
   }
 
   private void requireTrust(List<String> untrusted) {

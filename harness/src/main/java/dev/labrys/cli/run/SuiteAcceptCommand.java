@@ -3,7 +3,7 @@ package dev.labrys.cli.run;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.suite.KnownIssue;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.suite.NightlyRun;
 import dev.labrys.suite.Suite;
 import java.io.IOException;
@@ -67,7 +67,7 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (!finding.matches("[a-z-]+-[0-9a-f]{4}")) {
+    if (!finding.matches("[a-z0-9-]+-[0-9a-f]{4}")) {
       throw CommandFailure.usage("expected a finding ID such as stale-read-3a9c, not " + finding);
     }
     if (issue.matches("(?s).*[\"\\\\\n].*")) {
@@ -82,7 +82,7 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
           "no run of suite %s in %s reported %s".formatted(suite.name(), out, finding));
     }
     Path path = terminal.path(file);
-    String updated = updated(Files.readAllLines(path), new KnownIssue(finding, issue, date()));
+    String updated = updated(Files.readAllLines(path), KnownFinding.of(finding, issue, date()));
     // Validate before writing the file.
     Suite.parse(path.toAbsolutePath().normalize(), updated);
     Files.writeString(path, updated);
@@ -90,21 +90,25 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
     return ExitCode.SUCCESS.code();
   }
 
-  /// Moves the `known` list to the end of the suite file and adds `known` to it.
-  private static String updated(List<String> lines, KnownIssue known) {
-    List<String> otherLines = new ArrayList<>();
-    List<String> list = new ArrayList<>(List.of("known:"));
-    for (String line : lines) {
-      if (line.matches(" *- \\{finding: .*")) {
-        if (!line.contains("{finding: " + known.finding() + ",")) {
-          list.add(line);
-        }
-      } else if (!line.matches("known: *(\\[ *\\] *)?")) {
-        otherLines.add(line);
-      }
+  /// Adds `known` at the top of the suite's list, in place of an earlier acceptance of the same
+  /// finding.
+  private static String updated(List<String> original, KnownFinding known) {
+    List<String> lines = new ArrayList<>(original);
+    lines.removeIf(line -> line.strip().startsWith("- {finding: " + known.finding() + ", issue:"));
+    lines.replaceAll(line -> line.matches("known: *(\\[ *\\] *)?(#.*)?") ? "known:" : line);
+    if (!lines.contains("known:")) {
+      lines.add("known:");
     }
-    list.add(Suite.knownEntry(known));
-    return String.join("\n", otherLines) + "\n" + String.join("\n", list) + "\n";
+    int start = lines.indexOf("known:") + 1;
+    String marker =
+        lines.stream()
+            .skip(start)
+            .filter(line -> line.strip().startsWith("- "))
+            .findFirst()
+            .map(item -> item.substring(0, item.indexOf('-') + 2))
+            .orElse("  - ");
+    lines.add(start, marker + known);
+    return String.join("\n", lines) + "\n";
   }
 
   private LocalDate date() {

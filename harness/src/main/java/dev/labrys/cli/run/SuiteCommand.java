@@ -176,7 +176,12 @@ public final class SuiteCommand {
       new NightlyComparison(suite, night, earlier, today()).write(false);
       Optional<Duration> time = budget == null ? suite.budget() : Optional.of(budget);
       logPlan(suite, time);
-      Runs runs = new Runs(suite.time(), Registry.ofUser(), OpenFinding.all(suite, earlier));
+      Runs runs =
+          new Runs(
+              suite.time(),
+              Registry.ofUser(),
+              suite.knownOn(today()),
+              OpenFinding.all(suite, earlier));
       SuiteRun run =
           new SuiteRun(
               suite,

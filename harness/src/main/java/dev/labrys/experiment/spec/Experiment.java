@@ -19,8 +19,10 @@ import dev.labrys.workload.Pace;
 import dev.labrys.workload.Workload;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -35,12 +37,23 @@ import java.util.stream.Stream;
 /// @param cluster the cluster under test
 /// @param load the workload and client options
 /// @param nemesis the faults
+/// @param huntContext what it inherits from a hunt
 public record Experiment(
-    String name, long seed, ClusterPlan cluster, Load load, NemesisPlan nemesis) {
+    String name,
+    long seed,
+    ClusterPlan cluster,
+    Load load,
+    NemesisPlan nemesis,
+    HuntContext huntContext) {
   private static final long MAX_QUIET = TimeUnit.MINUTES.toNanos(1);
 
   public Experiment {
     require(!name.isBlank(), "the run name must not be blank");
+  }
+
+  /// Creates an experiment that is not part of a hunt.
+  public Experiment(String name, long seed, ClusterPlan cluster, Load load, NemesisPlan nemesis) {
+    this(name, seed, cluster, load, nemesis, HuntContext.NONE);
   }
 
   /// Returns a builder of experiments on `cluster`.
@@ -50,7 +63,12 @@ public record Experiment(
 
   /// Returns a builder that is initialized from this experiment.
   public ExperimentBuilder toBuilder() {
-    return builder(cluster).name(name).seed(seed).load(load).nemesis(nemesis);
+    return builder(cluster)
+        .name(name)
+        .seed(seed)
+        .load(load)
+        .nemesis(nemesis)
+        .huntContext(huntContext);
   }
 
   /// The cluster under test.
@@ -183,6 +201,17 @@ public record Experiment(
       return namedSystem.name();
     }
 
+    /// Returns the name of the system or cluster, followed by the settings as the user wrote them.
+    public String label(List<String> chosen) {
+      String name = running.map(ClusterFile::name).orElseGet(() -> tested().name());
+      return String.join(" ", name, String.join(" ", chosen)).strip();
+    }
+
+    /// Returns the paths of the code under test; see [SourcePaths#of].
+    public Map<String, Path> sources() {
+      return SourcePaths.of(tested().reference(), settings);
+    }
+
     /// Returns the system under test.
     ///
     /// @throws InvalidInputException if the system is unknown
@@ -286,6 +315,22 @@ public record Experiment(
     /// Returns a copy with the given node count and settings.
     public ClusterPlan with(int newNodes, List<String> newSettings) {
       return new ClusterPlan(namedSystem, deployment, newNodes, newSettings, links, image, running);
+    }
+
+    /// Returns a copy with the given system.
+    public ClusterPlan withSystem(String system) {
+      return new ClusterPlan(system, deployment, nodes, settings, links, image, running);
+    }
+
+    /// Returns a copy in which `overrides` replace the settings with the same keys.
+    public ClusterPlan overriding(List<String> overrides) {
+      Set<String> keys = SystemSettings.parse(overrides).keySet();
+      return with(
+          nodes,
+          Stream.concat(
+                  settings.stream().filter(setting -> !keys.contains(SystemSettings.key(setting))),
+                  overrides.stream())
+              .toList());
     }
 
     /// Returns a copy with the given image.

@@ -37,6 +37,7 @@ public final class ExperimentBuilder {
   private Duration timeout = DEFAULT_TIMEOUT;
   private Client.Routing routing = Client.Routing.OWN_NODE;
   private @Nullable NemesisPlan nemesis;
+  private HuntContext huntContext = HuntContext.NONE;
 
   ExperimentBuilder(ClusterPlan cluster) {
     this.cluster = cluster;
@@ -113,6 +114,11 @@ public final class ExperimentBuilder {
     return this;
   }
 
+  public ExperimentBuilder huntContext(HuntContext huntContext) {
+    this.huntContext = huntContext;
+    return this;
+  }
+
   /// Sets random faults in the syntax of `--faults`, with the cluster's default recovery time.
   public ExperimentBuilder faults(String kinds) {
     return nemesis(withDefaultRecovery(Faults.select(kinds, cluster.electionTimeout())));
@@ -132,7 +138,8 @@ public final class ExperimentBuilder {
         seed == null ? Seed.random().number() : seed,
         cluster,
         new Load(selectedWorkload, clients, rate, time, timeout, routing),
-        nemesis == null ? withDefaultRecovery(new Faults.None()) : nemesis);
+        nemesis == null ? withDefaultRecovery(new Faults.None()) : nemesis,
+        huntContext);
   }
 
   private NemesisPlan withDefaultRecovery(Faults faults) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// The contents of `experiment.json`. Reading it does not require the system under test.
@@ -36,7 +37,7 @@ public record ExperimentFile(
 
   /// The cluster of the run.
   ///
-  /// @param system the name of a built-in system, or the absolute path of a system file
+  /// @param system the name of a built-in system, or the [path][SourcePaths] of a system file
   /// @param systemName the name that the system reports
   /// @param clusterPath the path of the cluster file; empty unless the cluster was already running
   /// @param clusterFile the contents of that file
@@ -203,11 +204,28 @@ public record ExperimentFile(
     if (JsonFiles.read(file, Header.class).labrysExperiment() != VERSION) {
       throw new MalformedRunException(file + " was written by another version of Labrys");
     }
-    return JsonFiles.read(file, ExperimentFile.class);
+    return JsonFiles.read(file, ExperimentFile.class)
+        .withPaths(text -> SourcePaths.load(text, file));
   }
 
   public void write(Path file) throws IOException {
-    JsonFiles.write(file, this);
+    JsonFiles.write(file, withPaths(text -> SourcePaths.store(text, file)));
+  }
+
+  private ExperimentFile withPaths(UnaryOperator<String> convert) {
+    Cluster converted =
+        new Cluster(
+            convert.apply(cluster.system()),
+            cluster.systemName(),
+            cluster.deployment(),
+            cluster.nodes(),
+            cluster.settings().stream().map(convert).toList(),
+            cluster.links(),
+            convert.apply(cluster.image()),
+            convert.apply(cluster.clusterPath()),
+            cluster.clusterFile());
+    return new ExperimentFile(
+        labrysExperiment, name, seed, converted, load, nemesis, failFast, versions);
   }
 
   /// Returns the experiment.

@@ -1,5 +1,6 @@
 package dev.labrys.experiment.store;
 
+import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.spec.Experiment;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,16 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
   /// Returns the command that repeats a run with exactly the faults that were injected.
   public String exactFaults() {
     return command() + " --exact-faults";
+  }
+
+  /// Returns the command that fails as long as a run's finding occurs.
+  public String regressionTest() {
+    return command() + " --seeds " + defaultSeeds(experiment);
+  }
+
+  /// Returns the number of new seeds with which a fix is tested.
+  public static int defaultSeeds(Experiment experiment) {
+    return experiment.cluster().deployment() == Deployment.SIMULATION ? 50 : 3;
   }
 
   /// Returns the command that shrinks a run.
@@ -76,7 +87,8 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
     words.add(quote(value));
   }
 
-  private static String quote(String word) {
+  /// Quotes a word for a shell if necessary.
+  public static String quote(String word) {
     return word.matches("[A-Za-z0-9=.,:_+/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -3,6 +3,8 @@ package dev.labrys.experiment.store;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
+import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.nemesis.Schedule;
 import dev.labrys.record.RunFiles;
 import dev.labrys.record.RunRecord;
@@ -14,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,6 +29,9 @@ public record RunFolder(Path path) {
   private static final String EXPERIMENT = "experiment.json";
   private static final String MARK = "running.json";
   private static final int MAX_RUNS_PER_SECOND = 1_000;
+
+  /// The maximum number of other runs that are saved with a finding.
+  public static final int MAX_OTHERS = 20;
 
   public RunFolder {
     path = path.toAbsolutePath().normalize();
@@ -81,7 +88,52 @@ public record RunFolder(Path path) {
   ///
   /// @throws IOException if they can't be read
   public Experiment readExperiment() throws IOException {
-    return ExperimentFile.read(experiment()).experiment(experiment());
+    return read(experiment());
+  }
+
+  private Experiment read(Path file) throws IOException {
+    return ExperimentFile.read(file).experiment(file).toBuilder()
+        .huntContext(
+            Files.exists(huntContext())
+                ? JsonFiles.read(huntContext(), HuntContext.class)
+                : HuntContext.NONE)
+        .build();
+  }
+
+  /// What the run has inherited from its hunt, if anything.
+  public Path huntContext() {
+    return path.resolve("hunt.json");
+  }
+
+  /// Returns the other runs that showed the same findings.
+  public List<Experiment> readOthers() throws IOException {
+    List<Experiment> others = new ArrayList<>();
+    while (others.size() < MAX_OTHERS && Files.exists(other(others.size() + 1))) {
+      others.add(read(other(others.size() + 1)));
+    }
+    return others;
+  }
+
+  /// Adds to the [other runs][#readOthers], up to a limit.
+  public void addOthers(List<Experiment> others) throws IOException {
+    List<Experiment> saved = readOthers();
+    int count = saved.size();
+    for (Experiment experiment :
+        others.stream()
+            .filter(other -> !saved.contains(other))
+            .limit((long) MAX_OTHERS - count)
+            .toList()) {
+      ExperimentFile.of(experiment, false).write(other(++count));
+    }
+  }
+
+  private Path other(int number) {
+    return path.resolve("other-%d.json".formatted(number));
+  }
+
+  /// The lines of source code that the stories refer to.
+  public Path sourceLines() {
+    return path.resolve("source-lines.json");
   }
 
   /// Returns the version or image of the tested system; empty if it is unknown.

@@ -1,12 +1,15 @@
 package dev.labrys.experiment.store;
 
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.LinkPlan;
+import dev.labrys.experiment.spec.SourcePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds the options of a stored run that can execute code, and therefore require `--trust`.
 public final class UntrustedOptions {
@@ -16,8 +19,18 @@ public final class UntrustedOptions {
   /// Returns these options in command line syntax. Does not read any file that they refer to. The
   /// contents of a cluster file are exempt, because the user must name that file again.
   public static List<String> of(ClusterPlan cluster) {
+    return of(cluster, Set.of());
+  }
+
+  /// Returns these options, except those that the user has just given.
+  ///
+  /// @param chosen the keys of settings, or [SourcePaths#SYSTEM]
+  public static List<String> of(ClusterPlan cluster, Set<String> chosen) {
     List<String> options = new ArrayList<>();
-    Optional<SystemUnderTest> system = builtIn(cluster.system());
+    Optional<SystemUnderTest> system =
+        chosen.contains(SourcePaths.SYSTEM)
+            ? Optional.of(cluster.tested())
+            : builtIn(cluster.system());
     if (system.isEmpty() && cluster.running().isEmpty()) {
       options.add("--system " + cluster.system());
     }
@@ -31,6 +44,7 @@ public final class UntrustedOptions {
     }
     List<String> settings = new ArrayList<>(cluster.settings());
     cluster.running().ifPresent(file -> file.settings().forEach(settings::remove));
+    settings.removeIf(setting -> chosen.contains(SystemSettings.key(setting)));
     Deployment deployment = cluster.deployment();
     system.ifPresent(found -> settings.removeIf(setting -> found.isTrusted(setting, deployment)));
     settings.forEach(setting -> options.add("--set " + setting));

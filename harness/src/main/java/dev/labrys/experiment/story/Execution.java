@@ -1,5 +1,6 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Envelope;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// The recorded events of a run, grouped into [Moment]s that are linked by their [Message]s.
 ///
 /// The events also pass through the invariants again, which shows where each was violated. A second
-/// set of invariants checks the adapter's estimates, and may find a violation closer to the bug.
+/// set of invariants checks the adapter's estimates, which proves nothing, but may point to a step
+/// closer to the bug.
 final class Execution implements Observer {
   /// If there are more moments, the older half is discarded.
   private static final int MAX_MOMENTS = 400_000;
@@ -45,11 +47,12 @@ final class Execution implements Observer {
   /// The requests of each client call, by the time of the end.
   private final Map<Long, List<Long>> completions = new HashMap<>();
 
+  private final Estimates estimates;
   private final Check reported;
   private final Check estimated;
   private @Nullable Moment lastActive;
   private @Nullable Envelope arriving;
-  private boolean hasEstimates;
+
   private long order;
   private long sends;
   private long deliveries;
@@ -62,17 +65,31 @@ final class Execution implements Observer {
   private static final class NodeCursor {
     private final Deque<Message> pendingRequests = new ArrayDeque<>();
 
-    /// The number of writes that each pending sync covers.
-    private final Deque<Long> syncs = new ArrayDeque<>();
+    /// The writes that each pending sync covers, and those that none covers yet.
+    private final Deque<List<Moment.Write>> syncs = new ArrayDeque<>();
+
+    private final List<Moment.Write> unsynced = new ArrayList<>();
 
     /// The most recent messages and requests, by their position since the node started.
     private final TreeMap<Long, Moment> receipts = new TreeMap<>();
 
     private @Nullable Moment current;
     private String fields = "";
-    private long writes;
-    private long syncedWrites;
     private boolean isInFsync;
+    private boolean hasPanicked;
+
+    private List<Moment.Write> takeUnsynced() {
+      List<Moment.Write> writes = List.copyOf(unsynced);
+      unsynced.clear();
+      return writes;
+    }
+
+    /// Returns the writes that no completed sync covers.
+    private List<Moment.Write> pendingWrites() {
+      return Stream.concat(syncs.stream().flatMap(List::stream), unsynced.stream())
+          .filter(write -> !write.isSynced())
+          .toList();
+    }
   }
 
   /// Checks invariants up to their first violation.
@@ -86,7 +103,7 @@ final class Execution implements Observer {
           event.accept(invariants);
         }
       } catch (ViolationException e) {
-        invariants = null;
+        invariants = Continuation.after(e.property()).isPresent() ? invariants : null;
         breach = lastActive().map(moment -> new Breach(e, moment)).orElse(null);
       } catch (AdapterException _) {
         invariants = null;
@@ -94,14 +111,15 @@ final class Execution implements Observer {
     }
   }
 
-  Execution(Set<Feature> features, int size) {
+  Execution(Set<Feature> features, int size, Estimates estimates) {
+    this.estimates = estimates;
     List<Integer> members = IntStream.rangeClosed(1, size).boxed().toList();
     this.features = features;
     this.nodes = members.stream().map(_ -> new NodeCursor()).toList();
     this.reported = new Check();
     this.estimated = new Check();
     reported.invariants = new Invariants(features, members, size);
-    if (!features.contains(Feature.LOG)) {
+    if (estimates.includeLogs()) {
       Set<Feature> assumed = EnumSet.of(Feature.STATE, Feature.LOG);
       features.stream().filter(Feature.MESSAGES::equals).forEach(assumed::add);
       estimated.invariants = new Invariants(assumed, members, size);
@@ -140,7 +158,7 @@ final class Execution implements Observer {
         }
       }
     } else if (input instanceof Input.Synced && !cursor.syncs.isEmpty()) {
-      cursor.syncedWrites = Math.max(cursor.syncedWrites, cursor.syncs.remove());
+      cursor.syncs.remove().forEach(write -> write.syncAt(nanos));
     }
     check(observer -> observer.input(nanos, node, input));
   }
@@ -185,19 +203,22 @@ final class Execution implements Observer {
       case Output.Source(String location) -> moment.source = location;
       case Output.Fields(String text) -> cursor.fields = text;
       case Output.Cause(long input) -> attribute(nanos, cursor, moment, input);
-      case Output.Write _ -> {
-        moment.hasWritten = true;
-        cursor.writes++;
+      case Output.Write write -> {
+        moment.writes.add(new Moment.Write(write.file(), nanos));
+        cursor.unsynced.add(moment.writes.getLast());
       }
-      case Output.Sync _ -> cursor.syncs.add(cursor.writes);
+      case Output.Sync _ -> cursor.syncs.add(cursor.takeUnsynced());
       case Output.Fsync _ -> cursor.isInFsync = true;
-      case Output.Estimate(Event event) -> {
-        hasEstimates = true;
-        moment.after = moment.after.after(event);
-        estimated.accept(observer -> observer.output(nanos, node, withoutVote(event)));
-      }
+      case Output.Estimate(Event estimate) ->
+          estimates
+              .credible(estimate)
+              .ifPresent(event -> {
+                moment.after = moment.after.after(event);
+                estimated.accept(observer -> observer.output(nanos, node, withoutVote(event)));
+              });
+      case Output.Crash _ -> cursor.hasPanicked = true;
       case Event event -> record(moment, event);
-      case Output.SetTimer _, Output.CancelTimer _, Output.Print _, Output.Crash _ -> {}
+      case Output.SetTimer _, Output.CancelTimer _, Output.Print _ -> {}
     }
     reported.accept(observer -> observer.output(nanos, node, output));
     if (output instanceof Output.Send) {
@@ -241,7 +262,8 @@ final class Execution implements Observer {
     }
     if (cursor.isInFsync) {
       cursor.isInFsync = false;
-      cursor.syncedWrites = cursor.writes;
+      cursor.pendingWrites().forEach(write -> write.syncAt(nanos));
+      cursor.unsynced.clear();
     }
     lastActive = cursor.current;
     return cursor;
@@ -256,14 +278,14 @@ final class Execution implements Observer {
 
   private void record(Moment moment, Event event) {
     switch (event) {
-      case Event.Apply apply when moment.firstApplied == 0 -> moment.firstApplied = apply.index();
-      case Event.Restore(long index) -> moment.restored = index;
+      case Event.Apply apply -> moment.deliver(apply.index(), false);
+      case Event.Restore(long index) -> moment.deliver(index, true);
       case Event.Read(long request) -> moment.read = request;
       default -> {}
     }
     // An estimated state says more than a reported one, but may not show an election yet.
     ReplicaState known = moment.after;
-    if (!hasEstimates || !(event instanceof Event.State state)) {
+    if (!hasEstimates() || !(event instanceof Event.State state)) {
       moment.after = known.after(event);
     } else if (state.role() == Event.Role.LEADER && state.term() == known.term()) {
       moment.after =
@@ -322,10 +344,14 @@ final class Execution implements Observer {
   @Override
   public void crashed(long nanos, int node) {
     NodeCursor cursor = nodes.get(node - 1);
-    begin(nanos, node, null).hasUnsyncedWrites = cursor.writes > cursor.syncedWrites;
+    Moment crash = begin(nanos, node, null);
+    crash.writes.addAll(cursor.pendingWrites());
+    crash.isPanic = cursor.hasPanicked;
+    cursor.hasPanicked = false;
+    cursor.isInFsync = false;
     cursor.pendingRequests.clear();
     cursor.syncs.clear();
-    cursor.syncedWrites = cursor.writes;
+    cursor.unsynced.clear();
     check(observer -> observer.crashed(nanos, node));
   }
 
@@ -341,11 +367,11 @@ final class Execution implements Observer {
 
   /// Returns whether the nodes report something, or estimate it.
   boolean has(Feature feature) {
-    return features.contains(feature) || (hasEstimates && feature == Feature.LOG);
+    return features.contains(feature) || (estimates.includeLogs() && feature == Feature.LOG);
   }
 
   boolean hasEstimates() {
-    return hasEstimates;
+    return estimates.exist();
   }
 
   /// Returns all moments, in order.
@@ -378,7 +404,7 @@ final class Execution implements Observer {
   /// Roles are estimated too roughly.
   Optional<Breach> estimatedBreach() {
     return Optional.ofNullable(estimated.breach)
-        .filter(breach -> hasEstimates && !breach.violation().indexes().isEmpty());
+        .filter(breach -> !breach.violation().indexes().isEmpty());
   }
 
   /// Returns the IDs of the attempts of the client call that ended at a time.

@@ -5,6 +5,7 @@ import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.report.RunReport;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -31,7 +32,17 @@ final class FaultSentences {
   private final int size;
   private final List<Sentence> sentences = new ArrayList<>();
 
-  record Sentence(RecordedFault fault, boolean isHealing, long nanos, String text) {}
+  record Sentence(RecordedFault fault, boolean isHealing, long nanos, String text) {
+    /// Returns a sentence that names the fault without claiming an effect.
+    private Sentence literal() {
+      return new Sentence(
+          fault,
+          isHealing,
+          nanos,
+          "The fault %s %s, while another overlaps it."
+              .formatted(fault.fault(), isHealing ? "ends" : "begins"));
+    }
+  }
 
   private FaultSentences(int size) {
     this.size = size;
@@ -43,19 +54,32 @@ final class FaultSentences {
   static List<Sentence> of(List<RecordedFault> faults, int size) {
     FaultSentences all = new FaultSentences(size);
     faults.stream().filter(fault -> !isTriggered(fault)).forEach(all::add);
-    all.sentences.removeIf(sentence -> sentence.isHealing() && staysDown(sentence, faults));
-    return all.sentences;
+    return all.sentences.stream()
+        .map(sentence -> isMasked(sentence, faults) ? sentence.literal() : sentence)
+        .toList();
   }
 
-  /// Returns whether another fault keeps the nodes from restarting when one is healed.
-  private static boolean staysDown(Sentence healing, List<RecordedFault> faults) {
-    return stopsProcess(healing.fault())
-        && faults.stream()
-            .filter(other -> other.has(FaultEffect.STOPS_PROCESS) && !other.isMissed())
-            .anyMatch(other ->
-                other.startNanos() <= healing.nanos()
-                    && healing.nanos() < other.healingNanos()
-                    && other.fault().nodes().containsAll(healing.fault().fault().nodes()));
+  /// Returns whether another fault makes a sentence untrue: a node that is down is not paused or
+  /// restarted, and a link does not recover while it has another fault.
+  private static boolean isMasked(Sentence sentence, List<RecordedFault> faults) {
+    RecordedFault own = sentence.fault();
+    return faults.stream()
+        .filter(other ->
+            other.id() != own.id()
+                && other.wasStarted()
+                && other.startNanos() < sentence.nanos()
+                && sentence.nanos() < other.healingNanos()
+                && !other.has(FaultEffect.INSTANTANEOUS))
+        .anyMatch(other -> {
+          boolean sharesNode = !Collections.disjoint(own.fault().nodes(), other.fault().nodes());
+          boolean isDown =
+              other.has(FaultEffect.STOPS_PROCESS)
+                  && own.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS);
+          return sentence.isHealing()
+              ? (sharesNode && (isDown || own.fault().kind().equals(other.fault().kind())))
+                  || !Collections.disjoint(own.fault().links(), other.fault().links())
+              : isDown && own.has(FaultEffect.PAUSES_PROCESS) && sharesNode;
+        });
   }
 
   /// Returns whether a crash and a restart tell all that a fault does, unlike one that changes

@@ -5,6 +5,7 @@ import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Summary;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Seconds;
 import dev.labrys.report.Story;
@@ -31,6 +32,7 @@ final class Illustration {
   private static final int CONTEXT = 12;
 
   private static final int MAX_COLUMNS = 12;
+  private static final int MAX_DETAILS = 4;
   private static final long OUTPUT_NANOS = 500_000_000;
 
   private final RunReport report;
@@ -100,7 +102,7 @@ final class Illustration {
               line.node(),
               line.kind(),
               line.text(),
-              moment == null ? List.of() : details(moment),
+              moment == null ? List.of() : details(moment, line.kind()),
               omitted,
               replicas));
     }
@@ -217,7 +219,7 @@ final class Illustration {
             : message.isDropped ? Story.Message.LOST : Story.Message.IN_FLIGHT,
         Sentences.kind(message.summary),
         Stream.of(
-                Sentences.name(message),
+                Sentences.name(message.summary),
                 "sent by n%d at %s, %s"
                     .formatted(
                         message.from(), Seconds.format(message.sentNanos - originNanos, 3), fate),
@@ -228,22 +230,31 @@ final class Illustration {
         isContext);
   }
 
-  /// Returns what the adapter has said about the code and the messages of a moment.
-  private static List<String> details(Moment moment) {
-    Stream<String> messages =
-        Stream.concat(moment.handled(), moment.sent.stream())
-            .filter(message -> !(message.fields + message.source).isEmpty())
-            .map(message ->
-                "%s n%d->n%d %s%s"
-                    .formatted(
-                        Sentences.kind(message.summary),
-                        message.from(),
-                        message.to,
-                        message.fields,
-                        message.source.isEmpty() ? "" : " from " + message.source));
+  /// Returns what the adapter has said about the messages of a moment. An ordinary step omits their
+  /// sources, and the messages that nothing depends on.
+  private List<String> details(Moment moment, Story.Kind kind) {
+    boolean isBrief = kind == Story.Kind.EVENT;
+    Set<String> seen = new HashSet<>();
     return Stream.concat(
-            messages.limit(4),
-            Stream.of(moment.source).filter(text -> !text.isEmpty()).map(source -> "in " + source))
+            Stream.ofNullable(moment.received),
+            moment.sent.stream()
+                .filter(message -> !isBrief || message.request != null || slice.dependsOn(message)))
+        .filter(message ->
+            isBrief
+                ? !message.fields.isEmpty()
+                    && (!message.summary.isOk() || message.summary.index() == 0)
+                    && message.summary.kind() != Summary.Kind.VOTE_RESPONSE
+                : !(message.fields + message.source).isEmpty())
+        .filter(message -> seen.add(message.summary + message.fields))
+        .limit(MAX_DETAILS)
+        .map(message ->
+            "%s n%d->n%d %s%s"
+                .formatted(
+                    Sentences.kind(message.summary),
+                    message.from(),
+                    message.to,
+                    message.fields,
+                    isBrief || message.source.isEmpty() ? "" : " from " + message.source))
         .toList();
   }
 
@@ -295,7 +306,7 @@ final class Illustration {
         execution.has(Feature.DURABLE) && !moment.isStart() && state.durable() > 0
             ? state.durable()
             : -1,
-        execution.has(Feature.LOG) ? log.lastIndex() : -1,
+        hasState && execution.has(Feature.LOG) ? log.lastIndex() : -1,
         hasMemberChanges && members != null ? Sentences.voters(members) : "",
         indexes.stream()
             .map(index ->

@@ -34,26 +34,50 @@ final class Moment {
   /// The number of messages that all nodes have received so far.
   long deliveries;
 
-  /// The first entry that it applied; 0 for none.
-  long firstApplied;
+  /// What it passed to its state machine, in order.
+  final List<Delivery> delivered = new ArrayList<>(0);
 
-  /// The index of the snapshot that it restored; -1 for none.
-  long restored = -1;
+  /// What it wrote or, for a crash, the writes that were not synced.
+  final List<Write> writes = new ArrayList<>(0);
 
   /// The ID of the read that it served; 0 for none.
   long read;
 
   boolean isDuplicate;
-  boolean hasWritten;
 
   /// Whether the node has named the cause of this moment.
   boolean isAttributed;
 
-  /// For a crash, whether there were writes that were not synced.
-  boolean hasUnsyncedWrites;
+  /// For a crash, whether the node has caused it.
+  boolean isPanic;
 
   /// The code that it ran, if the node has named it and no message carries it.
   String source = "";
+
+  /// Consecutive entries that were applied, or a snapshot that was restored.
+  ///
+  /// @param source the code that delivered them; empty if it is unknown
+  record Delivery(long first, long last, boolean isSnapshot, String source) {}
+
+  /// A write to a file.
+  static final class Write {
+    final String file;
+    final long nanos;
+    long syncedNanos = -1;
+
+    Write(String file, long nanos) {
+      this.file = file;
+      this.nanos = nanos;
+    }
+
+    boolean isSynced() {
+      return syncedNanos >= 0;
+    }
+
+    void syncAt(long time) {
+      syncedNanos = isSynced() ? syncedNanos : time;
+    }
+  }
 
   Moment(long order, long nanos, int node, @Nullable Input input, ReplicaState before) {
     this.order = order;
@@ -62,6 +86,35 @@ final class Moment {
     this.input = input;
     this.before = before;
     this.after = input instanceof Input.Start ? ReplicaState.INITIAL : before;
+  }
+
+  void deliver(long index, boolean isSnapshot) {
+    boolean continues =
+        !isSnapshot
+            && !delivered.isEmpty()
+            && delivered
+                .getLast()
+                .equals(new Delivery(delivered.getLast().first(), index - 1, false, source));
+    delivered.add(
+        new Delivery(
+            continues ? delivered.removeLast().first() : index, index, isSnapshot, source));
+  }
+
+  boolean restores() {
+    return delivered.stream().anyMatch(Delivery::isSnapshot);
+  }
+
+  /// Returns whether the state that the node recovered becomes known only now.
+  boolean revealsState() {
+    return !isStart() && before.state() == null && after.state() != null;
+  }
+
+  /// Returns whether it removed entries that no snapshot covers.
+  boolean truncates() {
+    return !isStart()
+        && changesLog()
+        && Math.max(before.log().commonPrefix(after.log()), after.log().snapshotIndex())
+            < before.log().lastIndex();
   }
 
   boolean isCrash() {
@@ -84,7 +137,7 @@ final class Moment {
   boolean hasActed() {
     return !sent.isEmpty()
         || !replies.isEmpty()
-        || restored >= 0
+        || !delivered.isEmpty()
         || !source.isEmpty()
         || !before.equals(after);
   }
@@ -115,7 +168,8 @@ final class Moment {
   }
 
   boolean applies(long index) {
-    return firstApplied > 0 && firstApplied <= index && index <= after.applied();
+    return delivered.stream()
+        .anyMatch(each -> !each.isSnapshot() && each.first() <= index && index <= each.last());
   }
 
   boolean changesMembers() {

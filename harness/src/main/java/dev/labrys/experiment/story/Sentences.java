@@ -51,23 +51,31 @@ final class Sentences {
       return start();
     }
     addInput();
-    addRole();
-    addLog();
+    if (moment.revealsState()) {
+      clauses.add("is first seen after its start, with " + persistent(after));
+    } else {
+      addRole();
+      addLog();
+    }
     addStateMachine();
-    addIf(showsWrites && moment.hasWritten, "writes to disk");
+    if (showsWrites && !moment.isCrash()) {
+      addWrites();
+    }
     addMessages();
     Message received = moment.received;
     boolean isOtherTerm =
-        received != null
+        before.state() != null
+            && received != null
             && received.summary.term() > 0
             && received.summary.term() != moment.before.term();
     return "n%d%s %s."
         .formatted(
             moment.node,
             isOtherTerm
-                ? " (%s in term %d)".formatted(role(moment.before.role()), moment.before.term())
+                ? " (%sin term %d)"
+                    .formatted(slice.isEstimated() ? "" : role(before.role()) + " ", before.term())
                 : "",
-            clauses.isEmpty() ? "runs" : join(clauses.stream().distinct().toList()));
+            clauses.isEmpty() ? "runs" : join(clauses));
   }
 
   private void addIf(boolean condition, String clause) {
@@ -80,24 +88,37 @@ final class Sentences {
     if (before.equals(ReplicaState.INITIAL)) {
       return "n%d starts.".formatted(moment.node);
     }
-    String recovered = persistent(after);
-    String lost = persistent(before);
-    String applied =
-        moment.firstApplied > 0
-            ? " It applies %s.".formatted(range(moment.firstApplied, after.applied()))
-            : "";
-    return "n%d restarts with %s%s%s.%s%s"
+    String recovered = after.state() == null ? "" : persistent(after);
+    String lost = before.state() == null ? recovered : persistent(before);
+    moment.delivered.forEach(delivery -> clauses.add(clause(delivery)));
+    return "n%d restarts%s%s.%s%s"
         .formatted(
             moment.node,
-            recovered,
-            after.commitIndex() > after.log().snapshotIndex()
-                ? ", and commit index " + after.commitIndex()
-                : "",
-            moment.restored > 0
-                ? ", and restores its state machine at entry " + moment.restored
-                : "",
+            recovered.isEmpty() ? "" : " with " + recovered,
+            after.commitIndex() >= 0 ? "; its commit index is " + after.commitIndex() : "",
             recovered.equals(lost) ? "" : " Before the crash, it had %s.".formatted(lost),
-            applied);
+            clauses.isEmpty() ? "" : " It %s.".formatted(join(clauses)));
+  }
+
+  private static String clause(Moment.Delivery delivery) {
+    return (delivery.isSnapshot()
+            ? "restores its state machine from a snapshot at entry " + delivery.last()
+            : "applies " + range(delivery.first(), delivery.last()))
+        + (delivery.source().isEmpty() ? "" : " (sent by %s)".formatted(delivery.source()));
+  }
+
+  private void addWrites() {
+    Map<String, Moment.Write> lastWrites = new LinkedHashMap<>();
+    moment.writes.forEach(write -> lastWrites.put(write.file, write));
+    lastWrites.forEach((file, write) ->
+        clauses.add(
+            "writes to '%s' (%s)"
+                .formatted(
+                    file,
+                    write.isSynced()
+                        ? "synced %s later"
+                            .formatted(Seconds.format(write.syncedNanos - moment.nanos, 3))
+                        : "not synced")));
   }
 
   private String persistent(ReplicaState state) {
@@ -131,7 +152,7 @@ final class Sentences {
           "receives %s%s from n%d%s"
               .formatted(
                   moment.isDuplicate ? "a duplicate of " : "",
-                  name(message),
+                  name(message.summary),
                   message.from(),
                   delayNanos > Slice.LATE_NANOS
                       ? " (sent %s earlier)".formatted(Seconds.format(delayNanos, 3))
@@ -176,7 +197,8 @@ final class Sentences {
               .distinct()
               .toList();
       // A lab node is only seen to lead when it acts as a leader.
-      String verb = moment.input instanceof Input.Request ? "is by now" : "becomes";
+      String verb =
+          moment.input instanceof Input.Request || slice.isEstimated() ? "is by now" : "becomes";
       clauses.add(
           "%s the leader of term %d%s"
               .formatted(
@@ -222,7 +244,7 @@ final class Sentences {
     long kept = Math.max(old.commonPrefix(log), log.snapshotIndex());
     if (log.snapshotIndex() != old.snapshotIndex()) {
       boolean isInstalled =
-          moment.restored >= 0
+          moment.restores()
               || log.snapshotIndex() > Math.max(before.commitIndex(), after.applied())
               || moment.receives(Summary.Kind.SNAPSHOT_REQUEST);
       clauses.add(
@@ -244,15 +266,13 @@ final class Sentences {
     addIf(
         before.commitIndex() >= 0 && commit != before.commitIndex(),
         "moves its commit index from %d to %d".formatted(before.commitIndex(), commit));
-    addIf(
-        moment.restored >= 0,
-        "restores its state machine from a snapshot at entry " + moment.restored);
-    addIf(
-        moment.firstApplied > 0
-            && (!isBrief
-                || clauses.isEmpty()
-                || slice.indexes().stream().anyMatch(moment::applies)),
-        "applies " + range(moment.firstApplied, after.applied()));
+    boolean showsEntries =
+        !isBrief
+            || clauses.isEmpty()
+            || slice.showsApplies()
+            || slice.indexes().stream().anyMatch(moment::applies);
+    moment.delivered.forEach(
+        delivery -> addIf(showsEntries || delivery.isSnapshot(), clause(delivery)));
     addIf(moment.read != 0, "serves a read");
   }
 
@@ -260,16 +280,12 @@ final class Sentences {
     Map<String, List<Integer>> targets = new LinkedHashMap<>();
     for (Message message : moment.sent) {
       Message request = message.request;
-      if (request == null) {
-        if (!isBrief || clauses.isEmpty() || slice.dependsOn(message)) {
-          targets.computeIfAbsent(name(message), _ -> new ArrayList<>()).add(message.to);
+      if (request == null || !request.equals(moment.received)) {
+        if (request != null || !isBrief || clauses.isEmpty() || slice.dependsOn(message)) {
+          targets.computeIfAbsent(name(message.summary), _ -> new ArrayList<>()).add(message.to);
         }
       } else {
-        clauses.add(
-            request.equals(moment.received)
-                ? verb(message)
-                : "answers %s from n%d with %s"
-                    .formatted(name(request), request.from(), name(message)));
+        clauses.add(verb(message));
       }
     }
     targets.forEach((name, nodes) -> clauses.add("sends %s to %s".formatted(name, names(nodes))));
@@ -286,7 +302,7 @@ final class Sentences {
                 switch (result) {
                   case OK -> "replies to a client";
                   case FAIL -> "tells a client that its request failed";
-                  case REDIRECT -> "tells a client that it is not the leader";
+                  case REDIRECT -> "redirects a client";
                   case UNKNOWN -> "tells a client that the outcome is unknown";
                 }));
   }
@@ -295,7 +311,7 @@ final class Sentences {
     Summary summary = response.summary;
     if (!summary.isOk()
         && response.request != null
-        && response.request.summary.term() < after.term()) {
+        && response.request.summary.term() < summary.term()) {
       return "answers with its later term";
     }
     return switch (summary.kind()) {
@@ -309,8 +325,8 @@ final class Sentences {
   }
 
   /// Returns a message with its most important fields.
-  static String name(Message message) {
-    Summary summary = message.summary;
+  static String name(Summary summary) {
+    boolean isAcknowledgment = summary.kind() == Summary.Kind.APPEND_RESPONSE && summary.isOk();
     String position =
         switch (summary.kind()) {
           case PREVOTE_REQUEST, VOTE_REQUEST, SNAPSHOT_REQUEST -> "last entry";
@@ -319,7 +335,7 @@ final class Sentences {
         };
     List<String> fields = new ArrayList<>();
     if (summary.term() > 0) {
-      fields.add((message.isAcknowledgment() ? "sent in term " : "term ") + summary.term());
+      fields.add((isAcknowledgment ? "sent in term " : "term ") + summary.term());
     }
     if (!position.isEmpty() && summary.index() >= 0) {
       fields.add("%s %d of term %d".formatted(position, summary.index(), summary.logTerm()));
@@ -328,7 +344,7 @@ final class Sentences {
     String article =
         summary.isRequest() || summary.kind() == Summary.Kind.TIMEOUT_NOW
             ? ""
-            : message.isAcknowledgment() ? "an " : "a ";
+            : isAcknowledgment ? "an " : "a ";
     return article + kind + (fields.isEmpty() ? "" : " (" + String.join(", ", fields) + ")");
   }
 

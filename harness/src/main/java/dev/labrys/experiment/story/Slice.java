@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Selects the moments that a violation depends on.
 ///
@@ -30,6 +31,8 @@ final class Slice {
   private final Map<Moment, Integer> ranks = new LinkedHashMap<>();
   private final Set<Long> indexes = new LinkedHashSet<>();
 
+  private boolean showsApplies;
+
   Slice(Execution execution) {
     this.execution = execution;
   }
@@ -41,6 +44,11 @@ final class Slice {
   /// Returns the entries that the violation concerns.
   Set<Long> indexes() {
     return indexes;
+  }
+
+  /// Returns whether the violation occurred while entries were applied.
+  boolean showsApplies() {
+    return showsApplies;
   }
 
   boolean isEstimated() {
@@ -92,11 +100,46 @@ final class Slice {
         last(end, node, Moment::isElected).ifPresent(elected -> votes(elected, rank + 1));
       }
     }
-    if (end.firstApplied > 0 || end.restored >= 0) {
-      recent(end, end.node, moment -> moment.firstApplied > 0 || moment.restored >= 0, 2, rank + 1);
+    if (!end.delivered.isEmpty()) {
+      showsApplies = true;
+      recent(end, end.node, moment -> !moment.delivered.isEmpty(), 2, rank + 1);
+    }
+    if (!entries.isEmpty()) {
+      replication(end, rank + 1);
     }
     election(end.after.term(), end, rank + 2);
     own.forEach(node -> background(node, end, rank));
+  }
+
+  /// Adds what a leader's view of its followers depends on: the last response of each, and the last
+  /// rejection. The leader is the node of `end`, or else the sender of its message.
+  private void replication(Moment end, int rank) {
+    Moment leader =
+        end.after.role() == Event.Role.LEADER || end.received == null ? end : end.received.sender;
+    if (leader.after.role() != Event.Role.LEADER) {
+      return;
+    }
+    add(leader, rank + 1);
+    Set<List<?>> seen = new HashSet<>();
+    execution
+        .until(leader)
+        .filter(moment -> moment.node == leader.node)
+        .takeWhile(moment -> moment.before.role() == Event.Role.LEADER && !moment.isStart())
+        .forEach(moment -> {
+          Message response = moment.received;
+          if (response != null
+              && movesProgress(response.summary)
+              && (leader.equals(end) || response.from() == end.node)
+              && seen.add(List.of(response.from(), response.summary.isOk()))) {
+            add(moment, rank + (response.summary.isOk() ? 2 : 0));
+          }
+        });
+  }
+
+  private static boolean movesProgress(Summary message) {
+    return message.kind() == Summary.Kind.SNAPSHOT_RESPONSE
+        || (message.kind() == Summary.Kind.APPEND_RESPONSE
+            && (!message.isOk() || message.index() > 0));
   }
 
   /// Adds the attempts of a client's call, and what its outcome depends on.
@@ -311,8 +354,8 @@ final class Slice {
         || moment.sends(message -> message.kind() == Summary.Kind.VOTE_RESPONSE && message.isOk());
   }
 
-  /// Adds the last restart, snapshot and configuration change of a node. They matter more if they
-  /// fall within the slice.
+  /// Adds the last restart, truncation, snapshot and configuration change of a node. They matter
+  /// more if they fall within the slice.
   private void background(int node, Moment end, int rank) {
     long start = ranks.keySet().stream().mapToLong(moment -> moment.order).min().orElse(0);
     ToIntFunction<Moment> rankOf = moment -> rank + (moment.order >= start ? 2 : 4);
@@ -320,11 +363,13 @@ final class Slice {
         .ifPresent(crash -> {
           int crashRank = end.isStart() ? rank : rankOf.applyAsInt(crash);
           add(crash, crashRank);
-          last(end, node, Moment::isStart)
+          Stream.of(last(end, node, Moment::isStart), last(end, node, Moment::revealsState))
+              .flatMap(Optional::stream)
               .filter(moment -> moment.order > crash.order)
-              .ifPresent(moment -> add(moment, crashRank));
+              .forEach(moment -> add(moment, crashRank));
           if (end.isStart()) {
-            recent(crash, node, moment -> moment.hasWritten, 1, rank + 2);
+            recent(
+                crash, node, moment -> !moment.isCrash() && !moment.writes.isEmpty(), 1, rank + 2);
             recent(crash, node, moment -> !moment.sent.isEmpty(), 1, rank + 2);
           }
         });
@@ -335,7 +380,10 @@ final class Slice {
                 !moment.isStart()
                     && moment.before.log().snapshotIndex() != moment.after.log().snapshotIndex())
         .ifPresent(moment -> add(moment, rankOf.applyAsInt(moment) + 1));
-    recent(end, node, Moment::changesMembers, 2, rank + 2);
+    // A truncation may have removed the entry that the voters come from.
+    boolean hasChangedMembers = !recent(end, node, Moment::changesMembers, 2, rank + 2).isEmpty();
+    last(end, node, Moment::truncates)
+        .ifPresent(moment -> add(moment, hasChangedMembers ? rank + 1 : rankOf.applyAsInt(moment)));
   }
 
   /// Adds the last moments of a node that pass a test, with increasing ranks, and returns them.

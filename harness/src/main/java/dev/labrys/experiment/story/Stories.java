@@ -44,10 +44,15 @@ public final class Stories {
   /// How long a fault is assumed to matter after it was healed.
   private static final long AFTERMATH_NANOS = 2_000_000_000L;
 
+  /// The properties of the protocol whose evidence is within one node's code, so that no step adds
+  /// to it.
+  private static final Set<String> EXPLAINED_BY_STACKS = Set.of("No Deadlock", "No Busy Loop");
+
   private final RunReport report;
   private final RunEvents events;
   private final Violation violation;
   private final Execution execution;
+  private final Estimates estimates;
   private final Slice slice;
 
   /// The time of the start of the history, on the clock of the events.
@@ -64,10 +69,15 @@ public final class Stories {
     this.events = record.events();
     this.violation = violation;
     this.originNanos = events.origin().monotonicNanos();
+    this.estimates =
+        record
+            .replay(originNanos + violation.timeNanos(), _ -> new Estimates())
+            .orElseGet(Estimates::new);
     Optional<Execution> recorded =
         record.replay(
-            originNanos + violation.timeNanos(), features -> new Execution(features, nodes));
-    this.execution = recorded.orElseGet(() -> new Execution(Set.of(), nodes));
+            originNanos + violation.timeNanos(),
+            features -> new Execution(features, nodes, estimates));
+    this.execution = recorded.orElseGet(() -> new Execution(Set.of(), nodes, estimates));
     this.slice = new Slice(execution);
   }
 
@@ -75,7 +85,19 @@ public final class Stories {
 
   public static Story of(RunReport report, RunRecord record, Violation violation)
       throws IOException {
-    return new Stories(report, record, violation).select(record.history().errors());
+    Stories stories = new Stories(report, record, violation);
+    return EXPLAINED_BY_STACKS.contains(violation.property())
+        ? new Story(violation, stories.rule(), List.of(), List.of(), List.of(), stories.settings())
+        : stories.select(record.history().errors());
+  }
+
+  private List<String> settings() {
+    return events.entries(Entry.Configured.class).stream()
+        .filter(system -> !system.changed().isEmpty())
+        .map(system ->
+            "Settings that differ from their defaults: %s."
+                .formatted(String.join(", ", system.changed())))
+        .toList();
   }
 
   private Story select(Map<Integer, String> errors) {
@@ -107,7 +129,8 @@ public final class Stories {
     execution
         .estimatedBreach()
         .filter(_ -> violation.kind().isLiveness() || !slice.indexes().isEmpty())
-        .ifPresent(this::addCause);
+        .ifPresent(lead ->
+            slice.explain(lead.moment(), lead.violation().nodes(), lead.violation().indexes(), 0));
 
     addMoments();
     addFaults();
@@ -118,11 +141,8 @@ public final class Stories {
     if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
       addLeaders();
     }
-    if (execution.hasEstimates()) {
-      notes.add(
-          "Logs, votes and commit indexes are read from the nodes' fields, and roles are inferred"
-              + " from what they do.");
-    }
+    notes.addAll(estimates.notes());
+    notes.addAll(settings());
     List<Line> steps =
         lines.stream()
             .filter(line -> line.rank() <= MAX_RANK)
@@ -231,7 +251,11 @@ public final class Stories {
 
   /// Adds a violation that has ended a simulation.
   private void addBreach(Moment end) {
-    Optional<ViolationException> breach = execution.breach().map(Execution.Breach::violation);
+    Optional<ViolationException> breach =
+        execution
+            .breach()
+            .map(Execution.Breach::violation)
+            .filter(each -> each.property().equals(violation.property()));
     slice.explain(
         end,
         breach.map(ViolationException::nodes).orElse(List.of()),
@@ -245,17 +269,6 @@ public final class Stories {
     if (violation.kind() == Violation.Kind.CRASH) {
       remarks.put(end, " Then it crashes.");
     }
-  }
-
-  private void addCause(Execution.Breach breach) {
-    ViolationException cause = breach.violation();
-    slice.explain(breach.moment(), cause.nodes(), cause.indexes(), -1);
-    kinds.putIfAbsent(breach.moment(), Story.Kind.CAUSE);
-    remarks.merge(
-        breach.moment(),
-        " According to the node's fields, this violates %s: %s."
-            .formatted(cause.property(), cause.evidence()),
-        String::concat);
   }
 
   private void addEnd() {
@@ -283,7 +296,7 @@ public final class Stories {
                 kinds.put(moment, Story.Kind.REPEATED);
                 remarks.put(
                     moment,
-                    " (%,d times%s, on %s)"
+                    " (%,d steps of this kind%s, on %s)"
                         .formatted(
                             alike.size(),
                             Cycle.isUnchanging(alike) ? " with the same term and indexes" : "",
@@ -337,15 +350,11 @@ public final class Stories {
         .forEach((moment, rank) -> {
           long nanos = moment.nanos - originNanos;
           String text =
-              moment.isCrash() && execution.has(Feature.UNORDERED)
-                  ? "n%d has been down; its last events may be missing.".formatted(moment.node)
-                  : moment.isCrash()
-                      ? FaultSentences.crash(
-                              events.faults(), NodeId.numbered(moment.node).name(), nanos)
-                          + (moment.hasUnsyncedWrites ? ", with writes that are not synced." : ".")
-                      : kinds.containsKey(moment)
-                          ? Sentences.full(moment, slice, showsWrites)
-                          : Sentences.brief(moment, slice, showsWrites);
+              moment.isCrash()
+                  ? describeCrash(moment)
+                  : kinds.containsKey(moment)
+                      ? Sentences.full(moment, slice, showsWrites)
+                      : Sentences.brief(moment, slice, showsWrites);
           Story.Kind kind =
               kinds.getOrDefault(moment, moment.isCrash() ? Story.Kind.FAULT : Story.Kind.EVENT);
           lines.add(
@@ -361,6 +370,21 @@ public final class Stories {
         });
   }
 
+  private String describeCrash(Moment crash) {
+    if (execution.has(Feature.UNORDERED)) {
+      return "n%d has been down; its last events may be missing.".formatted(crash.node);
+    }
+    String node = NodeId.numbered(crash.node).name();
+    String cause =
+        crash.isPanic
+            ? node + " crashes"
+            : FaultSentences.crash(events.faults(), node, crash.nanos - originNanos);
+    return crash.writes.isEmpty()
+        ? cause + "."
+        : "%s; its writes since %s are not synced."
+            .formatted(cause, Seconds.format(crash.writes.getFirst().nanos - originNanos, 3));
+  }
+
   /// Adds the faults that were active during the steps, or shortly before them.
   private void addFaults() {
     List<Line> core = lines.stream().filter(line -> line.rank() <= 2).toList();
@@ -370,6 +394,8 @@ public final class Stories {
     if (!hasEvents || execution.has(Feature.UNORDERED)) {
       addTriggeredCrashes(from, end);
     }
+    boolean isOnlyFault =
+        events.faults().stream().filter(fault -> fault.overlaps(0, end)).count() == 1;
     for (FaultSentences.Sentence sentence :
         FaultSentences.of(events.faults(), report.run().nodes())) {
       RecordedFault fault = sentence.fault();
@@ -390,8 +416,8 @@ public final class Stories {
                           && line.rank() <= MAX_RANK
                           && line.nanos() == sentence.nanos()
                           && (line.moment().isCrash() || line.moment().isStart()));
-      if (sentence.nanos() <= end && !isShown && (isRecent || !hasEvents)) {
-        int rank = isActive ? 2 : isRecent ? 4 : MAX_RANK;
+      if (sentence.nanos() <= end && !isShown && (isRecent || isOnlyFault || !hasEvents)) {
+        int rank = isOnlyFault ? -1 : isActive ? 2 : isRecent ? 4 : MAX_RANK;
         lines.add(
             new Line(
                 rank

@@ -49,6 +49,21 @@ final class HuntCommandTest {
   }
 
   @Test
+  void printsTheOriginalRunAndKeepsItBesideTheShrunkOne() {
+    String options = "--set mutant=applies-twice --nodes 3 --fail-fast --seed 1 --for 10m";
+
+    assertThat(hunt(options).out())
+        .containsPattern("(?s)folder +(\\S+)\n.*FOUND.*: \\1\n +shrunk: \\S+-shrunk\n");
+    assertThat(hunt(options + " --no-shrink").out()).contains("FOUND").doesNotContain("shrunk");
+  }
+
+  @Test
+  void saysHowLittleAShortHuntProves() {
+    assertThat(hunt("--runs 2 --seed 1").out())
+        .contains("1 run of 1,000 with a probability of 99%");
+  }
+
+  @Test
   void rejectsUnknownScenarios() {
     CommandLineResult result = hunt("--scenario failover,storm-typo");
 

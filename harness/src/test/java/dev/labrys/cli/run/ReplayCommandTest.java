@@ -104,7 +104,7 @@ final class ReplayCommandTest {
   }
 
   @Test
-  void systemFileIsStoredWithItsAbsolutePath() throws IOException {
+  void systemFileIsFoundFromAnyWorkingDirectory() throws IOException {
     Path system =
         Files.writeString(
             folder.resolve("mine.yaml"), "name: mine\nsimulate: node\nelection-timeout: 1s\n");
@@ -113,6 +113,22 @@ final class ReplayCommandTest {
     Path file = store(new ClusterPlan(relative.toString(), Deployment.SIMULATION, 3, List.of()));
 
     assertThat(ExperimentFile.read(file).cluster().system()).isEqualTo(system.toString());
+  }
+
+  @Test
+  void testsAFixOnAllRunsOfAFindingAndOnNewSeeds() throws IOException {
+    labrys("hunt --set mutant=applies-twice --nodes 3 --runs 4 --seed 1 --no-shrink -o a");
+    String replay = "replay a/%s --seeds 3 -o b".formatted(only("a").name());
+
+    CommandLineResult unfixed = labrys(replay);
+    CommandLineResult fixed = labrys(replay + " --set mutant=reads-via-log");
+
+    assertThat(unfixed.exitCode()).as("%s", unfixed).isEqualTo(1);
+    assertThat(unfixed.out())
+        .containsPattern("other runs of the finding +([1-3]) of \\1 fail")
+        .contains("FAILS", "Apply Order");
+    assertThat(fixed.exitCode()).as("%s", fixed).isZero();
+    assertThat(fixed.out()).containsPattern("new seeds of its plan +0 of 3 fail");
   }
 
   @Test

@@ -74,7 +74,7 @@ final class SuiteCommandTest {
     assertThat(second.exitCode()).as(second.out() + second.err()).isZero();
     assertThat(second.out())
         .startsWith("nightly: All 2 combinations are as expected.")
-        .contains("known: ", "Accepted until 2999-01-01: #1.");
+        .contains("known: ", "issue: \"#1\", until: 2999-01-01");
     assertThat(nights("suite-runs").getLast().resolve("junit.xml"))
         .content()
         .contains("tests=\"2\" failures=\"0\" errors=\"0\"");

@@ -3,6 +3,7 @@ package dev.labrys.record;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /// An observation of the harness during a run. Together with the operations of clients and the
 /// events of nodes, entries make up a [RunRecord].
@@ -12,6 +13,14 @@ import java.util.Optional;
 public sealed interface Entry {
   /// The first entry of a run.
   record Started(Setup setup) implements Entry {}
+
+  /// What the run tests. Paths are left out, so that the record is the same in every checkout.
+  ///
+  /// @param version empty if it is unknown
+  /// @param settings the values of all settings
+  /// @param changed the settings that differ from their defaults, as `KEY=VALUE`
+  record Configured(String version, SortedMap<String, String> settings, List<String> changed)
+      implements Entry {}
 
   /// The start of the run on other clocks. A later origin replaces an earlier one.
   ///
@@ -67,6 +76,12 @@ public sealed interface Entry {
 
   /// A simulated node has gained or lost the leadership. Polling would miss short terms.
   record RoleChanged(String node, boolean isLeader, long term) implements Entry {}
+
+  /// A node's events show that it has taken or installed a snapshot.
+  record SnapshotSeen(String node, long index) implements Entry {}
+
+  /// A simulation has continued past a violation of `property` that the user already knows.
+  record Continued(String property) implements Entry {}
 
   /// A real node has exited without being asked to.
   record Exited(String node, UnexpectedExit exit) implements Entry {}

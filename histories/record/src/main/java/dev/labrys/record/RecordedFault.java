@@ -70,6 +70,11 @@ public record RecordedFault(
     return !isMissed() || healedNanos != NEVER;
   }
 
+  /// Returns whether it was started, and is not a single request that was refused.
+  public boolean wasInjected() {
+    return wasStarted() && !(isMissed() && has(FaultEffect.INSTANTANEOUS));
+  }
+
   public boolean targets(String node) {
     return fault.nodes().contains(node);
   }

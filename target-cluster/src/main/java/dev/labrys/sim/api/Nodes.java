@@ -40,12 +40,17 @@ public interface Nodes extends AutoCloseable {
     };
   }
 
-  /// Returns an exception with the top of its stack, which does not depend on the caller.
-  private static String describe(Throwable failure) {
-    return Stream.of(failure.getStackTrace())
-        .takeWhile(frame -> !frame.getClassName().equals(Nodes.class.getName()))
+  /// Returns an exception and its causes, each with the top of its stack, which does not depend on
+  /// the caller.
+  static String describe(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(5)
-        .map(frame -> " at " + frame)
-        .collect(Collectors.joining("", failure.toString(), ""));
+        .map(cause ->
+            Stream.of(cause.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(Nodes.class.getName()))
+                .limit(8)
+                .map(frame -> "\tat " + frame)
+                .collect(Collectors.joining("", cause.toString(), "")))
+        .collect(Collectors.joining("\tCaused by: "));
   }
 }

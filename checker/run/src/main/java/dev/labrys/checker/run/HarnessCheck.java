@@ -71,8 +71,8 @@ record HarnessCheck(RunEvents events) {
         CHECKER,
         Status.VALID,
         missed == 0
-            ? "every fault was injected as planned, and healed"
-            : "every fault was injected as planned, and healed, except %d that had no target or were refused"
+            ? "every fault was injected as planned"
+            : "every fault was injected as planned, except %d that had no target or no confirmation"
                 .formatted(missed));
   }
 

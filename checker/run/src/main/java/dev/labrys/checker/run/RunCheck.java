@@ -8,6 +8,7 @@ import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.run.consistency.Consistency;
 import dev.labrys.checker.run.coverage.CoverageCheck;
 import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.checker.run.raft.StatusCheck;
@@ -44,7 +45,8 @@ public record RunCheck(List<Finding> findings, List<String> remarks) {
   public static RunCheck of(RunRecord record, SearchBudget budget) throws IOException {
     return of(
         record,
-        record.replay(Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, false)),
+        record.replay(
+            Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, _ -> false)),
         budget);
   }
 
@@ -60,7 +62,7 @@ public record RunCheck(List<Finding> findings, List<String> remarks) {
     }
     raft.ifPresent(check -> remarks.addAll(check.describeCoverage()));
     List<Finding> findings = new ArrayList<>(Consistency.check(record, budget));
-    raft.flatMap(RaftCheck::finding).ifPresent(findings::add);
+    raft.ifPresent(check -> findings.addAll(check.findings()));
     CHECKS.forEach(check -> findings.addAll(check.apply(record)));
     // A failed adapter is the cause of any other inconclusive finding.
     boolean hasFailed = record.events().adapterFailure().isPresent();
@@ -70,7 +72,7 @@ public record RunCheck(List<Finding> findings, List<String> remarks) {
                 Comparator.nullsLast(Violation.BY_SEVERITY))
             .thenComparing(
                 finding -> !(hasFailed && finding.checker().equals(HarnessCheck.CHECKER))));
-    return new RunCheck(findings, remarks);
+    return new RunCheck(Continuation.suspend(findings, record.events()), remarks);
   }
 
   public Conclusion conclusion() {

@@ -205,7 +205,7 @@ final class Child implements Nodes {
     }
     close();
     return new Output.Crash(
-        "the program exited with code %d%s while handling the input %s%s"
+        "the program exited with code %d%s\nwhile handling the input %s%s"
             .formatted(
                 code, SIGNALS.getOrDefault(code, ""), out.quote(), process.describeOutput()));
   }

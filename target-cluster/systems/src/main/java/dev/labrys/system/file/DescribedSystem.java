@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -115,6 +116,11 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
   @Override
   public Set<Tolerance> tolerances(SystemSettings settings) {
     return file.hunts().tolerances(file.settingsWith(settings.options()));
+  }
+
+  @Override
+  public Map<String, String> defaultSettings() {
+    return file.settings();
   }
 
   @Override

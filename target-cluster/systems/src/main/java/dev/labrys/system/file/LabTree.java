@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,7 @@ final class LabTree {
   private static final Path TEMPLATE = Path.of("systems", "lab", "system.yaml");
   private static final Path TESTS = TEMPLATE.resolveSibling("tests.yaml");
   private static final String SETTING = "through=";
-  private static final int MAX_DEPTH = 4;
+  private static final int MAX_DEPTH = 12;
 
   /// The course's own files in the Raft package, which use every part.
   private static final Set<String> COURSE_FILES =
@@ -30,7 +32,9 @@ final class LabTree {
 
   private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*[\\s\\S]*?\\*/");
 
-  private final Path directory;
+  private static final Pattern CONSTRUCTOR =
+      Pattern.compile("func Make\\(\\s*\\w+ \\[\\]\\*labrpc\\.ClientEnd");
+
   private final Path raft;
   private final Part implemented;
   private final Map<Part, DescribedSystem> systems = new ConcurrentHashMap<>();
@@ -61,8 +65,7 @@ final class LabTree {
     }
   }
 
-  private LabTree(Path directory, Path raft) throws IOException {
-    this.directory = directory;
+  private LabTree(Path raft) throws IOException {
     this.raft = raft;
     String source = source(raft);
     this.implemented =
@@ -79,28 +82,47 @@ final class LabTree {
   /// @return empty if there is none
   /// @throws InvalidInputException if there are several, or the tree can't be read
   static Optional<LabTree> find(Path directory) {
-    try (Stream<Path> paths = Files.walk(directory.toRealPath(), MAX_DEPTH)) {
-      List<Path> packages =
-          paths
-              .filter(path -> isRaftPackage(path, path.getNameCount() == directory.getNameCount()))
-              .sorted()
-              .toList();
+    try {
+      List<Path> packages = packages(directory.toRealPath(), MAX_DEPTH);
       if (packages.size() > 1) {
         throw new InvalidInputException(
-            "%s contains several Raft packages; specify one of %s".formatted(directory, packages));
+            "%s contains %d copies of the lab; specify one of them:%s"
+                .formatted(
+                    directory,
+                    packages.size(),
+                    packages.stream().map(path -> "\n  " + path).collect(Collectors.joining())));
       }
-      return packages.isEmpty()
-          ? Optional.empty()
-          : Optional.of(new LabTree(directory, packages.getFirst()));
+      if (packages.isEmpty()) {
+        return Optional.empty();
+      }
+      if (!Files.isDirectory(packages.getFirst().resolveSibling("labrpc"))) {
+        throw new InvalidInputException(
+            packages.getFirst()
+                + " can't be built: copy the course's folders labrpc and labgob next to it");
+      }
+      return Optional.of(new LabTree(packages.getFirst()));
     } catch (IOException | UncheckedIOException e) {
       throw new InvalidInputException("can't read %s: %s".formatted(directory, e), e);
     }
   }
 
-  private static boolean isRaftPackage(Path path, boolean isNamedByUser) {
-    return (isNamedByUser || path.endsWith("raft") || path.endsWith("raft1"))
-        && Files.isRegularFile(path.resolve("raft.go"))
-        && Files.isDirectory(path.resolveSibling("labrpc"));
+  /// Returns the packages that declare the lab's function `Make`, whatever their names.
+  private static List<Path> packages(Path directory, int depth) throws IOException {
+    if (CONSTRUCTOR.matcher(source(directory)).find()) {
+      return List.of(directory);
+    }
+    List<Path> packages = new ArrayList<>();
+    try (Stream<Path> children = Files.list(directory)) {
+      for (Path child : children.sorted().toList()) {
+        if (depth > 0
+            && Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
+            && Files.isReadable(child)
+            && !String.valueOf(child.getFileName()).startsWith(".")) {
+          packages.addAll(packages(child, depth - 1));
+        }
+      }
+    }
+    return packages;
   }
 
   /// Returns the student's code without comments.
@@ -109,7 +131,10 @@ final class LabTree {
     try (Stream<Path> files = Files.list(raft)) {
       for (Path file : files.toList()) {
         String name = String.valueOf(file.getFileName());
-        if (name.endsWith(".go") && !name.endsWith("_test.go") && !COURSE_FILES.contains(name)) {
+        if (name.endsWith(".go")
+            && !name.endsWith("_test.go")
+            && !COURSE_FILES.contains(name)
+            && Files.isRegularFile(file)) {
           source.append(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
         }
       }
@@ -117,8 +142,9 @@ final class LabTree {
     return COMMENT.matcher(source).replaceAll("");
   }
 
+  /// Returns the folder of the Raft package.
   Path directory() {
-    return directory;
+    return raft;
   }
 
   /// Returns the system that tests the parts that `settings` select; by default, the implemented

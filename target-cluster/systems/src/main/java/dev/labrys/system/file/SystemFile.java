@@ -4,6 +4,7 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Control;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
@@ -262,10 +263,7 @@ record SystemFile(
   /// Returns the defaults of the settings, overridden by `given` without validation.
   Map<String, String> settingsWith(List<String> given) {
     Map<String, String> values = new HashMap<>(settings);
-    for (String assignment : given) {
-      String[] parts = assignment.split("=", 2);
-      values.put(parts[0], parts[parts.length - 1]);
-    }
+    values.putAll(SystemSettings.parse(given));
     return values;
   }
 

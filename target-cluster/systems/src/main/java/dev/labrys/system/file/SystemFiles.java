@@ -49,7 +49,7 @@ public final class SystemFiles implements SystemUnderTest {
         LabTree.find(directory)
             .orElseThrow(() ->
                 new InvalidInputException(
-                    "%s is not a tree of the MIT labs: it has no raft/raft.go next to labrpc; for other systems, specify a YAML file"
+                    "%s is not a tree of the MIT labs: no Go package in it declares the lab's function Make; for other systems, specify a YAML file"
                         .formatted(directory)))
             .system(List.of()));
   }

@@ -5,11 +5,11 @@ import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What happened in one or more runs.
 ///
@@ -22,7 +22,7 @@ public record Coverage(
 
   public static Coverage of(RunEvents events) {
     List<RecordedFault> injected =
-        events.faults().stream().filter(fault -> !fault.isMissed()).toList();
+        events.faults().stream().filter(RecordedFault::wasInjected).toList();
     long restarts =
         injected.stream()
             .filter(fault ->
@@ -44,17 +44,20 @@ public record Coverage(
     return events.leaderships().stream().mapToLong(NodePeriod::term).distinct().count();
   }
 
+  /// Counts the snapshots that events show, and those that the statuses of real nodes show.
   private static long snapshots(RunEvents events) {
-    Map<String, Long> latest = new HashMap<>();
-    long count = 0;
-    for (Entry.Polled polled : events.entries(Entry.Polled.class)) {
-      long index = polled.status().map(status -> status.log().snapshot()).orElse(0L);
-      if (index > latest.getOrDefault(polled.node(), 0L)) {
-        latest.put(polled.node(), index);
-        count++;
-      }
-    }
-    return count;
+    Stream<Entry.SnapshotSeen> polled =
+        events.setup().isSimulated()
+            ? Stream.empty()
+            : events.entries(Entry.Polled.class).stream()
+                .flatMap(poll ->
+                    poll.status().stream()
+                        .map(status ->
+                            new Entry.SnapshotSeen(poll.node(), status.log().snapshot())));
+    return Stream.concat(events.entries(Entry.SnapshotSeen.class).stream(), polled)
+        .filter(snapshot -> snapshot.index() > 0)
+        .distinct()
+        .count();
   }
 
   public Coverage plus(Coverage other) {

@@ -86,10 +86,7 @@ public final class CoverageCheck {
 
   private Finding checkFailover() {
     List<RecordedFault> faults =
-        events.faults().stream()
-            .filter(fault ->
-                fault.wasStarted() && !(fault.isMissed() && fault.has(FaultEffect.INSTANTANEOUS)))
-            .toList();
+        events.faults().stream().filter(RecordedFault::wasInjected).toList();
     long overlapping = countOverlapping(faults);
     if (overlapping == 0) {
       return vacuous("no fault under load", "no operation overlapped a fault");

@@ -59,6 +59,7 @@ final class FaultCoverage {
   private enum Effect {
     VERIFIED("verified"),
     NONE("no effect"),
+    UNCONFIRMED("ended before it was confirmed"),
     UNOBSERVED("not verified");
 
     private final String label;
@@ -71,7 +72,7 @@ final class FaultCoverage {
   FaultCoverage(RunRecord record) {
     RunEvents events = record.events();
     this.record = record;
-    this.faults = events.faults().stream().filter(fault -> !fault.isMissed()).toList();
+    this.faults = events.faults().stream().filter(RecordedFault::wasInjected).toList();
     List<Timed<Entry.LinksUsed>> traffic = events.all(Entry.LinksUsed.class);
     this.isTrafficObserved = !traffic.isEmpty();
     traffic.forEach(
@@ -170,6 +171,9 @@ final class FaultCoverage {
   }
 
   private Effect effect(RecordedFault fault) {
+    if (fault.isMissed()) {
+      return Effect.UNCONFIRMED;
+    }
     List<String> nodes = fault.fault().nodes();
     if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
       return verifiedIf(

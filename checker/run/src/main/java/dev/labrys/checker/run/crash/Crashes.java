@@ -12,18 +12,22 @@ import dev.labrys.record.Timed;
 import dev.labrys.record.UnexpectedExit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that no node exits, panics or logs a crash, unless a fault [excuses][Excuses] it.
 public final class Crashes {
-  /// The maximum number of exits to report. A node that can't start exits on every attempt.
+  /// The maximum number of equal exits to report. A node that can't start exits on every attempt.
   private static final int MAX_REPORTED = 5;
 
   private static final int MAX_LINE_LENGTH = 400;
+  private static final Pattern CAUSE = Pattern.compile("(?m)^Caused by: .*(\n\tat .*){0,3}");
 
   /// Signal names by exit code.
   private static final Map<Integer, String> SIGNALS =
@@ -51,6 +55,18 @@ public final class Crashes {
     return new Crashes(events).check();
   }
 
+  /// Returns the violation that a panic is, unless a fault excuses it.
+  public static Violation violation(Timed<Entry.Panicked> panic) {
+    String node = panic.entry().node();
+    String reason = panic.entry().reason();
+    return crash(
+            node,
+            panic.nanos(),
+            "%s crashed: %s".formatted(node, reason.replaceAll("\n?\t", "\n")),
+            CrashPlace.of(reason))
+        .proven();
+  }
+
   private List<Finding> check() {
     List<Timed<Entry.Exited>> exits =
         events.all(Entry.Exited.class).stream()
@@ -59,11 +75,7 @@ public final class Crashes {
     FailedRestarts restarts = new FailedRestarts(events, exits);
     for (Timed<Entry.Panicked> panic : events.all(Entry.Panicked.class)) {
       String node = panic.entry().node();
-      add(
-          node,
-          panic.nanos(),
-          panic.nanos(),
-          crash(node, panic.nanos(), "%s crashed: %s".formatted(node, panic.entry().reason())));
+      add(node, panic.nanos(), panic.nanos(), new Finding.Violated("crash", violation(panic)));
     }
     for (Timed<Entry.Exited> exited : exits) {
       if (!restarts.covers(exited.entry().node(), exited.nanos())) {
@@ -71,7 +83,8 @@ public final class Crashes {
       }
     }
     for (Timed<Entry.CrashLogged> logged : events.all(Entry.CrashLogged.class)) {
-      if (!restarts.covers(logged.entry().node(), logged.nanos())) {
+      if (!restarts.covers(logged.entry().node(), logged.nanos())
+          && exits.stream().noneMatch(exited -> isSameCrash(exited.entry(), logged.entry()))) {
         add(
             logged.entry().node(),
             logged.entry().fromNanos(),
@@ -79,10 +92,13 @@ public final class Crashes {
             classifyLine(logged));
       }
     }
+    Map<Optional<Violation.Id>, Integer> counts = new HashMap<>();
     return Stream.of(
             unexplained.stream()
                 .sorted(Comparator.comparing(Finding::status).reversed())
-                .limit(MAX_REPORTED),
+                .filter(failure ->
+                    counts.merge(failure.violation().map(Violation::id), 1, Integer::sum)
+                        <= MAX_REPORTED),
             restarts.findings().stream(),
             excused.values().stream())
         .flatMap(findings -> findings)
@@ -95,6 +111,12 @@ public final class Crashes {
         .ifPresentOrElse(
             fault -> excused.putIfAbsent(fault, Excuses.finding(fault, failure.reason())),
             () -> unexplained.add(failure));
+  }
+
+  private static boolean isSameCrash(Entry.Exited exited, Entry.CrashLogged logged) {
+    return exited.node().equals(logged.node())
+        && isCrash(exited.exit())
+        && exited.exit().output().contains(logged.line());
   }
 
   private boolean isShutdownAfterRemoval(Timed<Entry.Exited> exited) {
@@ -136,15 +158,16 @@ public final class Crashes {
     }
     String evidence =
         "%s after the start, %s %s %s%s; its last output: %s"
-            .formatted(
-                Timed.seconds(exited.nanos()),
-                exited.entry().node(),
-                isCrash ? "crashed" : "exited",
-                description,
-                cause,
-                toSingleLine(exit.output()));
+                .formatted(
+                    Timed.seconds(exited.nanos()),
+                    exited.entry().node(),
+                    isCrash ? "crashed" : "exited",
+                    description,
+                    cause,
+                    toSingleLine(exit.output()))
+            + causes(exit.output());
     return isCrash
-        ? crash(exited.entry().node(), exited.nanos(), evidence)
+        ? crash(exited.entry().node(), exited.nanos(), evidence, CrashPlace.ofOutput(exit.output()))
         : new Finding.StatusOnly(
             "crash", Status.INCONCLUSIVE, "node stopped from outside", evidence);
   }
@@ -154,13 +177,23 @@ public final class Crashes {
     String evidence = "%s logged a crash: %s".formatted(node, logged.entry().line());
     return CrashPatterns.isShortage(logged.entry().line())
         ? new Finding.StatusOnly("crash", Status.INCONCLUSIVE, "host out of resources", evidence)
-        : crash(node, logged.nanos(), evidence);
+        : crash(node, logged.nanos(), evidence, CrashPlace.of(logged.entry().line()));
   }
 
-  private static Finding crash(String node, long nanos, String evidence) {
+  private static Finding.Violated crash(String node, long nanos, String evidence, String place) {
     return new Finding.Violated(
         "crash",
-        new Violation(Violation.NO_CRASH, Violation.Kind.CRASH, List.of(node), nanos, evidence));
+        new Violation(
+            Violation.NO_CRASH, Violation.Kind.CRASH, List.of(node), nanos, evidence, place));
+  }
+
+  /// Returns the causes of a Java exception as further lines of evidence.
+  static String causes(String output) {
+    return CAUSE
+        .matcher(output)
+        .results()
+        .map(cause -> "\n" + cause.group().replace("\t", ""))
+        .collect(Collectors.joining());
   }
 
   /// Shortens output to a single line. The cause of a crash is at the start of the output, or at

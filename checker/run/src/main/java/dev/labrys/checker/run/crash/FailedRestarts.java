@@ -118,6 +118,7 @@ final class FailedRestarts {
   private static Finding finding(Failure failure) {
     Timed<Entry.Exited> last = failure.exits().getLast();
     String node = last.entry().node();
+    String output = last.entry().exit().output();
     return new Finding.Violated(
         "restart",
         new Violation(
@@ -126,11 +127,13 @@ final class FailedRestarts {
             List.of(node),
             last.nanos(),
             "%s exited on %d consecutive starts after %s at %s; its last output: %s"
-                .formatted(
-                    node,
-                    failure.exits().size(),
-                    failure.cause().fault(),
-                    Timed.seconds(failure.cause().startNanos()),
-                    Crashes.toSingleLine(last.entry().exit().output()))));
+                    .formatted(
+                        node,
+                        failure.exits().size(),
+                        failure.cause().fault(),
+                        Timed.seconds(failure.cause().startNanos()),
+                        Crashes.toSingleLine(output))
+                + Crashes.causes(output),
+            CrashPlace.ofOutput(output)));
   }
 }

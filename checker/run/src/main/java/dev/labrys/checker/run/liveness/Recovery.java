@@ -35,8 +35,8 @@ record Recovery(
     if (firstRequest == RecordedFault.NEVER) {
       return inconclusive(
           "no requests after healing",
-          "clients sent no requests after the last fault was healed: raise their rate, or make the"
-              + " run longer");
+          "clients sent no requests %s: raise their rate, or make the run longer"
+              .formatted(afterHealing()));
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
     List<Interval> outages =
@@ -53,15 +53,16 @@ record Recovery(
     return elapsed > boundNanos()
         ? inconclusive(
             "load ended before recovery",
-            "no write succeeded within %s after the last fault was healed, when the load ended"
-                .formatted(Timed.seconds(end - firstRequest)))
+            "no write succeeded within %s %s, when the load ended"
+                .formatted(Timed.seconds(end - firstRequest), afterHealing()))
         : new Finding.StatusOnly(
             CHECKER,
             Status.VALID,
             events.faults().isEmpty()
                 ? "there was no fault to recover from"
-                : "service resumed %s after the last fault was healed; the bound is %s"
-                    .formatted(Timed.seconds(elapsed), Timed.seconds(boundNanos())));
+                : "service resumed %s %s; the bound is %s"
+                    .formatted(
+                        Timed.seconds(elapsed), afterHealing(), Timed.seconds(boundNanos())));
   }
 
   private Finding judge(List<Interval> outages, long firstRequest) {
@@ -123,9 +124,25 @@ record Recovery(
     }
     String description =
         service.recovery(firstRequest) == RecordedFault.NEVER
-            ? "no write succeeded after the last fault was healed, for " + nanos
-            : "it took %s after the last fault was healed until a write succeeded".formatted(nanos);
+            ? "no write succeeded %s, for %s".formatted(afterHealing(), nanos)
+            : "it took %s %s until a write succeeded".formatted(nanos, afterHealing());
     return "%s; the bound is %s".formatted(description, Timed.seconds(boundNanos()));
+  }
+
+  /// Describes the start of the quiet period, in which permanent faults remain.
+  private String afterHealing() {
+    long quietStart = events.start(Entry.Phase.QUIET).orElseThrow();
+    List<String> permanent =
+        events.faults().stream()
+            .filter(fault -> fault.overlaps(quietStart + 1, quietStart))
+            .map(fault -> fault.fault().text())
+            .toList();
+    if (!permanent.isEmpty()) {
+      return "after only %s remained".formatted(String.join(" and ", permanent));
+    }
+    return events.faults().isEmpty()
+        ? "after " + Timed.seconds(quietStart)
+        : "after the last fault was healed";
   }
 
   /// Describes the liveness failure, if one was observed.

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.raft;
 
+import dev.labrys.checker.finding.Violation;
 import dev.labrys.record.node.ViolationException;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +75,7 @@ public enum Invariant {
       "message summary"),
   APPLY_ORDER("Apply Order", "Figure 2", "A node applies every entry once, in log order", "apply"),
   LINEARIZABLE_READS(
-      "Linearizable Reads",
+      Violation.LINEARIZABLE_READS,
       "§8",
       "A read reflects every entry that was committed before it was requested",
       "commit index",

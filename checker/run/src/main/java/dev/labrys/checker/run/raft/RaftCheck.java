@@ -3,6 +3,7 @@ package dev.labrys.checker.run.raft;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.node.AdapterException;
@@ -12,31 +13,35 @@ import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
 import dev.labrys.record.node.ViolationException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// Checks the [Invariants] on the events of a run, up to the first violation. It can consume them
 /// as they happen, or from the record. Not thread-safe.
 ///
 /// If a fault [excuses][Excuses] that violation, it is reported as excused. Later events are not
-/// checked either way, because what the invariants know about the nodes no longer holds.
+/// checked either way, because what the invariants know about the nodes no longer holds. The
+/// exception is a violation with a [Continuation].
 public final class RaftCheck implements Observer {
   private final RunEvents events;
   private final Invariants invariants;
-  private final boolean stopsRun;
+  private final Predicate<Finding> stopsRun;
 
   /// For each node, the code that causes its current outputs.
   private final String[] sources;
 
-  private @Nullable Finding finding;
+  private final List<Finding> findings = new ArrayList<>();
+  private final Set<String> violated = new HashSet<>();
+  private boolean isOver;
 
   /// @param stopsRun whether to rethrow a violation that is not excused, or an adapter's mistake
-  public RaftCheck(RunEvents events, Set<Feature> features, boolean stopsRun) {
+  public RaftCheck(RunEvents events, Set<Feature> features, Predicate<Finding> stopsRun) {
     List<String> nodes = events.setup().nodes();
     this.events = events;
     this.invariants =
@@ -45,9 +50,9 @@ public final class RaftCheck implements Observer {
     this.sources = Collections.nCopies(nodes.size() + 1, "").toArray(String[]::new);
   }
 
-  /// Returns the violation, or why checking has stopped; empty if all invariants have held.
-  public Optional<Finding> finding() {
-    return Optional.ofNullable(finding);
+  /// Returns the violations, or why checking has stopped; empty if all invariants have held.
+  public List<Finding> findings() {
+    return List.copyOf(findings);
   }
 
   /// Returns sentences for the report that list the invariants that were checked, and the events
@@ -91,24 +96,30 @@ public final class RaftCheck implements Observer {
   ///
   /// @param nanos its time on the clock of the [Entry.Origin]
   void check(long nanos, String source, Consumer<Invariants> event) {
-    if (finding != null) {
+    if (isOver) {
       return;
     }
     try {
       event.accept(invariants);
     } catch (ViolationException e) {
-      finding = judge(e, nanos - events.origin().monotonicNanos(), source);
-      if (stopsRun && finding.status() == Status.INVALID) {
-        throw e;
+      if (violated.add(e.property())) {
+        Finding finding = judge(e, nanos - events.origin().monotonicNanos(), source);
+        findings.add(finding);
+        isOver = finding.status() != Status.INVALID || Continuation.after(e.property()).isEmpty();
+        if (finding.status() == Status.INVALID && stopsRun.test(finding)) {
+          throw e;
+        }
       }
     } catch (AdapterException e) {
-      finding =
+      isOver = true;
+      Finding finding =
           new Finding.StatusOnly(
               "invariant",
               Status.INCONCLUSIVE,
               "adapter failed",
               "the nodes' events could not be checked: " + e.getMessage());
-      if (stopsRun) {
+      findings.add(finding);
+      if (stopsRun.test(finding)) {
         throw e;
       }
     }
@@ -123,7 +134,7 @@ public final class RaftCheck implements Observer {
             Violation.Kind.INVARIANT,
             nodes,
             nanos,
-            source.isEmpty() ? e.evidence() : e.evidence() + "; sent by " + source);
+            e.evidence().replace('\t', '\n') + (source.isEmpty() ? "" : "; sent by " + source));
     return new Excuses(events)
         .forViolation(nodes.getFirst(), nanos)
         .map(fault ->

@@ -5,8 +5,6 @@ import static dev.labrys.record.FaultEffect.DELAYS_WRITES;
 import static dev.labrys.record.FaultEffect.FAILS_WRITES;
 import static dev.labrys.record.FaultEffect.MAY_RESTART_PROCESS;
 import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
-// indexes
-// persisted.
 
 import dev.labrys.checker.finding.Finding;
 import dev.labrys.record.Entry;
@@ -24,10 +22,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /// Turns the polled statuses of real nodes into events for the [Invariants]: terms, roles, commit
-/// and hashes of the state machine. Not thread-safe.
+/// indexes and hashes of the state machine. Not thread-safe.
 ///
-/// A status does not say whether the node has restarted since the last one, or what it has This
-/// class assumes whatever is in the node's favor.
+/// A status does not say whether the node has restarted since the last one, or what it has
+/// persisted. This class assumes whatever is in the node's favor.
 public final class StatusCheck {
   /// The time within which a node must have persisted a term that it reported.
   private static final long PERSIST_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -61,7 +59,7 @@ public final class StatusCheck {
 
   public StatusCheck(RunEvents events) {
     this.events = events;
-    this.check = new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), false);
+    this.check = new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), _ -> false);
   }
 
   /// Checks all statuses of a run.
@@ -73,7 +71,7 @@ public final class StatusCheck {
 
   /// Returns the first violation, if there is one so far.
   public Optional<Finding> finding() {
-    return check.finding();
+    return check.findings().stream().findFirst();
   }
 
   /// Checks the next entry of a run. The statuses of simulated nodes are ignored, because they are

@@ -9,6 +9,7 @@ import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
 import java.util.List;
 import java.util.Map;
@@ -129,5 +130,28 @@ final class FaultCoverageTest {
         });
 
     assertThat(reason(Status.VALID)).isEqualTo("verified: 1 kill");
+  }
+
+  @Test
+  void unconfirmedFaultIsNotReportedAsNeverInjected() {
+    RunScript script =
+        new RunScript(
+            RunScript.setup(
+                RunScript.NODES, "register", true, Map.of("remove", List.of("remove"))));
+    long fault =
+        script.begin(
+            new FaultDescription(
+                "remove:target=n2",
+                "remove",
+                List.of("n2"),
+                List.of(),
+                Set.of(FaultEffect.CHANGES_MEMBERSHIP),
+                0));
+    script.change(fault, FaultPhase.MISSED, "");
+    script.heal(fault);
+
+    assertThat(script.finding("faults").reason())
+        .contains("ended before it was confirmed: 1 remove")
+        .doesNotContain("injected");
   }
 }

@@ -43,8 +43,7 @@ final class RecoveryTest {
     startOutage();
     run.at(20);
 
-    assertThat(verdict(Status.INVALID))
-        .contains("no write succeeded after the last fault was healed");
+    assertThat(verdict(Status.INVALID)).contains("no write succeeded after 1.00 s");
   }
 
   @Test
@@ -202,5 +201,15 @@ final class RecoveryTest {
 
     run.record(new Entry.HostMonitored(19 * RunScript.SECOND, 0));
     assertThat(run.finding("recovery").status()).isEqualTo(Status.INVALID);
+  }
+
+  @Test
+  void doesNotSayThatAPermanentFaultWasHealed() {
+    RunScript script = new RunScript();
+    script.inject("n1", FaultEffect.STOPS_PROCESS);
+    script.at(1).phase(Entry.Phase.QUIET);
+    script.serveUntil(3);
+
+    assertThat(script.finding("recovery").reason()).contains("only fault:target=n1 remained");
   }
 }

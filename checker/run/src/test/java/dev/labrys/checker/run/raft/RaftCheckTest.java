@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class RaftCheckTest {
   private final RunScript run = new RunScript();
-  private final RaftCheck check = new RaftCheck(run.events(), Set.of(Feature.STATE), true);
+  private final RaftCheck check = new RaftCheck(run.events(), Set.of(Feature.STATE), _ -> true);
 
   private void lead(int node) {
     check.output(run.nanos(), node, new Event.State(1, node, Event.Role.LEADER, 0));
@@ -27,7 +27,7 @@ final class RaftCheckTest {
     check.output(0, 2, new Output.Source("raft.go:7"));
 
     assertThatThrownBy(() -> lead(2)).isInstanceOf(ViolationException.class);
-    assertThat(check.finding().orElseThrow().reason())
+    assertThat(check.findings().getFirst().reason())
         .endsWith("n1 and n2 both led term 1; sent by raft.go:7");
   }
 
@@ -43,6 +43,6 @@ final class RaftCheckTest {
     run.at(1).inject("n3", FaultEffect.LOSES_DURABLE_DATA);
     lead(2);
 
-    assertThat(check.finding().map(Finding::checker)).contains("excused");
+    assertThat(check.findings().stream().map(Finding::checker)).contains("excused");
   }
 }

@@ -1,0 +1,49 @@
+package dev.labrys.experiment.spec;
+
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunEvents;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// The conditions under which a violation has occurred, by which a [KnownFinding] is narrowed.
+///
+/// @param version the version of the system; empty if it is unknown
+/// @param settings the values of all settings
+/// @param faults the kinds of the faults that were injected before it
+public record Circumstances(
+    String version, SortedMap<String, String> settings, SortedSet<String> faults) {
+  public static final Circumstances UNKNOWN =
+      new Circumstances("", new TreeMap<>(), new TreeSet<>());
+
+  public Circumstances {
+    settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+    faults = Collections.unmodifiableSortedSet(new TreeSet<>(faults));
+  }
+
+  public static Circumstances of(Violation violation, RunEvents events) {
+    SortedSet<String> faults =
+        events.faults().stream()
+            .filter(fault -> fault.wasStarted() && fault.startNanos() <= violation.timeNanos())
+            .map(fault -> fault.fault().kind())
+            .collect(Collectors.toCollection(TreeSet::new));
+    return events.entries(Entry.Configured.class).stream()
+        .findFirst()
+        .map(system -> new Circumstances(system.version(), system.settings(), faults))
+        .orElse(UNKNOWN);
+  }
+
+  /// Returns what these circumstances have in common with `other`.
+  public Circumstances intersect(Circumstances other) {
+    SortedMap<String, String> commonSettings = new TreeMap<>(settings);
+    commonSettings.entrySet().retainAll(other.settings.entrySet());
+    SortedSet<String> commonFaults = new TreeSet<>(faults);
+    commonFaults.retainAll(other.faults);
+    return new Circumstances(
+        version.equals(other.version) ? version : "", commonSettings, commonFaults);
+  }
+}

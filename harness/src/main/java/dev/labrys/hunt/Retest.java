@@ -1,0 +1,118 @@
+package dev.labrys.hunt;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Violation;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.history.Seed;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/// Tests whether a finding still occurs. One run can't show that: any change of the code shifts the
+/// schedule, and may make a run pass by chance.
+public final class Retest {
+  private final Trials trials;
+  private final Map<Status, Long> counts = new EnumMap<>(Status.class);
+  private final Map<Violation.Id, Failure> failures = new LinkedHashMap<>();
+  private final List<String> problems = new ArrayList<>();
+
+  /// A violation, the first run that showed it, and the number of runs that did.
+  public record Failure(Violation violation, Experiment experiment, long times) {}
+
+  /// The results of a group of runs.
+  ///
+  /// @param undecided the runs that tested too little, or had only known violations
+  public record Tally(int runs, int failed, int undecided) {}
+
+  public Retest(Trials trials) {
+    this.trials = trials;
+  }
+
+  /// Returns copies of a run with other seeds, which depend only on its own.
+  public static List<Experiment> withNewSeeds(Experiment experiment, int count) {
+    return new Seed(experiment.seed())
+        .stream("retest")
+            .ints(count, 0, Integer.MAX_VALUE)
+            .mapToObj(seed -> experiment.toBuilder().seed(seed).build())
+            .toList();
+  }
+
+  /// Performs a group of runs, unless the trials are stopped.
+  ///
+  /// @param onRun is called after each run, on any thread
+  public Tally perform(List<Experiment> experiments, Runnable onRun) {
+    List<Status> results =
+        trials
+            .inParallel(
+                experiments,
+                experiment -> {
+                  Optional<Status> status = perform(experiment);
+                  onRun.run();
+                  return status;
+                })
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    results.forEach(status -> counts.merge(status, 1L, Long::sum));
+    int failed = Collections.frequency(results, Status.INVALID);
+    return new Tally(
+        results.size(),
+        failed,
+        results.size() - failed - Collections.frequency(results, Status.VALID));
+  }
+
+  private Optional<Status> perform(Experiment experiment) {
+    try {
+      return trials.isStopped()
+          ? Optional.empty()
+          : Optional.of(add(experiment, trials.perform(experiment)));
+    } catch (CancellationException _) {
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(addProblem(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private synchronized Status addProblem(String problem) {
+    problems.add(problem);
+    return Status.INCONCLUSIVE;
+  }
+
+  private synchronized Status add(Experiment experiment, Trial trial) {
+    trial.adapterFailure().ifPresent(problems::add);
+    List<Violation> violations = trial.newViolations(experiment.huntContext());
+    for (Violation violation : violations) {
+      failures.merge(
+          violation.id(),
+          new Failure(violation, experiment, 1),
+          (first, _) -> new Failure(first.violation(), first.experiment(), first.times() + 1));
+    }
+    Status status = trial.conclusion().status();
+    return status == Status.INVALID && violations.isEmpty() ? Status.VACUOUS : status;
+  }
+
+  public synchronized List<Failure> failures() {
+    return List.copyOf(failures.values());
+  }
+
+  /// Returns why runs failed to execute.
+  public synchronized List<String> problems() {
+    return problems.stream().distinct().toList();
+  }
+
+  /// Returns the verdict of all runs. Vacuous ones don't count, because shrinking removes
+  /// everything that its violation does not need.
+  public Status verdict() {
+    Map<Status, Long> judged = new EnumMap<>(counts);
+    judged.remove(Status.VACUOUS);
+    return Verdicts.of(judged)
+        .worse(trials.isStopped() || !problems().isEmpty() ? Status.INCONCLUSIVE : Status.VALID);
+  }
+}
