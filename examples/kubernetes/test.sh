@@ -165,7 +165,7 @@ test_replacement() {
   echo '1s..55s isolate:target=etcd-0' >replacement.txt
   start_run staging.yaml replacement.txt replacement.log 70s
   # A replacement during the injection would make it fail.
-  await 120 sh -c 'grep -q in_force runs/*-replacement/history.jsonl'
+  await 120 sh -c 'grep -q IN_FORCE runs/*-replacement/history.jsonl'
   admin delete pod etcd-1 >/dev/null
   await 60 pid etcd-1
   await 30 is_cut "$isolated" "$(admin get pod etcd-1 --output 'jsonpath={.status.podIP}')"
