@@ -397,3 +397,8 @@ func check(err error) {
 type quietLogger struct{ *raft.DefaultLogger }
 
 func (quietLogger) Infof(string, ...interface{}) {}
+
+// Fatal and Fatalf panic, because an exit would lose the message and the stack.
+func (l quietLogger) Fatal(values ...interface{}) { l.Panic(values...) }
+
+func (l quietLogger) Fatalf(format string, values ...interface{}) { l.Panicf(format, values...) }

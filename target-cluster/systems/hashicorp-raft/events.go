@@ -11,7 +11,7 @@ import (
 // observed is what the node has reported. The library's accessors for these values may be delayed,
 // so they are read by reflection, which is safe because only one goroutine runs at a time.
 type observed struct {
-	commitIndex, servers, leaderCommitment reflect.Value
+	term, commitIndex, servers, leaderCommitment reflect.Value
 	// The commitment of the reported leadership, in which the library counts replicas.
 	commitment reflect.Value
 	// The highest index that this node has committed as the leader.
@@ -32,6 +32,7 @@ type state struct {
 func (n *node) watch(library *raft.Raft) {
 	fields := reflect.ValueOf(library).Elem()
 	n.raft, n.commitIndex = library, fields.FieldByName("commitIndex")
+	n.term = fields.FieldByName("currentTerm")
 	n.servers = fields.FieldByName("configurations").FieldByName("latest").FieldByName("Servers")
 	n.leaderCommitment = fields.FieldByName("leaderState").FieldByName("commitment")
 	n.report()
@@ -81,6 +82,10 @@ func (n *node) reportCommitment() {
 // reportRole reports the library's current term and role, even if the leader's loop is still running.
 func (n *node) reportRole() {
 	term, role := n.currentTerm(), n.raft.State()
+	// The library should store a term before it uses it.
+	if n.term.Uint() > term {
+		term = n.term.Uint()
+	}
 	if term != n.state.term || role != n.state.role {
 		n.commitment = reflect.Value{}
 	}

@@ -87,7 +87,8 @@ func (n *node) OnCall(call Call) {
 			}
 			n.requireSaved(h)
 		}
-	} else if request.Kind != "" {
+	} else if request.Kind == "snapshot-request" || request.Kind != "" && m.accepted >= 0 {
+		// Without a field for success, a reply must not be summarized as a rejection.
 		response.Kind = strings.Replace(request.Kind, "request", "response", 1)
 	}
 	delete(n.unsavedEntries, h)

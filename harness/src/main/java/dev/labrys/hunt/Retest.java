@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Tests whether a finding still occurs. One run can't show that: any change of the code shifts the
 /// schedule, and may make a run pass by chance.
 public final class Retest {
   private final Trials trials;
+  private final AtomicInteger knownRuns = new AtomicInteger();
   private final Map<Status, Long> counts = new EnumMap<>(Status.class);
   private final Map<Violation.Id, Failure> failures = new LinkedHashMap<>();
   private final List<String> problems = new ArrayList<>();
@@ -28,8 +30,9 @@ public final class Retest {
 
   /// The results of a group of runs.
   ///
-  /// @param undecided the runs that tested too little, or had only known violations
-  public record Tally(int runs, int failed, int undecided) {}
+  /// @param known the runs that had only known violations
+  /// @param undecided the runs that had no verdict
+  public record Tally(int runs, int failed, int known, int undecided) {}
 
   public Retest(Trials trials) {
     this.trials = trials;
@@ -62,10 +65,12 @@ public final class Retest {
             .toList();
     results.forEach(status -> counts.merge(status, 1L, Long::sum));
     int failed = Collections.frequency(results, Status.INVALID);
+    int known = knownRuns.getAndSet(0);
     return new Tally(
         results.size(),
         failed,
-        results.size() - failed - Collections.frequency(results, Status.VALID));
+        known,
+        results.size() - failed - known - Collections.frequency(results, Status.VALID));
   }
 
   private Optional<Status> perform(Experiment experiment) {
@@ -95,7 +100,11 @@ public final class Retest {
           (first, _) -> new Failure(first.violation(), first.experiment(), first.times() + 1));
     }
     Status status = trial.conclusion().status();
-    return status == Status.INVALID && violations.isEmpty() ? Status.VACUOUS : status;
+    if (status == Status.INVALID && violations.isEmpty()) {
+      knownRuns.incrementAndGet();
+      return Status.VACUOUS;
+    }
+    return status;
   }
 
   public synchronized List<Failure> failures() {

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /// @param cell the combination, by its [id][Cell#id]
 /// @param system the system and its settings
 /// @param reason the reason for the verdict, in a sentence
-/// @param isFatal whether the adapter or the harness failed, which other runs can't make up for
+/// @param isFatal whether the adapter or the harness failed, or known findings left a hunt without
+///   a verdict, which other runs can't make up for
 /// @param runs the number of runs: more than one for a hunt
 /// @param violations all violations
 /// @param leaderChanges the number of leader terms after the first

@@ -9,6 +9,7 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
+import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
@@ -118,8 +119,8 @@ public record Runs(
           cell.system(),
           seed,
           found.isEmpty() ? state.verdict() : Status.INVALID,
-          found.isEmpty() ? reason(state) : found.getFirst().violation().describe(),
-          !state.problems().isEmpty(),
+          reason(state),
+          !state.problems().isEmpty() || isMasked(state),
           found,
           state.runs(),
           state.operations(),
@@ -141,7 +142,10 @@ public record Runs(
   @Override
   public Result rerun(OpenFinding finding, long seed, Path runs) throws IOException {
     long start = System.nanoTime();
-    Experiment experiment = finding.experiment();
+    Experiment experiment =
+        finding.experiment().toBuilder()
+            .huntContext(new HuntContext(List.of(), true, finding.cell().system(), known))
+            .build();
     Trials trials = new Trials(runs, registry);
     long judged = 0;
     try (Closeable _ = register(trials::stop)) {
@@ -221,9 +225,22 @@ public record Runs(
     }
   }
 
+  /// Returns whether a hunt has only known findings, and too few valid runs beside them.
+  private static boolean isMasked(Hunt.State state) {
+    return state.found().isEmpty() && !state.known().isEmpty() && state.verdict() != Status.VALID;
+  }
+
   private static String reason(Hunt.State state) {
+    if (!state.found().isEmpty()) {
+      return state.found().getFirst().violation().describe();
+    }
+    if (isMasked(state) && state.problems().isEmpty()) {
+      return "%,d of %,d random runs had known findings, and too few others were valid"
+          .formatted(state.knownRuns(), state.runs());
+    }
     if (state.verdict() == Status.VALID) {
-      return "no violation in %,d random runs".formatted(state.runs());
+      return "no %sviolation in %,d random runs"
+          .formatted(state.known().isEmpty() ? "" : "new ", state.runs());
     }
     return state.problems().stream()
         .findFirst()

@@ -13,7 +13,8 @@ import java.util.Locale;
 /// @param nodes the nodes involved, the one at fault first; empty if they are not known
 /// @param timeNanos the time since the start of the run at which the violation became certain
 /// @param evidence the observations that prove it: a sentence, and any further lines of detail
-/// @param place where in the code a node crashed, without line numbers; otherwise empty
+/// @param place where in the code a node crashed or deadlocked, without line numbers; otherwise
+///   empty
 public record Violation(
     String property, Kind kind, List<String> nodes, long timeNanos, String evidence, String place) {
   /// Orders violations by kind, data loss first, and then by time.

@@ -185,7 +185,7 @@ final class HuntText {
   }
 
   static String title(Violation violation) {
-    return violation.title().equals(violation.property())
+    return violation.title().equals(violation.property()) && violation.place().isEmpty()
         ? violation.title()
         : "%s (%s)"
             .formatted(

@@ -11,9 +11,11 @@ import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Run;
+import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.hunt.Hunt;
@@ -24,6 +26,7 @@ import dev.labrys.report.RunReport;
 import dev.labrys.sim.Trace;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,10 +136,16 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private ExitCode retest(Experiment experiment, RunFolder source) throws IOException {
+  private ExitCode retest(Experiment saved, RunFolder source) throws IOException {
+    // If the run has no new finding, the fix must be for a known one.
+    boolean isNew =
+        Files.exists(source.history())
+            && !Trial.of(source).newViolations(source.readExperiment().huntContext()).isEmpty();
+    HuntContext context = saved.huntContext().knowing(_ -> isNew);
+    Experiment experiment = saved.toBuilder().huntContext(context).build();
     List<Experiment> others = new ArrayList<>();
     for (Experiment other : source.readOthers()) {
-      others.add(original.authorize(other, terminal));
+      others.add(original.authorize(other, terminal).toBuilder().huntContext(context).build());
     }
     int parallel =
         Math.min(
@@ -190,11 +199,12 @@ public final class ReplayCommand implements Callable<Integer> {
             });
     line.clear();
     terminal.print(
-        "%-26s %d of %d fail%s%n"
+        "%-26s %d of %d fail%s%s%n"
             .formatted(
                 group,
                 tally.failed(),
                 tally.runs(),
+                tally.known() == 0 ? "" : ", %d with known findings".formatted(tally.known()),
                 tally.undecided() == 0
                     ? ""
                     : ", %d without a verdict".formatted(tally.undecided())));

@@ -43,7 +43,7 @@ record Shrinking(Terminal terminal, Trials trials) {
     terminal.warn(
         "labrys: shrinking %s %s%n"
             .formatted(shrinker.isStopped() ? "stopped early" : "finished", describe(state)));
-    if (shrinker.isStopped()) {
+    if (shrinker.isStopped() && smallest.isPresent()) {
       terminal.warn("labrys: 'labrys shrink FOLDER' continues shrinking\n");
     }
     return smallest;

@@ -93,7 +93,11 @@ final class StoredRunOptions {
     Experiment experiment =
         stored.toBuilder()
             .cluster(cluster)
-            .huntContext(stored.huntContext().pinning(chosen))
+            .huntContext(
+                stored
+                    .huntContext()
+                    .pinning(chosen)
+                    .knowing(entry -> !entry.hasExpired(SuiteCommand.today())))
             .build();
     try {
       Run.check(experiment);

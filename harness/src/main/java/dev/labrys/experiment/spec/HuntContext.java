@@ -5,6 +5,7 @@ import dev.labrys.record.RunEvents;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// What a run inherits from the hunt that it belongs to: what shrinking may change, and which
 /// findings are known.
@@ -37,5 +38,11 @@ public record HuntContext(
         isSizePinned,
         system,
         known);
+  }
+
+  /// Returns a copy with only the known findings that pass a test.
+  public HuntContext knowing(Predicate<KnownFinding> test) {
+    return new HuntContext(
+        drawnSettings, isSizePinned, system, known.stream().filter(test).toList());
   }
 }

@@ -62,11 +62,23 @@ public final class SourcePaths {
   static String store(String text, Path file) {
     int start = text.indexOf('=') + 1;
     String value = isPath(text) ? text : text.substring(start);
-    Path project = project(file);
-    return isPath(value) && project.getParent() != null && Path.of(value).startsWith(project)
+    if (!isPath(value)) {
+      return text;
+    }
+    Path project = withoutLinks(project(file));
+    Path path = withoutLinks(Path.of(value));
+    return project.getParent() != null && path.startsWith(project)
         ? text.substring(0, text.length() - value.length())
-            + Path.of(PROJECT).resolve(project.relativize(Path.of(value)))
+            + Path.of(PROJECT).resolve(project.relativize(path))
         : text;
+  }
+
+  private static Path withoutLinks(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException _) {
+      return path;
+    }
   }
 
   /// Reverses [#store] for a file that may have moved.

@@ -4,6 +4,7 @@ import dev.labrys.nemesis.Fault;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.report.RunReport;
+import dev.labrys.report.Seconds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +34,16 @@ final class FaultSentences {
   private final List<Sentence> sentences = new ArrayList<>();
 
   record Sentence(RecordedFault fault, boolean isHealing, long nanos, String text) {
+    /// Returns the text with the other end of the fault, for which a story may have no room.
+    String withExtent(long endNanos) {
+      if (fault.has(FaultEffect.INSTANTANEOUS) || fault.healingNanos() > endNanos) {
+        return text;
+      }
+      return isHealing
+          ? "%s (The fault began at %s.)".formatted(text, Seconds.format(fault.startNanos(), 3))
+          : "%s (Until %s.)".formatted(text, Seconds.format(fault.healingNanos(), 3));
+    }
+
     /// Returns a sentence that names the fault without claiming an effect.
     private Sentence literal() {
       return new Sentence(
@@ -59,8 +70,8 @@ final class FaultSentences {
         .toList();
   }
 
-  /// Returns whether another fault makes a sentence untrue: a node that is down is not paused or
-  /// restarted, and a link does not recover while it has another fault.
+  /// Returns whether another fault makes a sentence untrue: a node that is down is not killed,
+  /// paused or restarted, and a link does not recover while it has another fault.
   private static boolean isMasked(Sentence sentence, List<RecordedFault> faults) {
     RecordedFault own = sentence.fault();
     return faults.stream()
@@ -78,7 +89,7 @@ final class FaultSentences {
           return sentence.isHealing()
               ? (sharesNode && (isDown || own.fault().kind().equals(other.fault().kind())))
                   || !Collections.disjoint(own.fault().links(), other.fault().links())
-              : isDown && own.has(FaultEffect.PAUSES_PROCESS) && sharesNode;
+              : isDown && sharesNode && (stopsProcess(own) || own.has(FaultEffect.PAUSES_PROCESS));
         });
   }
 

@@ -88,13 +88,14 @@ final class Illustration {
             .forEach(delivery -> deliveries.merge(delivery, isContext, Boolean::logicalAnd));
         omitted -= omitted > 0 && moment.received != null ? 1 : 0;
       }
+      // Other nodes may have acted while the last step waited for its disk.
       List<Story.Replica> replicas =
-          IntStream.range(0, latest.length)
-              .mapToObj(i ->
-                  latest[i] == null
-                      ? observed(report.nodes().get(i).name(), line.nanos(), indexes.size())
-                      : replica(latest[i], indexes))
-              .toList();
+          replicas(
+              line.kind() == Story.Kind.VIOLATION && !execution.has(Feature.UNORDERED)
+                  ? lastMoments()
+                  : latest,
+              line,
+              indexes);
       steps.add(
           new Story.Step(
               line.nanos(),
@@ -111,6 +112,21 @@ final class Illustration {
             .map(entry -> message(entry.getKey(), entry.getValue()))
             .toList();
     return new Story(violation, rule, indexes, steps, messages, notes);
+  }
+
+  private Moment[] lastMoments() {
+    Moment[] last = new Moment[report.run().nodes()];
+    moments.forEach(moment -> last[moment.node - 1] = moment);
+    return last;
+  }
+
+  private List<Story.Replica> replicas(Moment[] latest, Line line, List<Long> indexes) {
+    return IntStream.range(0, latest.length)
+        .mapToObj(i ->
+            latest[i] == null
+                ? observed(report.nodes().get(i).name(), line.nanos(), indexes.size())
+                : replica(latest[i], indexes))
+        .toList();
   }
 
   /// Other events come before the moments at their time, which they may have caused.
@@ -306,7 +322,9 @@ final class Illustration {
         execution.has(Feature.DURABLE) && !moment.isStart() && state.durable() > 0
             ? state.durable()
             : -1,
-        hasState && execution.has(Feature.LOG) ? log.lastIndex() : -1,
+        hasState && execution.has(Feature.LOG) && !moment.hasConflictingSnapshot()
+            ? log.lastIndex()
+            : -1,
         hasMemberChanges && members != null ? Sentences.voters(members) : "",
         indexes.stream()
             .map(index ->

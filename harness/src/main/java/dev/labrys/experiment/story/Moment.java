@@ -109,6 +109,16 @@ final class Moment {
     return !isStart() && before.state() == null && after.state() != null;
   }
 
+  /// Returns whether it got a snapshot whose last entry has another term in its log. By the
+  /// protocol, that implies the loss of the later entries, but the node has not reported it.
+  boolean hasConflictingSnapshot() {
+    long index = after.log().snapshotIndex();
+    return !isStart()
+        && index > before.log().snapshotIndex()
+        && index <= before.log().lastIndex()
+        && before.log().termAt(index) != after.log().termAt(index);
+  }
+
   /// Returns whether it removed entries that no snapshot covers.
   boolean truncates() {
     return !isStart()

@@ -58,6 +58,13 @@ final class Sentences {
       addLog();
     }
     addStateMachine();
+    addIf(
+        hasNewSnapshot() && !isSnapshotInstalled() && !moment.revealsState(),
+        "takes " + snapshot());
+    Event.Members members = after.members();
+    if (moment.changesMembers() && members != null) {
+      clauses.add("switches to " + voters(members));
+    }
     if (showsWrites && !moment.isCrash()) {
       addWrites();
     }
@@ -108,17 +115,17 @@ final class Sentences {
   }
 
   private void addWrites() {
-    Map<String, Moment.Write> lastWrites = new LinkedHashMap<>();
-    moment.writes.forEach(write -> lastWrites.put(write.file, write));
-    lastWrites.forEach((file, write) ->
-        clauses.add(
+    moment.writes.stream()
+        .map(write ->
             "writes to '%s' (%s)"
                 .formatted(
-                    file,
+                    write.file,
                     write.isSynced()
-                        ? "synced %s later"
-                            .formatted(Seconds.format(write.syncedNanos - moment.nanos, 3))
-                        : "not synced")));
+                        ? "synced within %d ms"
+                            .formatted(Math.ceilDiv(write.syncedNanos - moment.nanos, 1_000_000))
+                        : "not synced"))
+        .distinct()
+        .forEach(clauses::add);
   }
 
   private String persistent(ReplicaState state) {
@@ -221,10 +228,6 @@ final class Sentences {
     addIf(
         isNewTerm && after.role() == Event.Role.FOLLOWER && after.vote() == moment.node,
         "keeps its vote for itself");
-    Event.Members members = after.members();
-    if (moment.changesMembers() && members != null) {
-      clauses.add("switches to " + voters(members));
-    }
   }
 
   static String voters(Event.Members members) {
@@ -242,23 +245,34 @@ final class Sentences {
     ReplicaState.Log old = before.log();
     ReplicaState.Log log = after.log();
     long kept = Math.max(old.commonPrefix(log), log.snapshotIndex());
-    if (log.snapshotIndex() != old.snapshotIndex()) {
-      boolean isInstalled =
-          moment.restores()
-              || log.snapshotIndex() > Math.max(before.commitIndex(), after.applied())
-              || moment.receives(Summary.Kind.SNAPSHOT_REQUEST);
-      clauses.add(
-          "%s a snapshot at %s"
-              .formatted(
-                  isInstalled ? "installs" : "takes",
-                  entries(log, log.snapshotIndex(), log.snapshotIndex())));
-    }
-    if (kept < old.lastIndex()) {
+    addIf(hasNewSnapshot() && isSnapshotInstalled(), "installs " + snapshot());
+    if (kept < old.lastIndex() && !moment.hasConflictingSnapshot()) {
       clauses.add("removes " + entries(old, kept + 1, old.lastIndex()));
     }
     if (kept < log.lastIndex()) {
       clauses.add("appends " + entries(log, kept + 1, log.lastIndex()));
     }
+  }
+
+  private boolean hasNewSnapshot() {
+    return after.log().snapshotIndex() != before.log().snapshotIndex();
+  }
+
+  private boolean isSnapshotInstalled() {
+    long index = after.log().snapshotIndex();
+    return !moment.applies(index)
+        && (moment.restores()
+            || index > Math.max(before.commitIndex(), after.applied())
+            || moment.receives(Summary.Kind.SNAPSHOT_REQUEST));
+  }
+
+  private String snapshot() {
+    long index = after.log().snapshotIndex();
+    return "a snapshot at "
+        + entries(after.log(), index, index)
+        + (moment.hasConflictingSnapshot()
+            ? " although its own entry there has term " + before.log().termAt(index)
+            : "");
   }
 
   private void addStateMachine() {

@@ -102,6 +102,7 @@ final class Slice {
     }
     if (!end.delivered.isEmpty()) {
       showsApplies = true;
+      recent(end, end.node, moment -> moment.commits(moment.after.commitIndex()), 2, rank + 1);
       recent(end, end.node, moment -> !moment.delivered.isEmpty(), 2, rank + 1);
     }
     if (!entries.isEmpty()) {
@@ -262,6 +263,12 @@ final class Slice {
       origin(index, change.after.log().termAt(index), end, rank + 1);
     }
     recent(end, node, moment -> moment.commits(index), 1, rank + 1);
+    recent(
+        end,
+        node,
+        moment -> moment.after.commitIndex() < index && index <= moment.before.commitIndex(),
+        1,
+        rank + 1);
     recent(end, node, moment -> moment.applies(index), 1, rank + 1);
     first(
             end,
@@ -332,6 +339,16 @@ final class Slice {
     add(elected, rank);
     last(elected, elected.node, moment -> moment.before.term() != moment.after.term())
         .ifPresent(moment -> add(moment, rank));
+    // A vote of an earlier term may have been counted again.
+    recent(
+        elected,
+        elected.node,
+        moment ->
+            moment.received != null
+                && moment.receives(Summary.Kind.VOTE_RESPONSE)
+                && moment.received.summary.isOk(),
+        2,
+        rank + 1);
     for (Moment receipt : ballots(elected)) {
       add(receipt, rank);
       receipt.handled().forEach(message -> message(message, receipt, rank));
@@ -371,6 +388,12 @@ final class Slice {
             recent(
                 crash, node, moment -> !moment.isCrash() && !moment.writes.isEmpty(), 1, rank + 2);
             recent(crash, node, moment -> !moment.sent.isEmpty(), 1, rank + 2);
+            recent(
+                crash,
+                node,
+                moment -> !moment.isStart() && moment.before.term() != moment.after.term(),
+                1,
+                rank + 1);
           }
         });
     last(

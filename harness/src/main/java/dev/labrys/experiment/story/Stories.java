@@ -157,7 +157,7 @@ public final class Stories {
       case INVARIANT ->
           Invariant.titled(violation.property())
               .map(Invariant::rule)
-              .orElse("This property is checked by the system's adapter.");
+              .orElse("This property is not one of the Raft paper's.");
       case LOST_WRITE ->
           "An acknowledged write is committed, and a committed entry is never lost (Raft paper,"
               + " §5.4).";
@@ -428,7 +428,7 @@ public final class Stories {
                 sentence.nanos(),
                 0,
                 Story.Kind.FAULT,
-                sentence.text(),
+                sentence.withExtent(end),
                 null));
       }
     }

@@ -10,6 +10,9 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
+import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.JsonFiles;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.spec.LinkPlan;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.UntrustedOptions;
@@ -19,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -129,6 +133,17 @@ final class ReplayCommandTest {
         .contains("FAILS", "Apply Order");
     assertThat(fixed.exitCode()).as("%s", fixed).isZero();
     assertThat(fixed.out()).containsPattern("new seeds of its plan +0 of 3 fail");
+  }
+
+  @Test
+  void knownFindingStillFailsItsOwnRegressionTest() throws IOException {
+    labrys(RUN + "--set mutant=applies-twice");
+    JsonFiles.write(
+        only("a").huntContext(),
+        new HuntContext(
+            List.of(), false, "", List.of(KnownFinding.of("apply-order", "", LocalDate.MAX))));
+
+    assertThat(labrys("replay a/" + only("a").name() + " --seeds 0").exitCode()).isEqualTo(1);
   }
 
   @Test

@@ -44,8 +44,22 @@ final class SuiteCommandTest {
   }
 
   @Test
+  void huntInWhichEveryRunHasAKnownFindingDoesNotPass() throws IOException {
+    Files.writeString(
+        folder.resolve("nightly.yaml"),
+        SUITE.replace("  - labrys-raft\n", "").replace("5s", "2s") + "known: [monotone-term]\n");
+
+    CommandLineResult result = labrys("suite", "run", "nightly.yaml");
+
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(4);
+    assertThat(result.out()).contains("had known findings");
+  }
+
+  @Test
   void reportsViolationUntilAccepted() throws IOException {
-    Files.writeString(folder.resolve("nightly.yaml"), SUITE);
+    Files.writeString(
+        folder.resolve("nightly.yaml"),
+        SUITE.replace("hunt", "'kill:target=leader'").replace("5s", "20s"));
 
     CommandLineResult first = labrys("suite", "run", "nightly.yaml");
 

@@ -139,6 +139,8 @@ final class Child implements Nodes {
       outputs.accept(crash);
       return;
     }
+    boolean isFirstStart =
+        running.isEmpty() && input instanceof Input.Start start && start.files().isEmpty();
     running.set(node, !(input instanceof Input.Stop));
     InputCodec.write(input, out.number(node).number(nowNanos)).endLine();
     watchdog.beginOperation(stepTimeout);
@@ -148,7 +150,7 @@ final class Child implements Nodes {
     } catch (IllegalArgumentException e) {
       throw fail("sent the invalid line %s (%s)".formatted(in.quote(), e.getMessage()));
     } catch (IOException _) {
-      crash = diagnoseDisconnect(input);
+      crash = diagnoseDisconnect(input, isFirstStart);
       outputs.accept(crash);
     } finally {
       watchdog.endOperation();
@@ -186,7 +188,7 @@ final class Child implements Nodes {
   /// Returns the crash that closed the connection.
   ///
   /// @throws AdapterException if it was closed for another reason
-  private Output.Crash diagnoseDisconnect(Input input) {
+  private Output.Crash diagnoseDisconnect(Input input, boolean isFirstStart) {
     if (watchdog.hasTimedOut()) {
       throw fail(
           "hung or did not flush: it sent no 'done' within %d s"
@@ -199,13 +201,16 @@ final class Child implements Nodes {
     if (KILLED.contains(code)) {
       throw fail("was killed by signal " + (code - 128));
     }
+    if (isFirstStart && !SIGNALS.containsKey(code)) {
+      throw fail("refused to start, perhaps because of a setting: it exited with code " + code);
+    }
     if (input instanceof Input.Stop) {
       // The outputs of a stop are ignored, so a crash would go unnoticed.
       throw fail("exited with code " + code);
     }
     close();
     return new Output.Crash(
-        "the program exited with code %d%s\nwhile handling the input %s%s"
+        "the program exited with code %d%s\twhile handling the input %s%s"
             .formatted(
                 code, SIGNALS.getOrDefault(code, ""), out.quote(), process.describeOutput()));
   }

@@ -59,11 +59,14 @@ public final class Crashes {
   public static Violation violation(Timed<Entry.Panicked> panic) {
     String node = panic.entry().node();
     String reason = panic.entry().reason();
+    // Tabs separate the lines of a report. Line breaks only occur in the output of a program that
+    // has exited.
+    String lines = reason.replaceAll("\n?\t", "\n");
     return crash(
             node,
             panic.nanos(),
-            "%s crashed: %s".formatted(node, reason.replaceAll("\n?\t", "\n")),
-            CrashPlace.of(reason))
+            "%s crashed: %s".formatted(node, lines),
+            reason.contains("\n") ? CrashPlace.ofOutput(reason) : CrashPlace.of(lines))
         .proven();
   }
 

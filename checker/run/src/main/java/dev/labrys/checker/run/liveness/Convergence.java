@@ -157,8 +157,9 @@ final class Convergence {
                 committed,
                 node,
                 own.applied(),
-                own.committed() >= 0 && own.committed() < committed
-                    ? "; its commit index is stale"
+                own.isKnown()
+                    ? "; its log ends at entry %d, and its commit index is %d"
+                        .formatted(own.last(), own.committed())
                     : ""));
   }
 
@@ -175,7 +176,7 @@ final class Convergence {
         .formatted(
             isTailFromOldTerm
                 ? "entries of an earlier term are uncommitted (missing no-op)"
-                : "entries of the current term do not reach a majority",
+                : "entries of the current term are not committed",
             leader.node(),
             status.term(),
             index,

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Checks the [Invariants] on the events of a run, up to the first violation. It can consume them
@@ -29,6 +31,9 @@ import java.util.stream.IntStream;
 /// checked either way, because what the invariants know about the nodes no longer holds. The
 /// exception is a violation with a [Continuation].
 public final class RaftCheck implements Observer {
+  /// Matches the first function on a further line of an adapter's evidence, as in a deadlock.
+  private static final Pattern FRAME = Pattern.compile("\t[^\t]*? (\\S+) \\(\\S+:\\d+\\)");
+
   private final RunEvents events;
   private final Invariants invariants;
   private final Predicate<Finding> stopsRun;
@@ -134,7 +139,13 @@ public final class RaftCheck implements Observer {
             Violation.Kind.INVARIANT,
             nodes,
             nanos,
-            e.evidence().replace('\t', '\n') + (source.isEmpty() ? "" : "; sent by " + source));
+            e.evidence().replace('\t', '\n') + (source.isEmpty() ? "" : "; sent by " + source),
+            FRAME
+                .matcher(e.evidence())
+                .results()
+                .map(frame -> frame.group(1))
+                .limit(2)
+                .collect(Collectors.joining(", ")));
     return new Excuses(events)
         .forViolation(nodes.getFirst(), nanos)
         .map(fault ->

@@ -14,10 +14,12 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
 import dev.labrys.record.Setup;
+import dev.labrys.record.Timed;
 import dev.labrys.record.UnexpectedExit;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -185,5 +187,16 @@ final class CrashesTest {
     script.at(1).record(new Entry.Panicked("n1", "index out of range"));
 
     assertThat(script.finding("crash").status()).isEqualTo(Status.INVALID);
+  }
+
+  @Test
+  void distinguishesExitsOfASimulatedProgramByTheirLastOutput() {
+    String exit = "the program exited with code 1\twhile handling the input 'timer'";
+
+    assertThat(
+            Stream.of(exit, exit + ":\nstarted\nbad term 3", exit + ":\nstarted\nbad index 4")
+                .map(reason ->
+                    Crashes.violation(new Timed<>(0, new Entry.Panicked("n1", reason))).place()))
+        .containsExactly("the program exited with code", "bad term", "bad index");
   }
 }

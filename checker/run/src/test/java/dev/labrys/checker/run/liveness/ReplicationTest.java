@@ -59,7 +59,7 @@ final class ReplicationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, do not reach a majority", "2, missing no-op"})
+  @CsvSource({"1, current term are not committed", "2, missing no-op"})
   void reportsLeaderThatDoesNotCommit(long term, String reason) {
     run.phase(Entry.Phase.QUIET);
     poll(6, status(true, term, 3, 3), status(false, term, 3, 3));
