@@ -1,0 +1,187 @@
+// Bugs in hashicorp/raft, shown through its public API with its default configuration, and its
+// in-memory stores and transport. Each test named "bug" fails with v1.7.3 and prints "BUG:", and each
+// control passes. Run them with: go test -v
+//
+// The tests run in virtual time, and their results do not depend on the library's random timeouts.
+package hashicorpraftbugs
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// hooks let a test lose or delay calls and writes. They never change their contents.
+type hooks struct {
+	// candidate is the only node whose requests for pre-votes are delivered.
+	candidate string
+	// isCut decides whether a call fails before it is delivered.
+	isCut func(from, to string, request any) bool
+	// beforeResponse runs after an AppendEntries was handled, and before its caller gets the response.
+	beforeResponse func(from, to string, request *raft.AppendEntriesRequest)
+	beforeStore    func(node string, entries []*raft.Log)
+}
+
+type cluster struct {
+	t     *testing.T
+	nodes map[string]*node
+	hooks atomic.Pointer[hooks]
+}
+
+type node struct {
+	*raft.Raft
+	id        string
+	cluster   *cluster
+	store     *raft.InmemStore
+	snapshots *raft.InmemSnapshotStore
+	transport *raft.InmemTransport
+
+	mutex   sync.Mutex
+	applied []string
+}
+
+// newCluster starts the voters a, b and c and the given non-voters, with a as the leader.
+func newCluster(t *testing.T, nonvoters ...string) *cluster {
+	c := &cluster{t: t, nodes: map[string]*node{}}
+	c.set(hooks{candidate: "a"})
+	// Virtual time stops when the test ends, so let the remaining calls time out first.
+	t.Cleanup(func() { time.Sleep(time.Minute) })
+	var members raft.Configuration
+	for _, id := range append([]string{"a", "b", "c"}, nonvoters...) {
+		n := &node{id: id, cluster: c, store: raft.NewInmemStore(), snapshots: raft.NewInmemSnapshotStore()}
+		_, n.transport = raft.NewInmemTransport(raft.ServerAddress(id))
+		c.nodes[id] = n
+		server := raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress(id)}
+		if slices.Contains(nonvoters, id) {
+			server.Suffrage = raft.Nonvoter
+		}
+		members.Servers = append(members.Servers, server)
+	}
+	for _, n := range c.nodes {
+		for _, peer := range c.nodes {
+			n.transport.Connect(peer.transport.LocalAddr(), peer.transport)
+		}
+		config := raft.DefaultConfig()
+		config.LocalID, config.LogOutput = raft.ServerID(n.id), io.Discard
+		c.check(raft.BootstrapCluster(config, n.store, n.store, n.snapshots, n.transport, members))
+		var err error
+		n.Raft, err = raft.NewRaft(config, fsm{n}, logs{n.store, n}, n.store, n.snapshots, link{n.transport, n})
+		c.check(err)
+		t.Cleanup(func() { c.check(n.Shutdown().Error()) })
+	}
+	c.write(c.leader("a"), "old")
+	for _, n := range c.nodes {
+		c.await("replication", func() bool { return n.has("old") })
+	}
+	return c
+}
+
+// set replaces the hooks once all goroutines are blocked, so that it races with no call.
+func (c *cluster) set(h hooks) {
+	synctest.Wait()
+	c.hooks.Store(&h)
+}
+
+// leader waits until this node leads.
+func (c *cluster) leader(id string) *node {
+	c.await(id+" to lead", func() bool { return c.nodes[id].State() == raft.Leader })
+	return c.nodes[id]
+}
+
+func (c *cluster) write(n *node, value string) { c.check(n.Apply([]byte(value), 0).Error()) }
+
+func (c *cluster) await(what string, isTrue func() bool) {
+	for deadline := time.Now().Add(20 * time.Second); !isTrue(); time.Sleep(time.Millisecond) {
+		if time.Now().After(deadline) {
+			c.t.Fatal("SETUP FAILED: timed out waiting for", what)
+		}
+	}
+}
+
+func (c *cluster) check(err error) {
+	if err != nil {
+		c.t.Fatal("SETUP FAILED:", err)
+	}
+}
+
+func (n *node) history() []string {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	return slices.Clone(n.applied)
+}
+
+func (n *node) has(value string) bool { return slices.Contains(n.history(), value) }
+
+type logs struct {
+	*raft.InmemStore
+	node *node
+}
+
+func (l logs) StoreLogs(entries []*raft.Log) error {
+	if hook := l.node.cluster.hooks.Load().beforeStore; hook != nil {
+		hook(l.node.id, entries)
+	}
+	return l.InmemStore.StoreLogs(entries)
+}
+
+var errRefused = errors.New("connection refused")
+
+type link struct {
+	*raft.InmemTransport
+	node *node
+}
+
+func (l link) call(to raft.ServerID, request any, send func() error) error {
+	if isCut := l.node.cluster.hooks.Load().isCut; isCut != nil && isCut(l.node.id, string(to), request) {
+		return errRefused
+	}
+	return send()
+}
+
+func (l link) AppendEntries(to raft.ServerID, at raft.ServerAddress, r *raft.AppendEntriesRequest,
+	response *raft.AppendEntriesResponse) error {
+	hook := l.node.cluster.hooks.Load().beforeResponse
+	err := l.call(to, r, func() error { return l.InmemTransport.AppendEntries(to, at, r, response) })
+	if hook != nil && err == nil {
+		hook(l.node.id, string(to), r)
+	}
+	return err
+}
+
+func (l link) RequestVote(to raft.ServerID, at raft.ServerAddress, r *raft.RequestVoteRequest,
+	response *raft.RequestVoteResponse) error {
+	return l.call(to, r, func() error { return l.InmemTransport.RequestVote(to, at, r, response) })
+}
+
+func (l link) RequestPreVote(to raft.ServerID, at raft.ServerAddress, r *raft.RequestPreVoteRequest,
+	response *raft.RequestPreVoteResponse) error {
+	if l.node.id != l.node.cluster.hooks.Load().candidate {
+		return errRefused
+	}
+	return l.call(to, r, func() error { return l.InmemTransport.RequestPreVote(to, at, r, response) })
+}
+
+func (l link) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
+	return nil, raft.ErrPipelineReplicationNotSupported
+}
+
+// fsm is the list of applied commands. The logs are too short for snapshots.
+type fsm struct{ *node }
+
+func (f fsm) Apply(entry *raft.Log) any {
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	f.applied = append(f.applied, string(entry.Data))
+	return nil
+}
+
+func (fsm) Snapshot() (raft.FSMSnapshot, error) { return nil, errors.ErrUnsupported }
+
+func (fsm) Restore(io.ReadCloser) error { return errors.ErrUnsupported }
