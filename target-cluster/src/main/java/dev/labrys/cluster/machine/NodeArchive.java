@@ -9,6 +9,9 @@ import dev.labrys.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// Damages the data files of nodes, and keeps backups from before the damage and from the last
 /// start.
@@ -81,7 +85,7 @@ final class NodeArchive implements Closeable {
     if (before == Whole.INTACT) {
       FileTrees.copy(data, preDamageBackup(node));
     } else {
-      FileTrees.copy(preDamageBackup(node), data);
+      copyDurably(preDamageBackup(node), data);
     }
     applied.put(node, files);
     damage(node, files, data);
@@ -99,7 +103,7 @@ final class NodeArchive implements Closeable {
     switch (files) {
       case Whole.INTACT -> throw new IllegalArgumentException("no damage to apply");
       case Whole.WIPED -> FileTrees.empty(data);
-      case Whole.ROLLED_BACK -> FileTrees.copy(startupBackup(node), data);
+      case Whole.ROLLED_BACK -> copyDurably(startupBackup(node), data);
       case NodeFiles.Damaged(NodeFiles.Part part, NodeFiles.DamageType damage) -> {
         List<Path> parts = program.files(part, data);
         if (parts.isEmpty()) {
@@ -143,7 +147,23 @@ final class NodeArchive implements Closeable {
 
   /// Restores the original files of a stopped node.
   void restore(NodeId node) throws IOException {
-    FileTrees.copy(preDamageBackup(node), nodes.data(node));
+    copyDurably(preDamageBackup(node), nodes.data(node));
+  }
+
+  /// Replaces the data of a node. The node relies on having synced it, so a power loss must not
+  /// empty the copies.
+  static void copyDurably(Path backup, Path data) throws IOException {
+    FileTrees.copy(backup, data);
+    try (Stream<Path> paths = Files.walk(data)) {
+      for (Path path : paths.toList()) {
+        if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+            || Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+          try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+          }
+        }
+      }
+    }
   }
 
   /// Records that a node has started with its current files.

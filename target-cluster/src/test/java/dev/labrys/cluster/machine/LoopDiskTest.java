@@ -91,6 +91,16 @@ final class LoopDiskTest {
   }
 
   @Test
+  void restoredFilesSurviveAPowerLoss(@TempDir Path backup) throws IOException {
+    Files.writeString(backup.resolve("vote"), "n2");
+    NodeArchive.copyDurably(backup, disk.folder().resolve("data"));
+
+    disk.losePower();
+
+    assertThat(disk.folder().resolve("data/vote")).hasContent("n2");
+  }
+
+  @Test
   void powerLossDiscardsExactlyUnsyncedData() throws IOException {
     try (FileChannel synced = open("synced");
         FileChannel half = open("half")) {
