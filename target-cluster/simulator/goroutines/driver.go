@@ -236,16 +236,25 @@ func (n processNode) spawn(handle func()) {
 	}()
 }
 
+// receive counts a message or request, and separates it from what the node has done since its last
+// input. An Inspector attributes its changes itself.
+func (n processNode) receive() {
+	n.catchUp()
+	n.inputs++
+	if _, isInspector := n.service.(Inspector); !isInspector {
+		n.ReportCause(n.inputs)
+	}
+}
+
 func (n processNode) OnTimer(int) { n.catchUp() }
 
 func (n processNode) OnMessage(from uint64, message []byte) {
-	n.inputs++
+	n.receive()
 	call := Call{from, message[headerSize:], binary.BigEndian.Uint64(message[1:]), n.inputs}
 	if message[0] == requestTag {
 		n.spawn(func() { n.service.OnCall(call) })
 		return
 	}
-	n.catchUp()
 	if response, isPending := n.pending[call.id]; isPending {
 		delete(n.pending, call.id)
 		response <- call
@@ -253,7 +262,7 @@ func (n processNode) OnMessage(from uint64, message []byte) {
 }
 
 func (n processNode) OnRequest(id uint64, command string) {
-	n.inputs++
+	n.receive()
 	number := n.inputs
 	n.spawn(func() {
 		n.Do(func() { n.Attribute(number) })

@@ -80,6 +80,21 @@ final class Slice {
 
     add(end, rank);
     end.handled().forEach(message -> message(message, end, rank + 1));
+    if (end.received == null && end.input instanceof Input.Timer) {
+      // A node with threads may act long after the message that causes it.
+      recent(
+              end,
+              end.node,
+              moment ->
+                  end.restores()
+                      ? moment.receives(Summary.Kind.SNAPSHOT_REQUEST)
+                      : moment.received != null,
+              1,
+              rank + 1)
+          .stream()
+          .filter(_ -> !entries.isEmpty())
+          .forEach(receipt -> replication(receipt, rank + 1));
+    }
     if (end.read != 0) {
       request(end.read, end, rank + 1);
     }
