@@ -2,14 +2,14 @@
 name: etcd-raft
 description: the Raft library of etcd, in simulation
 needs:
-  go: "install Debian's packages golang-go and golang-etcd-server-dev"
-build: [sh, "{here}/build.sh", "{working-folder}", "{library}"]
+  go: "install Go 1.26 or later; see https://go.dev/dl"
+build: [sh, "{here}/build.sh", "{library}"]
 simulate: "{build}/node"
 election-timeout: 200ms
 status: true
 workload: cas-register
 settings:
-  library: debian
+  library: 3.7.0
   pre-vote: "true"
   check-quorum: "true"
   max-message-size: 1048576

@@ -3,7 +3,7 @@ package main
 import (
 	"log"
 
-	pb "go.etcd.io/etcd/raft/raftpb"
+	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 // OnMembers takes one step towards the given voters. It replies when an entry behind that step is
@@ -13,7 +13,7 @@ func (n *node) OnMembers(id uint64, voters []uint64) {
 		return
 	}
 	switch change := n.nextChange(voters); {
-	case n.config.AutoLeave:
+	case get(n.config.AutoLeave):
 		// The library takes the next step.
 	case change != nil:
 		// If the change is dropped, the request fails below and is repeated.
@@ -35,17 +35,17 @@ func (n *node) OnMembers(id uint64, voters []uint64) {
 // nextChange returns the next step towards the given voters that does not remove this node, or nil.
 func (n *node) nextChange(voters []uint64) pb.ConfChangeI {
 	if len(n.config.VotersOutgoing) > 0 {
-		return pb.ConfChangeV2{} // leaves the joint configuration
+		return held(&pb.ConfChangeV2{}) // leaves the joint configuration
 	}
-	var changes []pb.ConfChangeSingle
+	var changes []ConfChangeSingle
 	for _, id := range voters {
 		if !n.isVoter(id) {
-			changes = append(changes, pb.ConfChangeSingle{Type: pb.ConfChangeAddNode, NodeID: id})
+			changes = append(changes, newChange(pb.ConfChangeAddNode, id))
 		}
 	}
 	for _, id := range n.config.Voters {
 		if !contains(voters, id) && id != n.env.ID {
-			changes = append(changes, pb.ConfChangeSingle{Type: pb.ConfChangeRemoveNode, NodeID: id})
+			changes = append(changes, newChange(pb.ConfChangeRemoveNode, id))
 		}
 	}
 	if len(changes) == 0 {
@@ -53,27 +53,25 @@ func (n *node) nextChange(voters []uint64) pb.ConfChangeI {
 	}
 	switch mode := n.env.Settings["conf-change"]; mode {
 	case "single":
-		return pb.ConfChange{Type: changes[0].Type, NodeID: changes[0].NodeID}
+		return asV1(changes[0])
 	case "joint":
-		return pb.ConfChangeV2{Transition: pb.ConfChangeTransitionJointExplicit, Changes: changes}
+		return held(&pb.ConfChangeV2{Transition: set(pb.ConfChangeTransitionJointExplicit), Changes: changes})
 	case "auto-leave":
-		return pb.ConfChangeV2{Transition: pb.ConfChangeTransitionJointImplicit, Changes: changes}
+		return held(&pb.ConfChangeV2{Transition: set(pb.ConfChangeTransitionJointImplicit), Changes: changes})
 	default:
 		log.Fatalf("the setting conf-change must be single, joint or auto-leave, not %q", mode)
 		return nil
 	}
 }
 
-func (n *node) applyConfChange(entry pb.Entry) {
-	var change interface {
-		pb.ConfChangeI
-		Unmarshal([]byte) error
-	} = new(pb.ConfChangeV2)
-	if entry.Type == pb.EntryConfChange {
-		change = new(pb.ConfChange)
+func (n *node) applyConfChange(entry Entry) {
+	var change pb.ConfChangeI
+	if get(entry.Type) == pb.EntryConfChange {
+		change = unmarshal[pb.ConfChange](entry.Data)
+	} else {
+		change = unmarshal[pb.ConfChangeV2](entry.Data)
 	}
-	check(change.Unmarshal(entry.Data))
-	n.config = *n.raw.ApplyConfChange(change)
+	n.config = held(n.raw.ApplyConfChange(change))
 	n.env.ReportVoters(n.config.Voters, n.config.VotersOutgoing)
 	n.reportState(n.state()) // A smaller quorum may commit more entries.
 }

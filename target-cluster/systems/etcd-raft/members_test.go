@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	pb "go.etcd.io/etcd/raft/raftpb"
+	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 func TestNextChangeNeverRemovesTheLeader(t *testing.T) {
@@ -21,7 +21,7 @@ func TestNextChangeNeverRemovesTheLeader(t *testing.T) {
 	} {
 		n := &node{
 			env:    &Env{ID: 1, Settings: map[string]string{"conf-change": test.mode}},
-			config: pb.ConfState{Voters: []uint64{1, 2, 3}, VotersOutgoing: test.outgoing},
+			config: held(&pb.ConfState{Voters: []uint64{1, 2, 3}, VotersOutgoing: test.outgoing}),
 		}
 		got := "none"
 		if change := n.nextChange(test.voters); change != nil {

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"time"
 
-	"go.etcd.io/etcd/raft"
-	pb "go.etcd.io/etcd/raft/raftpb"
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 const (
@@ -37,7 +37,7 @@ type node struct {
 
 	// The state machine.
 	store   Store
-	config  pb.ConfState
+	config  ConfState
 	applied uint64
 
 	// The requests that wait for their entry, for their read index, and for it to be applied.
@@ -51,7 +51,7 @@ type node struct {
 }
 
 type state struct {
-	pb.HardState
+	Term, Vote, Commit uint64
 	raft.SoftState
 }
 
@@ -112,9 +112,7 @@ func (n *node) OnTimer(int) {
 }
 
 func (n *node) OnMessage(_ uint64, data []byte) {
-	var message pb.Message
-	check(message.Unmarshal(data))
-	if err := n.raw.Step(message); err != raft.ErrStepPeerNotFound {
+	if err := n.raw.Step(unmarshal[pb.Message](data)); err != raft.ErrStepPeerNotFound {
 		check(err)
 	}
 	n.process()
@@ -167,22 +165,14 @@ func (n *node) process() {
 		ready := n.raw.Ready()
 		n.reportLog(ready.Snapshot, ready.Entries)
 
-		// A sole voter counts its entries as committed before they are written, which only becomes
-		// true with the write.
-		current := n.state()
-		commitsEarly := current.RaftState == raft.StateLeader && current.Commit > n.storage.lastIndex()
-		if commitsEarly {
-			current.Commit = n.reported.Commit
-		}
-		n.reportState(current)
+		n.reportState(n.state())
 
 		// A leader may write in parallel with its followers (§10.2.1 of the Raft dissertation).
-		sendsFirst := n.sendBeforeSync || n.parallelWrite && n.isLeader() && !commitsEarly
+		sendsFirst := n.sendBeforeSync || n.parallelWrite && n.isLeader()
 		if sendsFirst {
 			n.send(ready.Messages)
 		}
 		n.storage.save(ready)
-		n.reportState(n.state())
 		if !sendsFirst {
 			n.send(ready.Messages)
 		}
@@ -200,9 +190,9 @@ func (n *node) process() {
 // finish does the work that must wait until the library has advanced.
 func (n *node) finish(ready raft.Ready) {
 	for _, message := range ready.Messages {
-		if message.Type == pb.MsgSnap {
+		if get(message.Type) == pb.MsgSnap {
 			// The network reports no failures. If the snapshot is lost, the next probe fails.
-			n.raw.ReportSnapshot(message.To, raft.SnapshotFinish)
+			n.raw.ReportSnapshot(get(message.To), raft.SnapshotFinish)
 		}
 	}
 	if n.applied-n.storage.snapshotIndex() >= n.snapshotEntries {
@@ -215,66 +205,66 @@ func (n *node) finish(ready raft.Ready) {
 	}
 }
 
-func (n *node) send(messages []pb.Message) {
-	for i := range messages {
-		n.env.ReportFields(describe(&messages[i]))
-		n.env.Send(messages[i].To, marshal(&messages[i]), summarize(&messages[i]))
+func (n *node) send(messages []Message) {
+	for _, message := range messages {
+		n.env.ReportFields(describe(message))
+		n.env.Send(get(message.To), marshal(message), summarize(message))
 	}
 }
 
 // describe returns the type of a message, and the fields that its summary lacks.
-func describe(m *pb.Message) string {
+func describe(m Message) string {
 	switch {
-	case m.Type == pb.MsgApp:
-		return fmt.Sprintf("MsgApp{Entries:%d Commit:%d}", len(m.Entries), m.Commit)
-	case m.Type == pb.MsgHeartbeat:
-		return fmt.Sprintf("MsgHeartbeat{Commit:%d Context:%x}", m.Commit, m.Context)
-	case m.Type == pb.MsgHeartbeatResp:
+	case get(m.Type) == pb.MsgApp:
+		return fmt.Sprintf("MsgApp{Entries:%d Commit:%d}", len(m.Entries), get(m.Commit))
+	case get(m.Type) == pb.MsgHeartbeat:
+		return fmt.Sprintf("MsgHeartbeat{Commit:%d Context:%x}", get(m.Commit), m.Context)
+	case get(m.Type) == pb.MsgHeartbeatResp:
 		return fmt.Sprintf("MsgHeartbeatResp{Context:%x}", m.Context)
-	case m.Type == pb.MsgAppResp && m.Reject:
-		return fmt.Sprintf("MsgAppResp{Index:%d RejectHint:%d}", m.Index, m.RejectHint)
-	case m.Type == pb.MsgSnap:
+	case get(m.Type) == pb.MsgAppResp && get(m.Reject):
+		return fmt.Sprintf("MsgAppResp{Index:%d RejectHint:%d}", get(m.Index), get(m.RejectHint))
+	case get(m.Type) == pb.MsgSnap:
 		return fmt.Sprintf("MsgSnap{Voters:%v}", m.Snapshot.Metadata.ConfState.Voters)
 	case summarize(m).Kind == "":
-		return fmt.Sprintf("%v{Index:%d}", m.Type, m.Index)
+		return fmt.Sprintf("%v{Index:%d}", get(m.Type), get(m.Index))
 	}
 	return ""
 }
 
-func summarize(m *pb.Message) Summary {
-	switch m.Type {
+func summarize(m Message) Summary {
+	switch get(m.Type) {
 	case pb.MsgPreVote:
-		return Summary{Kind: "prevote-request", Term: m.Term, Index: m.Index, LogTerm: m.LogTerm}
+		return Summary{Kind: "prevote-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
 	case pb.MsgPreVoteResp:
-		return Summary{Kind: "prevote-response", Term: m.Term, OK: !m.Reject}
+		return Summary{Kind: "prevote-response", Term: get(m.Term), OK: !get(m.Reject)}
 	case pb.MsgVote:
-		return Summary{Kind: "vote-request", Term: m.Term, Index: m.Index, LogTerm: m.LogTerm}
+		return Summary{Kind: "vote-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
 	case pb.MsgVoteResp:
-		return Summary{Kind: "vote-response", Term: m.Term, OK: !m.Reject}
+		return Summary{Kind: "vote-response", Term: get(m.Term), OK: !get(m.Reject)}
 	case pb.MsgHeartbeat:
 		// A heartbeat names no previous entry.
-		return Summary{Kind: "append-request", Term: m.Term, Index: UnknownIndex}
+		return Summary{Kind: "append-request", Term: get(m.Term), Index: UnknownIndex}
 	case pb.MsgApp:
-		return Summary{Kind: "append-request", Term: m.Term, Index: m.Index, LogTerm: m.LogTerm}
+		return Summary{Kind: "append-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
 	case pb.MsgAppResp, pb.MsgHeartbeatResp:
-		if m.Reject {
-			return Summary{Kind: "append-response", Term: m.Term}
+		if get(m.Reject) {
+			return Summary{Kind: "append-response", Term: get(m.Term)}
 		}
-		return Summary{Kind: "append-response", Term: m.Term, Index: m.Index, OK: true}
+		return Summary{Kind: "append-response", Term: get(m.Term), Index: get(m.Index), OK: true}
 	case pb.MsgSnap:
 		last := m.Snapshot.Metadata
-		return Summary{Kind: "snapshot-request", Term: m.Term, Index: last.Index, LogTerm: last.Term}
+		return Summary{Kind: "snapshot-request", Term: get(m.Term), Index: get(last.Index), LogTerm: get(last.Term)}
 	case pb.MsgTimeoutNow:
-		return Summary{Kind: "timeout-now", Term: m.Term}
+		return Summary{Kind: "timeout-now", Term: get(m.Term)}
 	}
 	return Summary{}
 }
 
-func (n *node) apply(entries []pb.Entry) {
+func (n *node) apply(entries []Entry) {
 	for _, entry := range entries {
-		n.applied = entry.Index
-		n.env.ReportApply(entry.Index, hashEntry(entry))
-		if entry.Type != pb.EntryNormal {
+		n.applied = get(entry.Index)
+		n.env.ReportApply(get(entry.Index), hashEntry(entry))
+		if get(entry.Type) != pb.EntryNormal {
 			n.applyConfChange(entry)
 		} else if len(entry.Data) > 0 {
 			id, result := binary.BigEndian.Uint64(entry.Data), ""
@@ -308,18 +298,18 @@ func (n *node) serveReads(confirmed []raft.ReadState) {
 }
 
 // snapshot returns the current state machine.
-func (n *node) snapshot() pb.Snapshot {
+func (n *node) snapshot() Snapshot {
 	term, err := n.storage.Term(n.applied)
 	check(err)
-	return pb.Snapshot{
+	return held(&pb.Snapshot{
 		Data:     n.store.Snapshot(),
-		Metadata: pb.SnapshotMetadata{Index: n.applied, Term: term, ConfState: n.config},
-	}
+		Metadata: held(&pb.SnapshotMetadata{Index: set(n.applied), Term: set(term), ConfState: n.config}),
+	})
 }
 
-func (n *node) restore(snapshot pb.Snapshot) {
+func (n *node) restore(snapshot Snapshot) {
 	n.store.Restore(snapshot.Data)
-	n.config, n.applied = snapshot.Metadata.ConfState, snapshot.Metadata.Index
+	n.config, n.applied = snapshot.Metadata.ConfState, get(snapshot.Metadata.Index)
 	n.env.ReportRestore(n.applied)
 	n.env.ReportVoters(n.config.Voters, n.config.VotersOutgoing)
 }
@@ -334,7 +324,7 @@ func (n *node) compact() {
 
 func (n *node) state() state {
 	status := n.raw.BasicStatus()
-	return state{status.HardState, status.SoftState}
+	return state{get(status.Term), get(status.Vote), get(status.Commit), status.SoftState}
 }
 
 func (n *node) reportState(current state) {
@@ -348,16 +338,16 @@ func (n *node) reportState(current state) {
 	n.env.ReportState(current.Term, int(current.Vote), roles[current.RaftState], current.Commit)
 }
 
-func (n *node) reportLog(snapshot pb.Snapshot, entries []pb.Entry) {
+func (n *node) reportLog(snapshot Snapshot, entries []Entry) {
 	if !raft.IsEmptySnap(snapshot) {
-		n.env.ReportSnapshot(snapshot.Metadata.Index, snapshot.Metadata.Term)
+		n.env.ReportSnapshot(get(snapshot.Metadata.Index), get(snapshot.Metadata.Term))
 	}
 	for _, entry := range entries {
-		n.env.ReportEntry(entry.Index, entry.Term, hashEntry(entry))
+		n.env.ReportEntry(get(entry.Index), get(entry.Term), hashEntry(entry))
 	}
 }
 
-func hashEntry(entry pb.Entry) uint64 { return Hash(entry.Data) + uint64(entry.Type) }
+func hashEntry(entry Entry) uint64 { return Hash(entry.Data) + uint64(get(entry.Type)) }
 
 func encodeID(id uint64) []byte {
 	data := make([]byte, 8)
@@ -379,12 +369,6 @@ func numberSetting(env *Env, name string) uint64 {
 		log.Fatalf("the setting %s must be a positive number, not %q", name, env.Settings[name])
 	}
 	return value
-}
-
-func marshal(value interface{ Marshal() ([]byte, error) }) []byte {
-	data, err := value.Marshal()
-	check(err)
-	return data
 }
 
 func check(err error) {

@@ -3,8 +3,8 @@ package main
 import (
 	"math"
 
-	"go.etcd.io/etcd/raft"
-	pb "go.etcd.io/etcd/raft/raftpb"
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 const logFile = "log"
@@ -15,16 +15,16 @@ const logFile = "log"
 type storage struct {
 	*raft.MemoryStorage
 	env       *Env
-	hardState pb.HardState
-	current   func() pb.Snapshot
+	hardState HardState
+	current   func() Snapshot
 }
 
 // openStorage recovers a node's log. The function current returns a snapshot of its state machine.
-func openStorage(env *Env, current func() pb.Snapshot) *storage {
+func openStorage(env *Env, current func() Snapshot) *storage {
 	s := &storage{MemoryStorage: raft.NewMemoryStorage(), env: env, current: current}
 	// All nodes start from the same snapshot, which is how the library recommends bootstrapping.
-	initial := pb.SnapshotMetadata{Index: 1, Term: 1, ConfState: pb.ConfState{Voters: env.Voters}}
-	s.update(pb.Snapshot{Metadata: initial}, pb.HardState{Term: 1, Commit: 1}, nil)
+	initial := held(&pb.SnapshotMetadata{Index: set[uint64](1), Term: set[uint64](1), ConfState: held(&pb.ConfState{Voters: env.Voters})})
+	s.update(held(&pb.Snapshot{Metadata: initial}), held(&pb.HardState{Term: set[uint64](1), Commit: set[uint64](1)}), nil)
 	for _, record := range env.RecoverRecords(logFile) {
 		s.update(decodeRecord(record))
 	}
@@ -33,9 +33,9 @@ func openStorage(env *Env, current func() pb.Snapshot) *storage {
 
 // Snapshot returns a fresh snapshot for a follower, as etcd does. A follower rejects a snapshot
 // from before it became a member.
-func (s *storage) Snapshot() (pb.Snapshot, error) { return s.current(), nil }
+func (s *storage) Snapshot() (Snapshot, error) { return s.current(), nil }
 
-func (s *storage) update(snapshot pb.Snapshot, hardState pb.HardState, entries []pb.Entry) {
+func (s *storage) update(snapshot Snapshot, hardState HardState, entries []Entry) {
 	if !raft.IsEmptySnap(snapshot) {
 		check(s.ApplySnapshot(snapshot))
 	}
@@ -53,7 +53,7 @@ func (s *storage) save(ready raft.Ready) {
 	if hasSnapshot {
 		s.env.Replace(logFile, encodeRecord(ready.Snapshot, s.hardState, ready.Entries))
 	} else if len(ready.Entries) > 0 || !raft.IsEmptyHardState(ready.HardState) {
-		s.env.Append(logFile, encodeRecord(pb.Snapshot{}, s.hardState, ready.Entries))
+		s.env.Append(logFile, encodeRecord(held(&pb.Snapshot{}), s.hardState, ready.Entries))
 	}
 	if ready.MustSync || hasSnapshot {
 		s.env.Fsync()
@@ -64,10 +64,10 @@ func (s *storage) save(ready raft.Ready) {
 }
 
 // compact replaces the entries that a snapshot covers. It needs no sync: the old log is valid too.
-func (s *storage) compact(snapshot pb.Snapshot) {
-	_, err := s.CreateSnapshot(snapshot.Metadata.Index, &snapshot.Metadata.ConfState, snapshot.Data)
+func (s *storage) compact(snapshot Snapshot) {
+	_, err := s.CreateSnapshot(get(snapshot.Metadata.Index), pointer(snapshot.Metadata.ConfState), snapshot.Data)
 	check(err)
-	check(s.Compact(snapshot.Metadata.Index))
+	check(s.Compact(get(snapshot.Metadata.Index)))
 	s.env.Replace(logFile, encodeRecord(snapshot, s.hardState, s.entries()))
 }
 
@@ -84,7 +84,7 @@ func (s *storage) lastIndex() uint64 {
 }
 
 // entries returns all entries after the snapshot.
-func (s *storage) entries() []pb.Entry {
+func (s *storage) entries() []Entry {
 	if s.lastIndex() == s.snapshotIndex() {
 		return nil
 	}
@@ -93,21 +93,18 @@ func (s *storage) entries() []pb.Entry {
 	return entries
 }
 
-func encodeRecord(snapshot pb.Snapshot, hardState pb.HardState, entries []pb.Entry) []byte {
-	fields := AppendRecord(AppendRecord(nil, marshal(&snapshot)), marshal(&hardState))
+func encodeRecord(snapshot Snapshot, hardState HardState, entries []Entry) []byte {
+	fields := AppendRecord(AppendRecord(nil, marshal(snapshot)), marshal(hardState))
 	for i := range entries {
-		fields = AppendRecord(fields, marshal(&entries[i]))
+		fields = AppendRecord(fields, marshal(entries[i]))
 	}
 	return AppendRecord(nil, fields)
 }
 
-func decodeRecord(record []byte) (snapshot pb.Snapshot, hardState pb.HardState, entries []pb.Entry) {
+func decodeRecord(record []byte) (snapshot Snapshot, hardState HardState, entries []Entry) {
 	fields, _ := SplitRecords(record)
-	check(snapshot.Unmarshal(fields[0]))
-	check(hardState.Unmarshal(fields[1]))
-	entries = make([]pb.Entry, len(fields)-2)
-	for i := range entries {
-		check(entries[i].Unmarshal(fields[i+2]))
+	for _, field := range fields[2:] {
+		entries = append(entries, unmarshal[pb.Entry](field))
 	}
-	return snapshot, hardState, entries
+	return unmarshal[pb.Snapshot](fields[0]), unmarshal[pb.HardState](fields[1]), entries
 }

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"go.etcd.io/etcd/raft"
-	pb "go.etcd.io/etcd/raft/raftpb"
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 func openLog(data []byte) *storage {
@@ -26,9 +26,9 @@ func written(s *storage) (data []byte) {
 }
 
 func saveEntries(s *storage, term, first, last uint64) {
-	ready := raft.Ready{HardState: pb.HardState{Term: term, Vote: 2, Commit: 1}, MustSync: true}
+	ready := raft.Ready{HardState: held(&pb.HardState{Term: set(term), Vote: set[uint64](2), Commit: set[uint64](1)}), MustSync: true}
 	for index := first; index <= last; index++ {
-		ready.Entries = append(ready.Entries, pb.Entry{Index: index, Term: term})
+		ready.Entries = append(ready.Entries, held(&pb.Entry{Index: set(index), Term: set(term)}))
 	}
 	s.save(ready)
 }
@@ -36,9 +36,9 @@ func saveEntries(s *storage, term, first, last uint64) {
 func expectLog(t *testing.T, data []byte, want string) {
 	t.Helper()
 	s := openLog(data)
-	got := fmt.Sprintf("term %d, vote %d, snapshot %d:", s.hardState.Term, s.hardState.Vote, s.snapshotIndex())
+	got := fmt.Sprintf("term %d, vote %d, snapshot %d:", get(s.hardState.Term), get(s.hardState.Vote), s.snapshotIndex())
 	for _, entry := range s.entries() {
-		got += fmt.Sprint(" ", entry.Term)
+		got += fmt.Sprint(" ", get(entry.Term))
 	}
 	if got != want {
 		t.Errorf("recovered %q from %d bytes, want %q", got, len(data), want)
@@ -60,14 +60,14 @@ func TestReadyIsRecoveredCompletelyOrNotAtAll(t *testing.T) {
 func TestCompactionKeepsTheVoteAndLaterEntries(t *testing.T) {
 	s := openLog(nil)
 	saveEntries(s, 2, 2, 5)
-	s.compact(pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 4, Term: 2}})
+	s.compact(held(&pb.Snapshot{Metadata: held(&pb.SnapshotMetadata{Index: set[uint64](4), Term: set[uint64](2)})}))
 	expectLog(t, written(s), "term 2, vote 2, snapshot 4: 2")
 }
 
 func TestInstalledSnapshotKeepsTheVoteAndIsSynced(t *testing.T) {
 	s := openLog(nil)
 	saveEntries(s, 3, 2, 5)
-	s.save(raft.Ready{Snapshot: pb.Snapshot{Metadata: pb.SnapshotMetadata{Index: 9, Term: 3}}})
+	s.save(raft.Ready{Snapshot: held(&pb.Snapshot{Metadata: held(&pb.SnapshotMetadata{Index: set[uint64](9), Term: set[uint64](3)})})})
 	expectLog(t, written(s), "term 3, vote 2, snapshot 9:")
 	if outputs := string(s.env.out.buffer); !strings.HasSuffix(outputs, "fsync\ndurable 9 3") {
 		t.Errorf("the snapshot was not synced before it was reported as durable:\n%s", outputs)

@@ -2,21 +2,8 @@
 name: hashicorp-raft-server
 description: HashiCorp's Raft library, with its TCP transport, on real processes
 needs:
-  go: "install Debian's packages golang-go and golang-github-hashicorp-raft-dev"
-build:
-  - env
-  - GO111MODULE=off
-  - GOFLAGS=
-  - CGO_ENABLED=0
-  - GOPATH={gopath}
-  - go
-  - build
-  - -trimpath
-  - -o
-  - "{build}/node"
-  - "{here}/main.go"
-  - "{here}/machine.go"
-  - "{here}/store.go"
+  go: "install Go 1.20 or later; see https://go.dev/dl"
+build: [sh, "{here}/build.sh", "{library}"]
 start:
   - "{build}/node"
   - -id={id}
@@ -32,8 +19,7 @@ election-timeout: "{max-election-timeout}ms"
 status: true
 admin: [members, transfer, snapshot]
 settings:
-  # Contains the library and its dependencies. This one is from golang-github-hashicorp-raft-dev.
-  gopath: /usr/share/gocode
+  library: 1.7.3
   reads: log
   # In milliseconds. The minimum is half of it.
   max-election-timeout: 2000

@@ -2,8 +2,8 @@
 name: hashicorp-raft
 description: HashiCorp's Raft library, behind Consul, Nomad and Vault, in simulation
 needs:
-  go: "install Debian's packages golang-go and golang-github-hashicorp-raft-dev"
-build: [sh, "{labrys-simulator}/goroutines/build.sh", adapter, "{here}", "github.com/hashicorp/raft={library}"]
+  go: "install Go 1.20 or later; see https://go.dev/dl"
+build: [sh, "{here}/build.sh", "{library}"]
 simulate: ["{build}/tool", host, "{build}/node"]
 # The library draws its timeouts from 0.5 to 1 s.
 election-timeout: 1s
@@ -12,8 +12,8 @@ workload: cas-register
 # Each node is a process, so large clusters are slow.
 cluster-sizes: [3, 3, 3, 3, 4, 5]
 settings:
-  # The absolute path of the source. This one is from golang-github-hashicorp-raft-dev.
-  library: /usr/share/gocode/src/github.com/hashicorp/raft
+  library: 1.7.3
+  pre-vote: "true"
   goroutine-delays: short
   heartbeat-fast-path: "true"
   pipeline: "true"
@@ -31,6 +31,7 @@ vary:
   snapshot-threshold: [4, 12, 12, 8192]
   trailing-logs: [0, 0, 4, 10240]
   transfer-attempts: [1, 3]
+  pre-vote: ["true", "true", "false"]
 tolerates: [idle-periods, membership-changes]
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]

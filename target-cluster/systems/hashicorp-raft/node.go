@@ -49,6 +49,9 @@ func start(p *Process) Service {
 	if reads := p.Settings["reads"]; reads != "log" && reads != "verify-leader" {
 		panic(fmt.Sprintf("the setting reads must be log or verify-leader, not %q", reads))
 	}
+	if voter, isSupported := any(n).(preVoter); isSupported {
+		voter.configurePreVote(config)
+	}
 	n.recoverDisk(config)
 	library := must(raft.NewRaft(config, n, n, n, n, n))
 	n.Do(func() { n.watch(library) })
@@ -165,7 +168,7 @@ func (n *node) Restore(source io.ReadCloser) error {
 	n.Lock()
 	defer n.Unlock()
 	n.store.Restore(must(io.ReadAll(source)))
-	n.applied = source.(snapshotReader).index
+	n.applied = source.(raft.ReadCloserWrapper).WrappedReadCloser().(snapshotReader).index
 	n.ReportRestore(n.applied)
 	n.ReportDigest(n.applied, n.store.Digest())
 	return nil

@@ -24,9 +24,17 @@ var errTimeout = errors.New("timeout")
 type request struct {
 	Append     *raft.AppendEntriesRequest   `json:",omitempty"`
 	Vote       *raft.RequestVoteRequest     `json:",omitempty"`
+	PreVote    json.RawMessage              `json:",omitempty"`
 	TimeoutNow *raft.TimeoutNowRequest      `json:",omitempty"`
 	Install    *raft.InstallSnapshotRequest `json:",omitempty"`
 	Snapshot   []byte                       `json:",omitempty"`
+}
+
+// preVoter is implemented in prevote.go, which the build omits for versions before 1.7.
+type preVoter interface {
+	configurePreVote(*raft.Config)
+	decodePreVote(data []byte) any
+	summarizePreVote(response any) Summary
 }
 
 func (n *node) call(to raft.ServerID, r request, response interface{}, summary Summary) error {
@@ -53,6 +61,8 @@ func (n *node) OnCall(call Call) {
 		rpc.Command = r.Append
 	case r.Vote != nil:
 		rpc.Command = r.Vote
+	case r.PreVote != nil:
+		rpc.Command = any(n).(preVoter).decodePreVote(r.PreVote)
 	case r.Install != nil:
 		rpc.Command, rpc.Reader = r.Install, bytes.NewReader(r.Snapshot)
 	default:
@@ -76,6 +86,8 @@ func (n *node) OnCall(call Call) {
 	}
 	if result.Error != nil {
 		n.Respond(call, nil, Summary{})
+	} else if r.PreVote != nil {
+		n.Respond(call, must(json.Marshal(result.Response)), any(n).(preVoter).summarizePreVote(result.Response))
 	} else {
 		n.Respond(call, must(json.Marshal(result.Response)), summarize(r, result.Response))
 	}

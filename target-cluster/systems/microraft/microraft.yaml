@@ -28,7 +28,7 @@ simulate:
 election-timeout: 200ms
 status: true
 settings:
-  version: "0.7"
+  version: "0.9"
   # The absolute path of a working copy's classes, which take precedence over the release.
   library: none
   # log, or a QueryPolicy. Only log and linearizable are meant to be linearizable.

@@ -18,8 +18,7 @@ func buildAdapter(dir string, packages []string) {
 		if source == "" {
 			source = w.find(importPath)
 		} else if !filepath.IsAbs(source) || !isDir(source) {
-			fail("cannot find %s in %s: give the absolute path of its source, or install Debian's package, usually named golang-%s-dev",
-				importPath, source, strings.NewReplacer(".com/", "-", "/", "-").Replace(importPath))
+			fail("cannot find %s in %s: give the absolute path of its source", importPath, source)
 		}
 		sources[importPath], instrumented[source] = source, true
 	}

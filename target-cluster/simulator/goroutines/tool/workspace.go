@@ -17,8 +17,6 @@ import (
 const (
 	hookPackage = "labrys/hook"
 	nodePackage = "labrys/node"
-	// Debian's golang-*-dev packages install their sources here.
-	debianGopath = "/usr/share/gocode"
 )
 
 // workspace is a GOPATH with a copy of every package that a program imports. Unlike a module, it can
@@ -114,7 +112,7 @@ func (w *workspace) require(importPath string) {
 	w.add(importPath, dir, false)
 }
 
-// find locates a library through the user's go.mod, or else in GOPATH or Debian's packages.
+// find locates a library through the user's go.mod, or else in GOPATH.
 func (w *workspace) find(importPath string) string {
 	var problem strings.Builder
 	if moduleFile(w.origin) != "" {
@@ -124,12 +122,12 @@ func (w *workspace) find(importPath string) string {
 			return strings.TrimSpace(string(dir))
 		}
 	}
-	for _, root := range append(filepath.SplitList(build.Default.GOPATH), debianGopath) {
+	for _, root := range filepath.SplitList(build.Default.GOPATH) {
 		if dir := filepath.Join(root, "src", importPath); isDir(dir) {
 			return dir
 		}
 	}
-	fail("%scannot find the library %s: run 'go get %[2]s' in %s, or install it in GOPATH or from Debian",
+	fail("%scannot find the library %s: run 'go get %[2]s' in %s, or install it in GOPATH",
 		problem.String(), importPath, w.origin)
 	return ""
 }

@@ -85,9 +85,7 @@ public final class RunContext {
     settings.putAll(SystemSettings.parse(cluster.settings()));
     settings.values().removeIf(SourcePaths::isPath);
     return new Entry.Configured(
-        reportedVersion
-            .or(() -> cluster.tested().version(cluster.systemSettings()))
-            .orElse(settings.getOrDefault(SourcePaths.LIBRARY, "")),
+        reportedVersion.or(() -> cluster.tested().version(cluster.systemSettings())).orElse(""),
         settings,
         settings.entrySet().stream()
             .filter(setting -> !defaults.entrySet().contains(setting))

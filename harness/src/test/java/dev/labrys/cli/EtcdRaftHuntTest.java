@@ -16,10 +16,8 @@ final class EtcdRaftHuntTest {
   @TempDir private Path folder;
 
   private CommandLineResult hunt(String options) {
-    // These settings avoid the known bugs of the library.
-    String command =
-        "hunt etcd-raft --set conf-change=single --set follower-reads=false --nodes 3 --seed 1"
-            + " --parallel 1 --for 4m ";
+
+    String command = "hunt etcd-raft --nodes 3 --seed 1" + " --parallel 1 --for 4m ";
     return CommandLineResult.in(folder, (command + options).split(" "));
   }
 
@@ -37,5 +35,13 @@ final class EtcdRaftHuntTest {
 
     assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isEqualTo(1);
     assertThat(hunt.out()).contains("Log Durability");
+  }
+
+  @Test
+  void namesTheSupportedVersions() {
+    CommandLineResult hunt = hunt("--set library=3.5.21");
+
+    assertThat(hunt.exitCode()).isEqualTo(69);
+    assertThat(hunt.err()).contains("expected a version 3.6.x or 3.7.x");
   }
 }

@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `gofmt`, `go vet` and the unit tests of the Go code. Most of its directories are not
 /// complete packages, so each is first assembled in a temporary `GOPATH`, as its build does.
@@ -24,13 +27,18 @@ final class GoCodeTest {
   private static final Path SYSTEMS = ROOT.resolve("target-cluster/systems");
   private static final Path SDK = ROOT.resolve("target-cluster/simulator/sdk/go");
   private static final Path DRIVER = ROOT.resolve("target-cluster/simulator/goroutines");
-  private static final String DEBIAN_GOPATH = "/usr/share/gocode";
 
   @TempDir private Path folder;
 
   @Test
   void everyFileIsFormatted() throws Exception {
-    assertThat(run("gofmt", "-d", ROOT.resolve("target-cluster"), ROOT.resolve("harness/src")))
+    assertThat(
+            run(
+                "gofmt",
+                "-d",
+                ROOT.resolve("target-cluster"),
+                ROOT.resolve("harness/src"),
+                ROOT.resolve("docs")))
         .isEmpty();
   }
 
@@ -53,25 +61,38 @@ final class GoCodeTest {
     vetAndTest("labrys/tool");
   }
 
-  @Test
-  void checksEtcdAdapter() throws Exception {
-    run("sh", SYSTEMS.resolve("etcd-raft/build.sh"), folder, "debian");
-    Files.move(folder.resolve("go"), folder.resolve("gopath"));
-    vetAndTest("node");
+  @ParameterizedTest
+  @CsvSource({
+    "etcd-raft, 3.7.0, ''",
+    "etcd-raft, v3.6.0, gogo",
+    "hashicorp-raft-server, 1.7.3, ''"
+  })
+  void checksModule(String system, String library, String tags) throws Exception {
+    build(system, library);
+    for (String verb : List.of("vet", "test")) {
+      run(
+          "env",
+          "-u",
+          "GOPATH",
+          "GO111MODULE=on",
+          "go",
+          "-C",
+          "adapter",
+          verb,
+          "-trimpath",
+          "-tags=" + tags);
+    }
   }
 
-  @Test
-  void checksHashicorpServer() throws Exception {
-    copy(SYSTEMS.resolve("hashicorp-raft-server"), "*.go", "server");
-    vetAndTest("server");
+  private void build(String system, String library) throws Exception {
+    run("env", "-u", "GOPATH", "sh", SYSTEMS.resolve(system).resolve("build.sh"), library);
   }
 
-  @Test
-  void checksHashicorpAdapter() throws Exception {
-    Path adapter = SYSTEMS.resolve("hashicorp-raft");
-    String library = "github.com/hashicorp/raft";
-    run("sh", DRIVER.resolve("build.sh"), "adapter", adapter, library);
-    copy(adapter, "*_test.go", "labrys/node");
+  @ParameterizedTest
+  @ValueSource(strings = {"1.7.3", "1.6.1"})
+  void checksHashicorpAdapter(String library) throws Exception {
+    build("hashicorp-raft", library);
+    copy(SYSTEMS.resolve("hashicorp-raft"), "*_test.go", "labrys/node");
     vetAndTestInVirtualTime("labrys/node");
   }
 
@@ -121,7 +142,7 @@ final class GoCodeTest {
   private String run(Object... command) throws IOException, InterruptedException {
     Path log = folder.resolve("output");
     ProcessBuilder builder = new ProcessBuilder(Stream.of(command).map(Object::toString).toList());
-    builder.environment().put("GOPATH", folder.resolve("gopath") + ":" + DEBIAN_GOPATH);
+    builder.environment().put("GOPATH", folder.resolve("gopath").toString());
     builder.environment().put("GO111MODULE", "off");
     builder.environment().put("GOFLAGS", "");
     builder.environment().put("CGO_ENABLED", "0");

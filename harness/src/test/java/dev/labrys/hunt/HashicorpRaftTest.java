@@ -26,6 +26,7 @@ final class HashicorpRaftTest {
         List.of(
             "heartbeat-fast-path=false",
             "reads=log",
+            "pre-vote=true",
             "snapshot-threshold=4",
             "trailing-logs=10240");
     Experiment.ClusterPlan cluster =
@@ -42,6 +43,7 @@ final class HashicorpRaftTest {
     assertThat(trial.conclusion().status()).hasToString("VALID");
     assertThat(first)
         .anyMatch(line -> line.toString().contains("snapshot complete"))
+        .anyMatch(line -> line.toString().contains("prevote"))
         .isEqualTo(second);
   }
 }

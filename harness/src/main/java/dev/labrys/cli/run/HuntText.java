@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Formats the results of a hunt.
 final class HuntText {
@@ -33,9 +34,15 @@ final class HuntText {
 
   private HuntText() {}
 
-  /// Returns a line for each path of the code under test.
+  /// Returns a line for the version and for each path of the code under test.
   static String sources(Experiment.ClusterPlan cluster) {
-    return cluster.sources().values().stream()
+    return Stream.concat(
+            cluster
+                .tested()
+                .version(cluster.systemSettings())
+                .map(version -> cluster.tested().name() + " " + version)
+                .stream(),
+            cluster.sources().values().stream().map(Path::toString))
         .map("labrys: testing %s\n"::formatted)
         .collect(Collectors.joining());
   }

@@ -190,13 +190,17 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
     return image.isEmpty() ? new ImageRecipe.Host() : ImageRecipe.of(image);
   }
 
-  /// Returns the coordinates of the libraries that the nodes run on.
+  /// Returns the coordinates of the libraries that the nodes run on, or else the version in the
+  /// setting `library`.
   @Override
   public Optional<String> version(SystemSettings settings) {
     return (settings.deployment() == Deployment.SIMULATION ? file.simulate() : file.start())
         .filter(command -> command.has("classpath") && settings.deployment() != Deployment.RUNNING)
-        .map(_ ->
-            String.join(", ", file.preparation().coordinates(file.values(settings.options()))));
+        .map(
+            _ -> String.join(", ", file.preparation().coordinates(file.values(settings.options()))))
+        .or(() ->
+            Optional.ofNullable(file.settingsWith(settings.options()).get("library"))
+                .filter(library -> library.matches("v?\\d.*")));
   }
 
   @Override

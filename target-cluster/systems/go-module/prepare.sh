@@ -1,0 +1,32 @@
+#!/bin/sh
+# Copies an adapter's module to ./adapter, makes it use a version or a working tree of its library,
+# and prints the directory of that library.
+#
+#   prepare.sh ADAPTER MODULE LIBRARY PREVIOUS_MINOR CURRENT_MINOR
+set -eu
+adapter=$1 module=$2 library=$3 previous=$4 current=$5
+
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+
+required=$(sed -n 's/^go 1\.\([0-9]*\).*/\1/p' "$adapter/go.mod")
+installed=$(go version | sed -n 's/.* go1\.\([0-9]*\).*/\1/p')
+[ "${installed:-0}" -ge "$required" ] ||
+  fail "this system needs Go 1.$required or later, but the PATH has 1.$installed; see https://go.dev/dl"
+
+mkdir adapter
+cp "$adapter"/*.go "$adapter/go.mod" "$adapter/go.sum" adapter
+cd adapter
+case ${library#v} in
+"$previous".[0-9]* | "$current".[0-9]*) go mod edit "-require=$module@v${library#v}" ;;
+*)
+  grep -qsx "module $module" "$library/go.mod" ||
+    fail "library=$library: expected a version $previous.x or $current.x, or a directory with the go.mod of $module"
+  go mod edit "-replace=$module=$library"
+  ;;
+esac
+go list -mod=mod -deps . >/dev/null ||
+  fail "library=$library or a dependency could not be loaded; check the version, the network and GOPROXY"
+go list -mod=mod -f '{{.Dir}}' "$module"
