@@ -170,6 +170,10 @@ func (w *workspace) compile(verb string, args ...string) {
 	}
 	command := exec.Command(filepath.Join(w.goroot, "bin", "go"), append(flags, args...)...)
 	command.Env = append(os.Environ(), "GOROOT="+w.goroot, "GOPATH="+w.gopath, "GO111MODULE=off", "GOFLAGS=", "CGO_ENABLED=0")
+	if w.minorVersion >= 26 && w.minorVersion <= maxExactVersion {
+		// The order of a map whose keys are pointers depends on their addresses.
+		command.Env = append(command.Env, "GOEXPERIMENT=norandomizedheapbase64")
+	}
 	if output, err := command.CombinedOutput(); err != nil {
 		fail("%s", strings.NewReplacer(replacements...).Replace(string(output)))
 	}

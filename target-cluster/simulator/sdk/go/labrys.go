@@ -315,6 +315,7 @@ func dispatch(node Node, kind string, in *input) {
 // runs or machines, such as addresses and directories.
 func describePanic(cause interface{}) string {
 	text := "panic: " + regexp.MustCompile(`0x[0-9a-f]{6,}`).ReplaceAllString(fmt.Sprint(cause), "0x?")
+	text = strings.ReplaceAll(strings.TrimSpace(text), "\n", "\t")
 	callers := make([]uintptr, 32)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
 	for count, more := 0, true; more && count < 8; {

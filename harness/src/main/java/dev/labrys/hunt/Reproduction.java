@@ -9,6 +9,7 @@ import dev.labrys.report.StoryText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A saved run that reproduces a violation.
@@ -25,12 +26,17 @@ public record Reproduction(Experiment experiment, RunFolder folder, String story
         stories.stream().map(StoryText::of).collect(Collectors.joining("\n")));
     // The violation's times and values differ after shrinking, and on a real cluster it may not
     // recur.
-    Story story =
-        stories.stream()
-            .filter(each -> each.violation().id().equals(violation.id()))
-            .findFirst()
-            .orElseGet(() -> Story.of(violation));
-    return new Reproduction(experiment, folder, StoryText.of(story));
+    Optional<Story> story =
+        stories.stream().filter(each -> each.violation().id().equals(violation.id())).findFirst();
+    return new Reproduction(
+        experiment,
+        folder,
+        story
+            .map(StoryText::of)
+            .orElseGet(() ->
+                StoryText.of(Story.of(violation))
+                    + "The saved run repeats the seed, but does not show this violation: the system"
+                    + " is not deterministic. See 'labrys systems check'.\n"));
   }
 
   /// Returns the commands that repeat this run.

@@ -39,6 +39,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// labs.
 @Tag("full")
 final class LabTest {
+  /// Go 1.26 randomizes addresses, and with them the order of maps whose keys are pointers.
+  private static final String PRINT_HEAP_BASE = "fmt.Println(fmt.Sprintf(\"%d\", &r.me)[:4]); ";
+
   @TempDir private Path tree;
 
   private Experiment.ClusterPlan cluster(UnaryOperator<String> edit, String... settings)
@@ -65,7 +68,11 @@ final class LabTest {
 
   @Test
   void correctRaftPassesAndReplaysExactly() throws IOException {
-    Experiment experiment = draw(cluster(source -> source, "goroutine-delays=long"));
+    Experiment experiment =
+        draw(
+            cluster(
+                source -> source.replace("switch bug {", PRINT_HEAP_BASE + "switch bug {"),
+                "goroutine-delays=long"));
     List<Trace.Line> first = new ArrayList<>();
     List<Trace.Line> second = new ArrayList<>();
 

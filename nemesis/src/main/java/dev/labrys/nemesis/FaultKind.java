@@ -282,7 +282,7 @@ public enum FaultKind {
           .state((fault, state) -> state.remove(fault.nodes()))
           .phrases("%s is removed from the cluster", "%s rejoins")
           .unconfirmedPhrases(
-              "the harness requests the removal of %s", "the harness cancels the removal of %s"));
+              "the harness tries to remove %s", "the harness cancels the removal of %s"));
 
   // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")

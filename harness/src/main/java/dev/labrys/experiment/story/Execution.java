@@ -9,6 +9,7 @@ import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
 import dev.labrys.record.node.ViolationException;
 import dev.labrys.sim.ReplicaState;
 import java.util.ArrayDeque;
@@ -301,13 +302,19 @@ final class Execution implements Observer {
     moment.sent.add(message);
     messages.put(++sends, message);
     // The most recent request comes first. An acknowledgment belongs to the one with its entries.
-    List<Message> requests =
+    List<Message> candidates =
         cursor.pendingRequests.stream()
             .filter(
                 request -> request.from() == send.to() && send.summary().answers(request.summary))
             .filter(request ->
                 !send.summary().isOk() || request.summary.term() == send.summary().term())
             .toList();
+    List<Message> fitting =
+        candidates.stream()
+            .filter(
+                request -> message.isAcknowledgment() && fitsIndex(send.summary(), request.summary))
+            .toList();
+    List<Message> requests = fitting.isEmpty() ? candidates : fitting;
     requests.stream()
         .filter(request -> request.equals(moment.received))
         .findFirst()
@@ -325,6 +332,12 @@ final class Execution implements Observer {
           message.request = request;
           request.response = message;
         });
+  }
+
+  /// A heartbeat without a previous entry may overtake other requests, and its answer has no index.
+  private static boolean fitsIndex(Summary acknowledgment, Summary request) {
+    return request.index() <= acknowledgment.index()
+        && (request.index() > 0) == (acknowledgment.index() > 0);
   }
 
   @Override

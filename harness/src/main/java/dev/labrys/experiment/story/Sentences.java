@@ -305,7 +305,9 @@ final class Sentences {
     targets.forEach((name, nodes) -> clauses.add("sends %s to %s".formatted(name, names(nodes))));
     Message response = moment.received == null ? null : moment.received.response;
     if (response != null && response.sender.order > moment.order) {
-      clauses.add((isBrief ? "" : "later ") + verb(response));
+      clauses.add(
+          (isBrief && response.sender.input instanceof Input.Synced ? "" : "later ")
+              + verb(response));
     }
     moment.replies.stream()
         .map(Output.Reply::result)

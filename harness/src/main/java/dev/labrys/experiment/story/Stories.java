@@ -157,7 +157,7 @@ public final class Stories {
       case INVARIANT ->
           Invariant.titled(violation.property())
               .map(Invariant::rule)
-              .orElse("This property is not one of the Raft paper's.");
+              .orElse("This check is not one of the invariants in the Raft paper.");
       case LOST_WRITE ->
           "An acknowledged write is committed, and a committed entry is never lost (Raft paper,"
               + " §5.4).";
