@@ -104,7 +104,11 @@ func summarize(r request, response interface{}) Summary {
 		last := r.Append.PrevLogEntry + uint64(len(r.Append.Entries))
 		return Summary{Kind: "append-response", Term: response.Term, Index: last, OK: response.Success}
 	case *raft.RequestVoteResponse:
-		return Summary{Kind: "vote-response", Term: response.Term, OK: response.Granted}
+		if response.Granted {
+			// A concurrent heartbeat can leave an earlier term in the response than that of the vote.
+			return Summary{Kind: "vote-response", Term: r.Vote.Term, OK: true}
+		}
+		return Summary{Kind: "vote-response", Term: response.Term}
 	case *raft.InstallSnapshotResponse:
 		return Summary{Kind: "snapshot-response", Term: response.Term, OK: response.Success}
 	}
