@@ -186,7 +186,9 @@ final class Sentences {
                   : "completes a sync");
       case Input.Timer _, Input.Message _ ->
           addIf(
-              (after.term() > before.term() && after.role() == Event.Role.CANDIDATE)
+              (after.term() > before.term()
+                      && after.role() == Event.Role.CANDIDATE
+                      && !slice.hasTimeoutNow(moment))
                   || moment.sends(summary -> summary.kind() == Summary.Kind.PREVOTE_REQUEST),
               "times out");
       case Input.Start _, Input.Stop _ -> {}

@@ -51,6 +51,18 @@ final class Slice {
     return showsApplies;
   }
 
+  /// Returns whether a node has received TimeoutNow in its term, which may explain a later
+  /// candidacy.
+  boolean hasTimeoutNow(Moment end) {
+    return last(
+            end,
+            end.node,
+            moment ->
+                moment.receives(Summary.Kind.TIMEOUT_NOW)
+                    && moment.after.term() == end.before.term())
+        .isPresent();
+  }
+
   boolean isEstimated() {
     return execution.hasEstimates();
   }
