@@ -217,6 +217,13 @@ final class RealRun {
     return version;
   }
 
+  private void recordConfiguration(RunRecorder recorder, Optional<String> version) {
+    String system = experiment.cluster().tested().name();
+    recorder.record(context.configuration(version));
+    version.ifPresent(
+        text -> recorder.record(new Entry.Remark("tested %s %s".formatted(system, text))));
+  }
+
   private void record(StartedCluster started, FaultPlan plan)
       throws IOException, InterruptedException {
     AtomicReference<Throwable> bug = new AtomicReference<>();
@@ -228,11 +235,7 @@ final class RealRun {
             folder.files(), context.setup(), () -> System.nanoTime() - origin, listener)) {
       recorder.record(new Entry.Origin(origin, System.currentTimeMillis()));
       recording = Optional.of(recorder);
-      recorder.record(context.configuration(version));
-      version.ifPresent(text ->
-          recorder.record(
-              new Entry.Remark(
-                  "tested %s %s".formatted(experiment.cluster().tested().name(), text))));
+      recordConfiguration(recorder, version);
       stopAtInvalidStatus(recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ =

@@ -3,8 +3,11 @@ package dev.labrys.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.suite.Suite;
 import java.io.IOException;
@@ -63,6 +66,9 @@ final class YamlExamplesTest {
       assertThat(Plan.parse(text).steps()).isNotEmpty();
     } else if (fields.containsKey("systems")) {
       assertThat(Suite.parse(file, complete(text, fields, SUITE)).cells()).isNotEmpty();
+    } else if (fields.containsKey("known")) {
+      assertThat(YamlFields.of(YamlReader.read(text)).items("known", KnownFinding::parse))
+          .isNotEmpty();
     } else if (Stream.of("system", "nodes", "kubernetes").anyMatch(fields::containsKey)) {
       ClusterFile cluster = ClusterFile.parse(file, complete(text, fields, CLUSTER));
       Experiment.ClusterPlan.of(

@@ -50,7 +50,7 @@ final class HuntCommandTest {
 
   @Test
   void printsTheOriginalRunAndKeepsItBesideTheShrunkOne() {
-    String options = "--set mutant=applies-twice --nodes 3 --fail-fast --seed 1 --for 10m";
+    String options = "--set mutant=log-not-persisted --nodes 3 --fail-fast --seed 1 --for 10m";
 
     assertThat(hunt(options).out())
         .containsPattern("(?s)folder +(\\S+)\n.*FOUND.*: \\1\n +shrunk: \\S+-shrunk\n");

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -59,6 +60,9 @@ final class RunRecordTest {
           new Entry.LinksUsed(List.of("n1>n2")),
           new Entry.TriggerFired("n1"),
           new Entry.Repaired("n1"),
+          new Entry.Configured("1.0", new TreeMap<>(Map.of("reads", "log")), List.of("reads=log")),
+          new Entry.SnapshotSeen("n1", 10),
+          new Entry.Continued("No Crash"),
           new Entry.AdminRequest(
               Entry.AdminOperation.MEMBERSHIP_CHANGE, List.of("n1"), 1, Optional.of("refused")),
           new Entry.ConditionMet("election"),
