@@ -79,7 +79,8 @@ public final class DiskLeftovers implements Leftovers {
       try {
         thaw(disk, mounted);
       } finally {
-        ExternalCommand.run("umount", mounted.toString());
+        // Lazily, because another process may have the disk open for a moment.
+        ExternalCommand.run("umount", "--lazy", mounted.toString());
       }
     } finally {
       Files.delete(mounted);
