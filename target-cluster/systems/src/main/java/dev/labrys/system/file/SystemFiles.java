@@ -41,7 +41,8 @@ public final class SystemFiles implements SystemUnderTest {
     if (text.endsWith(".yaml") || text.endsWith(".yml")) {
       return Optional.of(DescribedSystem.read(Path.of(text).toAbsolutePath().normalize()));
     }
-    if (!text.contains("/") || !Files.isDirectory(Path.of(text))) {
+    boolean isPath = text.contains("/") || text.equals(".") || text.equals("..");
+    if (!isPath || !Files.isDirectory(Path.of(text))) {
       return Optional.empty();
     }
     Path directory = Path.of(text).toAbsolutePath().normalize();
