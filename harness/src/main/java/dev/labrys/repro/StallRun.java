@@ -28,8 +28,8 @@ public record StallRun(
 
   /// Returns the experiment that runs `stall` on `cluster`.
   ///
-  /// @param attempt the number of earlier runs, which selects the node to stall if the system does
-  ///   not report its leader
+  /// @param attempt the number of earlier runs, which selects the seed, and the node to stall if
+  ///   the system does not report its leader
   public static Experiment experiment(ClusterPlan cluster, SleepStall stall, int attempt) {
     SystemUnderTest tested = cluster.tested();
     Plan plan =
@@ -38,6 +38,7 @@ public record StallRun(
             : stall.plan(Target.of(List.of(cluster.nodeNames().get(attempt % cluster.nodes()))));
     return Experiment.builder(cluster)
         .name("sleep-stall")
+        .seed(attempt + 1L)
         // A command must be in flight, and none may wait at a follower to be forwarded later.
         .workload(tested.workloads().isEmpty() ? "register:reads=10" : tested.defaultWorkload())
         .routing(Client.Routing.LEADER)

@@ -63,6 +63,9 @@ public final class SleepStallCommand implements Callable<Integer> {
   /// The maximum number of runs of one stall. An election on a busy machine can spoil a run.
   private static final int MAX_ATTEMPTS = 3;
 
+  /// The same in simulation, where runs are cheap. Only some seeds leave a command pending.
+  private static final int MAX_SIMULATED_ATTEMPTS = 10;
+
   private final Terminal terminal;
   private final List<StallRun> runs = new ArrayList<>();
   private volatile boolean isInterrupted;
@@ -185,12 +188,13 @@ public final class SleepStallCommand implements Callable<Integer> {
 
   /// Runs `stall` until a run is conclusive, and returns the last run.
   private StallRun run(ClusterPlan cluster, SleepStall stall) throws IOException {
+    int maxAttempts = cluster.simulated().isPresent() ? MAX_SIMULATED_ATTEMPTS : MAX_ATTEMPTS;
     for (int attempt = 0; ; attempt++) {
       Experiment experiment = StallRun.experiment(cluster, stall, attempt);
       Run.check(experiment);
       RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
       StallRun run = perform(experiment, stall, folder);
-      if (run.isConclusive() || attempt + 1 == MAX_ATTEMPTS) {
+      if (run.isConclusive() || attempt + 1 == maxAttempts) {
         runs.add(run);
         return run;
       }
