@@ -49,7 +49,7 @@ func TestDispatchesInputs(t *testing.T) {
 
 func TestPanicIsACrashWithoutAddressesOrDirectories(t *testing.T) {
 	_, got := feed("0 1", "1 0 snapshot 9")
-	if !strings.HasPrefix(got, "crash panic: bad pointer 0x?\tat ") || !strings.Contains(got, "OnSnapshot(labrys_test.go:") ||
+	if !strings.HasPrefix(got, "crash panic: bad\tpointer 0x?\tat ") || !strings.Contains(got, "OnSnapshot(labrys_test.go:") ||
 		strings.Contains(got, "/") {
 		t.Errorf("got %q", got)
 	}

@@ -350,7 +350,10 @@ final class SystemFileRunTest {
 
     assertThat(result.exitCode()).isEqualTo(64);
     assertThat(result.out()).isEmpty();
-    assertThat(result.err()).hasLineCount(1).contains("no fault that a tolerates", "more nodes");
+    assertThat(result.err())
+        .hasLineCount(2)
+        .startsWith("labrys: testing ")
+        .contains("no fault that a tolerates", "more nodes");
   }
 
   @Test
