@@ -84,7 +84,7 @@
         <excludes>
           <exclude>pom.xml</exclude>
           <exclude>src/**</exclude>
-          <exclude>target/**</exclude>
+          <exclude>**/target/**</exclude>
           <exclude>**/*_test.go</exclude>
           <exclude>labrys-raft/**</exclude>
         </excludes>
@@ -96,8 +96,10 @@
         <includes>
           <include>sdk/**</include>
           <include>goroutines/**</include>
+          <include>tokio/**</include>
         </includes>
         <excludes>
+          <exclude>**/target/**</exclude>
           <exclude>**/*_test.go</exclude>
         </excludes>
       </resource>

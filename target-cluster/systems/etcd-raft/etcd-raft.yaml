@@ -1,6 +1,11 @@
 # See docs/guide/other-systems.md.
 name: etcd-raft
 description: the Raft library of etcd, in simulation
+library:
+  name: go.etcd.io/raft/v3
+  versions: ["3.6", "3.7"]
+  # The exceptions only raise errors of the library.
+  adapter-functions: 'main\.(?!check\(|quietLogger)'
 needs:
   go: "install Go 1.26 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}"]

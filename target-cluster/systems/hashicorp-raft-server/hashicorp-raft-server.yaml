@@ -1,6 +1,9 @@
 # See docs/guide/other-systems.md.
 name: hashicorp-raft-server
 description: HashiCorp's Raft library, with its TCP transport, on real processes
+library:
+  name: github.com/hashicorp/raft
+  versions: ["1.6", "1.7"]
 needs:
   go: "install Go 1.20 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}"]

@@ -1,6 +1,11 @@
 # See docs/guide/other-systems.md.
 name: hashicorp-raft
 description: HashiCorp's Raft library, behind Consul, Nomad and Vault, in simulation
+library:
+  name: github.com/hashicorp/raft
+  versions: ["1.6", "1.7"]
+  # The exceptions only raise errors of the library.
+  adapter-functions: 'main\.(?!check\()'
 needs:
   go: "install Go 1.20 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}"]

@@ -12,6 +12,7 @@ import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
@@ -73,6 +74,7 @@ public final class Hunt {
 
   private final Map<InconclusiveGroup.Id, InconclusiveGroup> inconclusiveGroups =
       new LinkedHashMap<>();
+  private List<KnownFinding> reports = List.of();
   private int consecutiveFailures;
   private long operations;
   private long knownRuns;
@@ -82,11 +84,14 @@ public final class Hunt {
 
   private Coverage coverage = Coverage.NONE;
 
-  private record Key(Violation.Id id, Optional<KnownFinding> known) {}
+  /// Identifies a finding. Violations of one kind are kept apart if only some match a report, so
+  /// that an old bug does not hide a new one.
+  public record Key(Violation.Id id, Optional<KnownFinding> known, Optional<KnownFinding> report) {}
 
   /// A kind of violation.
   ///
   /// @param known the entry that describes it; empty if it is new
+  /// @param report the report that it matches, which is only a label
   /// @param runs the first runs that showed it, by their place in the hunt
   /// @param times the number of runs that showed it
   /// @param scenarios the scenarios of those runs
@@ -94,10 +99,15 @@ public final class Hunt {
   public record Found(
       Violation violation,
       Optional<KnownFinding> known,
+      Optional<KnownFinding> report,
       SortedMap<Swarm.Slot, Experiment> runs,
       long times,
       Set<Scenario> scenarios,
       Circumstances circumstances) {
+    public Key key() {
+      return new Key(violation.id(), known, report);
+    }
+
     public Swarm.Slot slot() {
       return runs.firstKey();
     }
@@ -108,17 +118,23 @@ public final class Hunt {
     }
 
     private static Found of(
-        Violation violation, Swarm.Slot slot, Experiment experiment, Trial trial) {
+        Violation violation,
+        Swarm.Slot slot,
+        Experiment experiment,
+        Trial trial,
+        List<KnownFinding> reports) {
       SortedMap<Swarm.Slot, Experiment> runs =
           new TreeMap<>(Comparator.comparingLong(Swarm.Slot::number));
       runs.put(slot, experiment);
-      return new Found(
-          violation,
-          experiment.huntContext().match(violation, trial.record().events()),
-          runs,
-          1,
-          Set.of(slot.scenario()),
-          Circumstances.of(violation, trial.record().events()));
+      HuntContext context = experiment.huntContext();
+      Circumstances circumstances = Circumstances.of(violation, trial.record().events());
+      Optional<KnownFinding> known = context.match(violation, trial.record().events());
+      Optional<KnownFinding> report =
+          reports.stream()
+              .filter(entry ->
+                  known.isEmpty() && entry.matches(context.system(), violation, circumstances))
+              .findFirst();
+      return new Found(violation, known, report, runs, 1, Set.of(slot.scenario()), circumstances);
     }
 
     private Found merge(Found other) {
@@ -130,6 +146,7 @@ public final class Hunt {
       return new Found(
           first.firstKey().equals(slot()) ? violation : other.violation,
           known,
+          report,
           first,
           times + other.times,
           Stream.concat(scenarios.stream(), other.scenarios.stream())
@@ -254,6 +271,11 @@ public final class Hunt {
     return state();
   }
 
+  /// Labels the findings that match one of `reports`. They still fail the hunt.
+  public synchronized void labelWith(List<KnownFinding> reports) {
+    this.reports = List.copyOf(reports);
+  }
+
   /// Starts no run after a new deadline, given as a value of [System#nanoTime]. Thread-safe.
   public void endAt(long nanos) {
     deadlineNanos = nanos;
@@ -348,9 +370,8 @@ public final class Hunt {
     consecutiveFailures = 0;
 
     for (Violation violation : violations) {
-      Found one = Found.of(violation, slot, experiment, trial);
-      if (found.merge(new Key(violation.id(), one.known()), one, Found::merge).times() == 1
-          && one.known().isEmpty()) {
+      Found one = Found.of(violation, slot, experiment, trial, reports);
+      if (found.merge(one.key(), one, Found::merge).times() == 1 && one.known().isEmpty()) {
         unreported.add(one);
         hasFound = true;
       }

@@ -1,6 +1,7 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.credentials.Credentials;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +44,11 @@ public interface SystemUnderTest {
   /// Returns control experiments, which show that tests of this system detect real violations and
   /// report no false ones.
   default List<Control> controls() {
+    return List.of();
+  }
+
+  /// Returns the findings that already have a report, as the entries of a `known` list.
+  default List<Yaml> reportedFindings() {
     return List.of();
   }
 

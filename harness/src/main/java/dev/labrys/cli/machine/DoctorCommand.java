@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -55,6 +57,12 @@ public final class DoctorCommand implements Callable<Integer> {
   private static final int SLEEP_SAMPLES = 100;
   private static final long SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /// The minor versions of the toolchains that the ready-made systems need.
+  private static final int MIN_GO = 26;
+
+  private static final int MIN_RUST = 91;
+  private static final Pattern VERSION = Pattern.compile("1\\.(\\d{1,4})[.\\d]*");
 
   private final Terminal terminal;
   private boolean isUsable = true;
@@ -94,6 +102,13 @@ public final class DoctorCommand implements Callable<Integer> {
     checkProgram("nft", "--links kernel is unavailable; install nftables");
     checkProgram("etcd", "etcd cannot be tested; install it (Debian: etcd-server)");
     checkProgram("losetup", "disk faults are unavailable; install the mount package");
+    checkToolchain("go", "version", MIN_GO, "etcd-raft cannot be built; see https://go.dev/dl");
+    checkToolchain(
+        "cargo",
+        "--version",
+        MIN_RUST,
+        "raft-rs and openraft cannot be built; see https://rustup.rs");
+    ok("cache", Registry.cacheOfUser().toString());
     checkRoot();
     return (isUsable ? ExitCode.SUCCESS : ExitCode.UNAVAILABLE).code();
   }
@@ -216,6 +231,32 @@ public final class DoctorCommand implements Callable<Integer> {
     findOnPath(name)
         .ifPresentOrElse(
             file -> ok(name, file.toString()), () -> missing(name, "not found", consequence));
+  }
+
+  private void checkToolchain(String name, String option, int minMinor, String consequence)
+      throws IOException, InterruptedException {
+    Optional<Path> program = findOnPath(name);
+    if (program.isEmpty()) {
+      missing(name, "not found", consequence);
+      return;
+    }
+    Process process = new ProcessBuilder(program.get().toString(), option).start();
+    try {
+      Matcher version =
+          VERSION.matcher(
+              process.waitFor(Duration.ofSeconds(30))
+                  ? process.inputReader().readAllAsString()
+                  : "");
+      if (!version.find()) {
+        missing(name, "prints no version", consequence);
+      } else if (Integer.parseInt(version.group(1)) < minMinor) {
+        missing(name, "%s is older than 1.%d".formatted(version.group(), minMinor), consequence);
+      } else {
+        ok(name, version.group());
+      }
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   private static Optional<Path> findOnPath(String program) {

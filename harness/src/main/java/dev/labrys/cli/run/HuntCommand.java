@@ -168,8 +168,16 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    List<KnownFinding> known = knownOptions.read(terminal);
-    Swarm swarm = swarm(known);
+    Experiment.ClusterPlan plan =
+        cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
+    List<KnownFinding> reported =
+        plan.tested().reportedFindings().stream().map(KnownFinding::parse).toList();
+    List<KnownFinding> known = knownOptions.read(terminal, reported);
+    return hunt(swarm(plan, known), known, reported);
+  }
+
+  private int hunt(Swarm swarm, List<KnownFinding> known, List<KnownFinding> reported)
+      throws IOException, InterruptedException {
     Experiment.ClusterPlan plan = swarm.cluster();
     boolean isSimulated = plan.deployment() == Deployment.SIMULATION;
     int parallelism = Hunt.parallel(plan, parallel);
@@ -190,6 +198,7 @@ public final class HuntCommand implements Callable<Integer> {
             runs == null ? Long.MAX_VALUE : runs,
             deadlineNanos,
             failFast);
+    hunt.labelWith(reported);
 
     try (Closeable _ = terminal.stopOnInterrupt(trials::stop);
         Closeable _ = trials.stopAt(deadlineNanos)) {
@@ -220,10 +229,8 @@ public final class HuntCommand implements Callable<Integer> {
     }
   }
 
-  private Swarm swarm(List<KnownFinding> known) throws IOException {
+  private Swarm swarm(Experiment.ClusterPlan plan, List<KnownFinding> known) throws IOException {
     List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
-    Experiment.ClusterPlan plan =
-        cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
     terminal.warn(HuntText.sources(plan));
     Swarm swarm = Swarm.of(plan, cluster.chosenNodes(), plan.label(cluster.settings()), known);
     return selected.isEmpty() ? swarm : swarm.only(selected);

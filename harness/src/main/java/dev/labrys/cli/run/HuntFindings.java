@@ -28,11 +28,11 @@ final class HuntFindings {
   private final Trials trials;
   private final long startNanos = System.nanoTime();
   private final List<Saved> saved = new ArrayList<>();
-  private final Map<Violation.Id, List<Path>> folders = new HashMap<>();
+  private final Map<Hunt.Key, List<Path>> folders = new HashMap<>();
   private int count;
 
   /// @param nanos the time that it took to save the run
-  private record Saved(Violation violation, Reproduction original, long nanos) {}
+  private record Saved(Hunt.Key key, Violation violation, Reproduction original, long nanos) {}
 
   HuntFindings(Terminal terminal, Trials trials) {
     this.terminal = terminal;
@@ -55,7 +55,7 @@ final class HuntFindings {
     }
     Reproduction original = Reproduction.write(trials, experiment, finding.violation());
     terminal.print(HuntText.of(terminal, original) + "\n");
-    saved.add(new Saved(finding.violation(), original, System.nanoTime() - now));
+    saved.add(new Saved(finding.key(), finding.violation(), original, System.nanoTime() - now));
   }
 
   /// Returns how long it is worth shrinking the findings so far.
@@ -72,19 +72,16 @@ final class HuntFindings {
       Saved finding = saved.get(i);
       List<Experiment> runs =
           state.found().stream()
-              .filter(found -> found.violation().id().equals(finding.violation().id()))
+              .filter(found -> found.key().equals(finding.key()))
               .flatMap(found -> found.runs().values().stream())
               .toList();
-      add(finding.violation(), finding.original(), runs);
+      add(finding.key(), finding.original(), runs);
       // Saving the shrunk run takes no longer than saving the original did.
       long nanos = (deadlineNanos - System.nanoTime()) / (saved.size() - i) - finding.nanos();
       Optional<Experiment> smallest =
           nanos > 0 && !trials.isStopped() ? shrink(finding, nanos) : Optional.empty();
       if (smallest.isPresent()) {
-        add(
-            finding.violation(),
-            Reproduction.write(trials, smallest.get(), finding.violation()),
-            runs);
+        add(finding.key(), Reproduction.write(trials, smallest.get(), finding.violation()), runs);
       }
     }
   }
@@ -107,16 +104,15 @@ final class HuntFindings {
     }
   }
 
-  private void add(Violation violation, Reproduction run, List<Experiment> runs)
-      throws IOException {
+  private void add(Hunt.Key key, Reproduction run, List<Experiment> runs) throws IOException {
     run.folder().addOthers(runs.stream().filter(other -> !other.equals(run.experiment())).toList());
     folders
-        .computeIfAbsent(violation.id(), _ -> new ArrayList<>())
+        .computeIfAbsent(key, _ -> new ArrayList<>())
         .add(terminal.displayPath(run.folder().path()));
   }
 
   /// Returns the saved runs of each finding: the original, and then the shrunk one.
-  Map<Violation.Id, List<Path>> folders() {
+  Map<Hunt.Key, List<Path>> folders() {
     return folders;
   }
 }

@@ -49,10 +49,10 @@ final class HuntText {
 
   /// @param folders the saved runs of each new finding: the original, and then the shrunk one
   static String summary(
-      Hunt.State state, List<KnownFinding> known, Map<Violation.Id, List<Path>> folders) {
+      Hunt.State state, List<KnownFinding> known, Map<Hunt.Key, List<Path>> folders) {
     List<String> lines = new ArrayList<>(verdict(state));
     for (Hunt.Found found : state.found()) {
-      List<Path> saved = folders.getOrDefault(found.violation().id(), List.of());
+      List<Path> saved = folders.getOrDefault(found.key(), List.of());
       lines.add(
           "  %s in %s%s"
               .formatted(
@@ -61,12 +61,10 @@ final class HuntText {
                   saved.isEmpty() ? "" : ": " + saved.getFirst()));
       saved.stream().skip(1).forEach(shrunk -> lines.add("    shrunk: " + shrunk));
       common(found).ifPresent(lines::add);
-      lines.add(
-          "    to look past it: --ignore "
-              + Replay.quote(
-                  found.violation().place().isEmpty()
-                      ? KnownFinding.name(found.violation())
-                      : KnownFinding.of(found.violation()).toString()));
+      found
+          .report()
+          .ifPresent(report -> lines.add("    matches the symptoms of " + report.issue()));
+      lines.add("    to look past it: --ignore " + Replay.quote(entryFor(found)));
     }
     known.forEach(entry -> lines.addAll(matches(entry, state)));
     state.problems().forEach(problem -> lines.add("  failed: " + problem));
@@ -85,6 +83,15 @@ final class HuntText {
             .collect(
                 Collectors.joining(", ", "  faults: ", coverage.faults().isEmpty() ? "none" : "")));
     return String.join("\n", lines) + "\n";
+  }
+
+  private static String entryFor(Hunt.Found found) {
+    if (found.report().isPresent()) {
+      return KnownOptions.REPORTED;
+    }
+    return found.violation().place().isEmpty()
+        ? KnownFinding.name(found.violation())
+        : KnownFinding.of(found.violation()).toString();
   }
 
   private static List<String> verdict(Hunt.State state) {
@@ -182,13 +189,17 @@ final class HuntText {
   }
 
   static String heading(int number, Hunt.Found found, Duration elapsed) {
-    return "%d. %s, in run %d (%s) after %s%n"
+    return "%d. %s, in run %d (%s) after %s%s%n"
         .formatted(
             number,
             title(found.violation()),
             found.slot().number(),
             found.slot().scenario(),
-            Seconds.format(elapsed.toNanos(), 1));
+            Seconds.format(elapsed.toNanos(), 1),
+            found
+                .report()
+                .map(report -> "; it matches the symptoms of " + report.issue())
+                .orElse(""));
   }
 
   static String title(Violation violation) {

@@ -15,6 +15,9 @@ import picocli.CommandLine.Option;
 
 /// The options by which a hunt learns of known findings.
 final class KnownOptions {
+  /// The argument of `--ignore` that stands for all reported findings of a system.
+  static final String REPORTED = "reported";
+
   @Option(
       names = "--known",
       paramLabel = "FILE",
@@ -28,11 +31,12 @@ final class KnownOptions {
       paramLabel = "FINDING",
       description =
           "One such entry: a name like stale-read, or with conditions, as in '{finding: crash, at:"
-              + " commitTo, faults: [remove]}'. May be repeated.")
+              + " commitTo, faults: [remove]}'. 'reported' stands for all findings that the"
+              + " system's file lists. May be repeated.")
   private List<String> ignored = List.of();
 
   /// Returns the entries that have not expired.
-  List<KnownFinding> read(Terminal terminal) throws IOException {
+  List<KnownFinding> read(Terminal terminal, List<KnownFinding> reported) throws IOException {
     List<KnownFinding> known = new ArrayList<>();
     if (file != null) {
       try {
@@ -47,7 +51,10 @@ final class KnownOptions {
     }
     for (String entry : ignored) {
       try {
-        known.add(KnownFinding.parse(YamlReader.read(entry)));
+        known.addAll(
+            entry.equals(REPORTED)
+                ? reported
+                : List.of(KnownFinding.parse(YamlReader.read(entry))));
       } catch (InvalidInputException e) {
         throw CommandFailure.usage("--ignore %s: %s".formatted(entry, e.getMessage()));
       }

@@ -48,7 +48,7 @@ public final class NewSystemCommand implements Callable<Integer> {
       names = {"-l", "--language"},
       paramLabel = "LANGUAGE",
       description =
-          "Language of the example node: python, go, java or, with --simulated, c."
+          "Language of the example node: python, go, java or, with --simulated, c or rust."
               + " Default: python.")
   private Language language = Language.PYTHON;
 
@@ -68,14 +68,17 @@ public final class NewSystemCommand implements Callable<Integer> {
     PYTHON,
     GO,
     JAVA,
-    C;
+    C,
+    RUST;
 
     List<String> files() {
       return switch (this) {
         case PYTHON -> List.of("node.py");
         case GO -> List.of("node.go");
         case JAVA -> List.of("Node.java", "/systems/line-server/LineServer.java");
-        case C -> throw CommandFailure.usage("--language c requires --simulated");
+        case C, RUST ->
+            throw CommandFailure.usage(
+                "--language %s requires --simulated".formatted(Choice.name(this)));
       };
     }
   }

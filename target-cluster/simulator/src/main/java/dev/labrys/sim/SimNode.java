@@ -279,6 +279,7 @@ public final class SimNode {
         return;
       }
 
+      case Output.Abort(String reason) -> throw new AdapterException(reason.replace("\t", "\n"));
       case Event event -> state = state.after(event);
       case Output.Print _, Output.Source _, Output.Fields _, Output.Cause _, Output.Estimate _ -> {}
     }

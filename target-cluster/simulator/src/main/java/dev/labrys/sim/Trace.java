@@ -129,6 +129,7 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
       case Output.Fields(String text) -> new Content("fields").with("text", text);
       case Output.Cause(long input) -> new Content("cause").with("input", input);
       case Output.Crash(String reason) -> new Content("crash").with("text", reason);
+      case Output.Abort(String reason) -> new Content("abort").with("text", reason);
       case Output.Estimate(Event event) -> describe(event).with("estimated", true);
       case Event event -> describe(event);
     };

@@ -19,6 +19,16 @@ public final class Registry {
     return of(System.getenv(), Path.of(System.getProperty("user.home", "")));
   }
 
+  /// Returns the folder for what can be built or downloaded again.
+  public static Path cacheOfUser() {
+    Path home =
+        absolute(System.getenv(), "HOME").orElse(Path.of(System.getProperty("user.home", "")));
+    return absolute(System.getenv(), "XDG_CACHE_HOME")
+        .orElse(home.resolve(".cache"))
+        .resolve("labrys")
+        .toAbsolutePath();
+  }
+
   static Path of(Map<String, String> environment, Path accountHome) {
     Path home = absolute(environment, "HOME").orElse(accountHome);
     return absolute(environment, "XDG_STATE_HOME")

@@ -22,7 +22,8 @@ public sealed interface Output
         Output.Fields,
         Output.Cause,
         Output.Estimate,
-        Output.Crash {
+        Output.Crash,
+        Output.Abort {
   /// Sends a message to another node.
   record Send(int to, byte[] data, Summary summary) implements Output {
     public Send(int to, byte[] data) {
@@ -118,4 +119,7 @@ public sealed interface Output
 
   /// The node has panicked or failed an assertion.
   record Crash(String reason) implements Output {}
+
+  /// The adapter can't continue, for a reason that is not a bug in the system under test.
+  record Abort(String reason) implements Output {}
 }

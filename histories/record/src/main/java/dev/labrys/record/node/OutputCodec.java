@@ -73,6 +73,7 @@ public final class OutputCodec {
       case Output.Cause(long input) -> line.word("cause").number(input);
       case Output.Estimate(Event event) -> writeEvent(event, line.word("estimate"));
       case Output.Crash(String reason) -> line.word("crash").text(reason);
+      case Output.Abort(String reason) -> line.word("abort").text(reason);
       case Event event -> writeEvent(event, line);
     };
   }
@@ -98,6 +99,7 @@ public final class OutputCodec {
       case "cause" -> new Output.Cause(line.number());
       case "estimate" -> new Output.Estimate(readEvent(line.word(), line));
       case "crash" -> new Output.Crash(line.text());
+      case "abort" -> new Output.Abort(line.text());
       default -> readEvent(keyword, line);
     };
   }

@@ -171,6 +171,11 @@ final class Child implements Nodes {
       }
       Output output = OutputCodec.read(keyword, in);
       in.requireEnd();
+      if (output instanceof Output.Abort(String reason)) {
+        close();
+        failure = new AdapterException(reason.replace("\t", "\n"));
+        throw failure;
+      }
       outputs.accept(output);
       bytes += in.length();
     }

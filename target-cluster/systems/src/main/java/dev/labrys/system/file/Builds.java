@@ -2,41 +2,138 @@ package dev.labrys.system.file;
 
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.process.Registry;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// The completed builds of this JVM, which are deleted when it exits.
+/// Builds each system once per JVM, because a hunt performs many runs.
+///
+/// A ready-made system with a released library is built only once for all commands. Anything else
+/// may have been edited, so its build runs again, and is as incremental as its tool.
 final class Builds {
   private static final Map<Key, Map<String, List<String>>> RESULTS = new HashMap<>();
 
   private record Key(Path file, Preparation preparation, Map<String, List<String>> settings) {}
 
-  /// Builds in an empty folder, and returns the values of placeholders.
-  @FunctionalInterface
-  interface Build {
-    Map<String, List<String>> in(Path folder) throws IOException;
-  }
-
   private Builds() {}
 
-  /// Returns the result of a build, which is performed unless it has succeeded before.
+  /// Returns the values of the cluster-wide placeholders.
   ///
   /// @param settings only the settings that the preparation uses
   static synchronized Map<String, List<String>> get(
-      Path file, Preparation preparation, Map<String, List<String>> settings, Build build)
-      throws IOException {
-    Key key = new Key(file, preparation, settings);
+      SystemFile system, Map<String, List<String>> settings) throws IOException {
+    Key key = new Key(system.file(), system.preparation(), settings);
     Map<String, List<String>> result = RESULTS.get(key);
     if (result == null) {
-      Path folder = new TemporaryFolders().create("build");
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), "delete-build"));
-      result = build.in(folder);
+      result = build(system, settings);
       RESULTS.put(key, result);
     }
     return result;
+  }
+
+  private static Map<String, List<String>> build(
+      SystemFile system, Map<String, List<String>> settings) throws IOException {
+    BuildCache cache = new BuildCache(cacheFolder());
+    Map<String, List<String>> values = inputs(system, settings, cache);
+    Path folder;
+    if (ReadyMadeSystems.contains(system.file())
+        && system.library().isPresent()
+        && Library.isRelease(settings)) {
+      String key =
+          system.preparation().build().map(command -> command.text(values)).orElse("")
+              + timestamps(system.preparation());
+      folder =
+          cache.computeIfAbsent(system.name(), key, empty -> run(system, values, empty, cache));
+    } else {
+      folder = temporaryFolder();
+      run(system, values, folder, cache);
+    }
+    values.put("build", List.of(folder.toString()));
+    return values;
+  }
+
+  /// Extracts the bundled sources, downloads libraries, and returns the placeholders for them.
+  private static Map<String, List<String>> inputs(
+      SystemFile system, Map<String, List<String>> settings, BuildCache cache) throws IOException {
+    Path bundled =
+        cache.computeIfAbsent("sources", ReadyMadeSystems.digest(), ReadyMadeSystems::copy);
+    String here = String.valueOf(bundled.resolve(system.file()).getParent());
+    Map<String, List<String>> values = new TreeMap<>(settings);
+    values.replaceAll((_, value) -> List.of(value.getFirst().replace("{here}", here)));
+    values.put("here", List.of(here));
+    values.put("working-folder", List.of(Path.of("").toAbsolutePath().toString()));
+    values.put("labrys-simulator", List.of(ReadyMadeSystems.simulatorIn(bundled).toString()));
+    values.put("java-home", List.of(System.getProperty("java.home")));
+    values.put(
+        "labrys-classpath",
+        List.of(classPath().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+    system
+        .library()
+        .ifPresent(library -> values.put(Library.VERSION, List.of(library.version(settings))));
+    List<String> coordinates = system.preparation().coordinates(values);
+    if (!coordinates.isEmpty()) {
+      values.put(
+          "classpath",
+          List.of(new MavenLibraries(coordinates, cache.root()).classPath(temporaryFolder())));
+    }
+    return values;
+  }
+
+  private static void run(
+      SystemFile system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
+      throws IOException {
+    Optional<Template> command = system.preparation().build();
+    if (command.isEmpty()) {
+      return;
+    }
+    BuildCache.Task build =
+        kept -> {
+          Map<String, List<String>> values = new HashMap<>(inputs);
+          values.put("build", List.of(folder.toString()));
+          values.put("cache", List.of(kept.toString()));
+          Commands.run("the build", command.get().fill(values), folder);
+        };
+    if (command.get().has("cache")) {
+      cache.update("cache", system.file().toString(), build);
+    } else {
+      build.run(folder);
+    }
+  }
+
+  /// Identifies the installed tools and, if the build links to it, this build of Labrys.
+  private static String timestamps(Preparation preparation) {
+    return Stream.concat(
+            preparation.programs().keySet().stream()
+                .flatMap(name -> Preparation.find(name).stream()),
+            classPath().filter(_ -> preparation.uses("labrys-classpath")))
+        .map(file -> file + "@" + file.toFile().lastModified())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Stream<Path> classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .map(entry -> Path.of(entry).toAbsolutePath());
+  }
+
+  private static Path cacheFolder() throws IOException {
+    File folder = Registry.cacheOfUser().toFile();
+    // A container may have no writable home.
+    return folder.mkdirs() || folder.canWrite() ? folder.toPath() : temporaryFolder();
+  }
+
+  /// Returns a folder that is deleted when the JVM exits.
+  private static Path temporaryFolder() throws IOException {
+    Path folder = new TemporaryFolders().create("build");
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder), "delete-build"));
+    return folder;
   }
 
   private static void delete(Path folder) {

@@ -6,12 +6,13 @@ import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Runs short-lived commands.
 final class Commands {
-  private static final long TIMEOUT_MINUTES = 10;
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
   private Commands() {}
 
@@ -33,7 +34,7 @@ final class Commands {
       process.getOutputStream().close();
       boolean hasExited;
       try {
-        hasExited = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        hasExited = await(purpose, process, log);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new IOException(purpose + " was interrupted", e);
@@ -46,7 +47,9 @@ final class Commands {
             "%s %s: %s%n%s"
                 .formatted(
                     purpose,
-                    hasExited ? "failed" : "timed out after 10 minutes",
+                    hasExited
+                        ? "failed"
+                        : "timed out after %d minutes".formatted(TIMEOUT.toMinutes()),
                     String.join(" ", command),
                     LogTail.brief(log, 0)));
       }
@@ -54,5 +57,23 @@ final class Commands {
     } finally {
       FileTrees.delete(logs);
     }
+  }
+
+  /// Waits for a process, and regularly prints its last line. Returns false if it times out.
+  private static boolean await(String purpose, Process process, Path log)
+      throws InterruptedException {
+    for (long interval = 1; interval <= TIMEOUT.dividedBy(PROGRESS_INTERVAL); interval++) {
+      if (process.waitFor(PROGRESS_INTERVAL)) {
+        return true;
+      }
+      String tail = LogTail.brief(log, 0);
+      String line = tail.substring(tail.lastIndexOf('\n') + 1).replaceAll("\\p{Cntrl}", "").strip();
+      System.err.printf(
+          "labrys: %s has run for %d s%s%n",
+          purpose,
+          interval * PROGRESS_INTERVAL.toSeconds(),
+          line.isEmpty() ? "" : ": " + LogTail.truncateLine(line));
+    }
+    return false;
   }
 }

@@ -2,6 +2,8 @@ package dev.labrys.system.file;
 
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.protocol.ChildPool;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /// A system file's `simulate` command, with the values of its settings.
 ///
@@ -20,6 +23,29 @@ record DescribedSimulation(SystemFile file, Map<String, List<String>> values)
   private static final Map<Command, ChildPool> POOLS = new ConcurrentHashMap<>();
 
   record Command(List<String> words, Map<String, String> environment) {}
+
+  /// Keeps a panic in the adapter from being reported as a bug in its library.
+  private record LibraryNodes(Nodes nodes, Library library) implements Nodes {
+    @Override
+    public void step(int node, long nowNanos, Input input, Consumer<Output> outputs) {
+      nodes.step(
+          node,
+          nowNanos,
+          input,
+          output ->
+              outputs.accept(
+                  output instanceof Output.Crash crash && library.isInAdapter(crash)
+                      ? new Output.Abort(
+                          "its own code crashed, not %s: %s"
+                              .formatted(library.name(), crash.reason()))
+                      : output));
+    }
+
+    @Override
+    public void close() {
+      nodes.close();
+    }
+  }
 
   @Override
   public Set<Feature> features() throws IOException {
@@ -35,7 +61,8 @@ record DescribedSimulation(SystemFile file, Map<String, List<String>> values)
 
   @Override
   public Nodes open() throws IOException {
-    return pool().open();
+    Nodes nodes = pool().open();
+    return file.library().<Nodes>map(library -> new LibraryNodes(nodes, library)).orElse(nodes);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.credentials.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -190,17 +191,25 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
     return image.isEmpty() ? new ImageRecipe.Host() : ImageRecipe.of(image);
   }
 
-  /// Returns the coordinates of the libraries that the nodes run on, or else the version in the
-  /// setting `library`.
+  /// Returns what is tested of the file's library, or else the coordinates of the nodes' class
+  /// path.
   @Override
   public Optional<String> version(SystemSettings settings) {
+    if (settings.deployment() == Deployment.RUNNING) {
+      return Optional.empty();
+    }
+    if (file.library().isPresent()) {
+      return Optional.of(file.library().get().describe(file.values(settings.options())));
+    }
     return (settings.deployment() == Deployment.SIMULATION ? file.simulate() : file.start())
-        .filter(command -> command.has("classpath") && settings.deployment() != Deployment.RUNNING)
-        .map(
-            _ -> String.join(", ", file.preparation().coordinates(file.values(settings.options()))))
-        .or(() ->
-            Optional.ofNullable(file.settingsWith(settings.options()).get("library"))
-                .filter(library -> library.matches("v?\\d.*")));
+        .filter(command -> command.has("classpath"))
+        .map(_ ->
+            String.join(", ", file.preparation().coordinates(file.values(settings.options()))));
+  }
+
+  @Override
+  public List<Yaml> reportedFindings() {
+    return file.known();
   }
 
   @Override

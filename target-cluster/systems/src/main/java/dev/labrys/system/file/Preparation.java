@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,7 @@ record Preparation(
     });
   }
 
-  private static Optional<Path> find(String program) {
+  static Optional<Path> find(String program) {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     return Pattern.compile(Pattern.quote(File.pathSeparator))
         .splitAsStream(path)
@@ -79,27 +78,5 @@ record Preparation(
       }
     }
     return folders;
-  }
-
-  /// Downloads the libraries and builds the nodes.
-  ///
-  /// @param values the placeholder values known so far
-  /// @param folder an empty build directory
-  /// @param cache a cache directory shared between runs
-  /// @return the values of the placeholders `{classpath}` and `{build}`
-  /// @throws IOException if a file can't be written or the build can't be started
-  Map<String, List<String>> perform(Map<String, List<String>> values, Path folder, Path cache)
-      throws IOException {
-    Map<String, List<String>> result = new HashMap<>(values);
-    if (!libraries.isEmpty()) {
-
-      result.put(
-          "classpath", List.of(new MavenLibraries(coordinates(values), cache).classPath(folder)));
-    }
-    result.put("build", List.of(folder.toString()));
-    if (build.isPresent()) {
-      Commands.run("the build", build.get().fill(result), folder);
-    }
-    return result;
   }
 }

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The systems bundled with Labrys. Each is a directory containing a YAML file of the same name.
@@ -90,6 +91,13 @@ final class ReadyMadeSystems {
   /// Returns whether `file` belongs to a bundled system.
   static boolean contains(Path file) {
     return file.startsWith(FOLDER);
+  }
+
+  /// Returns a hash of the names and contents of all bundled files.
+  static String digest() {
+    return FILES.entrySet().stream()
+        .map(file -> file.getKey() + "=" + UUID.nameUUIDFromBytes(file.getValue()))
+        .collect(Collectors.joining());
   }
 
   /// Extracts all bundled systems, because they share files.

@@ -11,8 +11,6 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.credentials.Credentials;
-import dev.labrys.cluster.process.Registry;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,11 +57,13 @@ import java.util.stream.Stream;
 /// @param admin the capabilities that the admin requests of nodes provide
 /// @param dataFiles a glob pattern for each part of the data that `damage` can corrupt
 /// @param controls runs with known expected verdicts
+/// @param known the descriptions of findings that have a report
 record SystemFile(
     Path file,
     String name,
     String description,
     Preparation preparation,
+    Optional<Library> library,
     Optional<Template> start,
     Optional<Template> simulate,
     Addresses addresses,
@@ -84,7 +84,8 @@ record SystemFile(
     boolean reportsStatus,
     Set<Capability> admin,
     Map<NodeFiles.Part, String> dataFiles,
-    List<Control> controls) {
+    List<Control> controls,
+    List<Yaml> known) {
 
   /// How nodes address each other.
   enum Addresses {
@@ -105,6 +106,8 @@ record SystemFile(
           "name",
           "description",
           "needs",
+          "library",
+          "known",
           "maven",
           "build",
           "start",
@@ -185,7 +188,10 @@ record SystemFile(
   static SystemFile parse(Path file, String text) {
     YamlFields fields = YamlFields.of(YamlReader.read(text), FIELDS);
     Map<String, String> settings = settings(fields);
-    Set<String> forCluster = union(CLUSTER_PLACEHOLDERS, settings.keySet());
+    Optional<Library> library = fields.optional("library", yaml -> Library.parse(yaml, settings));
+    Set<String> forMaven =
+        union(settings.keySet(), library.isPresent() ? Set.of(Library.VERSION) : Set.of());
+    Set<String> forCluster = union(CLUSTER_PLACEHOLDERS, forMaven);
     Addresses addresses =
         fields.optional("addresses", SystemFile::addresses).orElse(Addresses.PER_LINK);
     Set<String> forPorts = addresses == Addresses.COMMON ? COMMON_ADDRESS_PLACEHOLDERS : Set.of();
@@ -196,8 +202,10 @@ record SystemFile(
         fields.optional("description", YamlFields::text).orElse(""),
         new Preparation(
             fields.map("needs", YamlFields::text),
-            fields.items("maven", yaml -> Template.parse(yaml, settings.keySet())),
-            fields.optional("build", yaml -> Template.parse(yaml, forCluster))),
+            fields.items("maven", yaml -> Template.parse(yaml, forMaven)),
+            fields.optional(
+                "build", yaml -> Template.parse(yaml, union(forCluster, Set.of("cache"))))),
+        library,
         start(fields, forNode),
         fields.optional("simulate", yaml -> Template.parse(yaml, forCluster)),
         addresses,
@@ -223,7 +231,8 @@ record SystemFile(
         fields.optional("status", YamlFields::isTrue).orElse(false),
         Set.copyOf(fields.items("admin", SystemFile::admin)),
         fields.optional("files", SystemFile::dataFiles).orElse(Map.of()),
-        fields.items("verify", SystemFile::control));
+        fields.items("verify", SystemFile::control),
+        fields.items("known", yaml -> yaml));
   }
 
   private static Map<String, String> settings(YamlFields fields) {
@@ -233,7 +242,7 @@ record SystemFile(
             union(CLUSTER_PLACEHOLDERS, COMMON_ADDRESS_PLACEHOLDERS),
             union(NODE_PLACEHOLDERS, ADAPTER_PLACEHOLDERS));
     for (String name : settings.keySet()) {
-      if (!NAME.matcher(name).matches() || reserved.contains(name)) {
+      if (!NAME.matcher(name).matches() || reserved.contains(name) || name.equals("cache")) {
         throw fields
             .required("settings")
             .error("setting name '%s' is invalid or reserved".formatted(name));
@@ -378,42 +387,15 @@ record SystemFile(
     return values;
   }
 
-  /// Returns the values of the settings and of the cluster-wide placeholders. Libraries are
-  /// downloaded and the build runs once per JVM, because a hunt performs many runs.
+  /// Returns the values of the settings and of the cluster-wide placeholders. The first call builds
+  /// the system.
   Map<String, List<String>> prepare(Map<String, List<String>> values) throws IOException {
     Map<String, List<String>> used = new HashMap<>(values);
-    used.keySet().removeIf(name -> !preparation.uses(name));
-    Map<String, List<String>> all =
-        new HashMap<>(Builds.get(file, preparation, used, folder -> build(used, folder)));
+    used.keySet().removeIf(name -> !preparation.uses(name) && !name.equals(Library.SETTING));
+    Map<String, List<String>> all = new HashMap<>(Builds.get(this, used));
     String here = Objects.requireNonNull(all.get("here")).getFirst();
     values.forEach(
         (name, value) -> all.put(name, List.of(value.getFirst().replace("{here}", here))));
     return all;
-  }
-
-  private Map<String, List<String>> build(Map<String, List<String>> values, Path folder)
-      throws IOException {
-    Map<String, List<String>> known = new HashMap<>(values);
-    Path directory = Objects.requireNonNull(file.getParent());
-    known.put("labrys-simulator", List.of(ReadyMadeSystems.simulatorIn(folder).toString()));
-    if (ReadyMadeSystems.contains(file) || preparation.uses("labrys-simulator")) {
-      ReadyMadeSystems.copy(folder);
-    }
-    if (ReadyMadeSystems.contains(file)) {
-      directory = folder.resolve(directory);
-    }
-    String here = directory.toString();
-    known.replaceAll((_, value) -> List.of(value.getFirst().replace("{here}", here)));
-    known.put("here", List.of(here));
-    known.put("working-folder", List.of(Path.of("").toAbsolutePath().toString()));
-    known.put("java-home", List.of(System.getProperty("java.home")));
-    known.put("labrys-classpath", List.of(labrysClassPath()));
-    return preparation.perform(known, folder, Registry.ofUser().resolveSibling("class-cache"));
-  }
-
-  private static String labrysClassPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .map(entry -> Path.of(entry).toAbsolutePath().toString())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -188,6 +188,7 @@ final class Host {
             tasks.add(() -> step(new Input.Synced(id)));
           });
       case Output.Crash(String reason) -> throw new IllegalStateException(reason);
+      case Output.Abort(String reason) -> throw new IllegalStateException(reason);
       default -> throw new UnsupportedOperationException("labrys-raft does not use " + output);
     }
   }

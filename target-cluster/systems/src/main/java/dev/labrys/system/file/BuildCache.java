@@ -1,0 +1,84 @@
+package dev.labrys.system.file;
+
+import dev.labrys.cluster.host.FileTrees;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Folders that outlive a command. Any number of processes may share them, but each must make its
+/// calls one at a time, because file locks belong to a process.
+record BuildCache(Path root) {
+  private static final Duration MAX_UNUSED = Duration.ofDays(14);
+  private static final String LOCK = ".lock";
+  private static final String COMPLETE = ".complete";
+
+  /// Works in a folder that no other process is changing.
+  @FunctionalInterface
+  interface Task {
+    void run(Path folder) throws IOException;
+  }
+
+  /// Returns the folder for a key, which `task` fills unless it has succeeded before. The folder
+  /// never changes afterwards.
+  Path computeIfAbsent(String name, String key, Task task) throws IOException {
+    return update(
+        name,
+        key,
+        folder -> {
+          if (!Files.exists(folder.resolve(COMPLETE))) {
+            deleteUnused();
+            FileTrees.empty(folder);
+            task.run(folder);
+            Files.createFile(folder.resolve(COMPLETE));
+          }
+        });
+  }
+
+  /// Runs `task` in the folder for a key, which has what earlier tasks left there.
+  Path update(String name, String key, Task task) throws IOException {
+    Path folder =
+        root.resolve(name + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
+    Files.createDirectories(root);
+    try (FileChannel lock = openLock(folder)) {
+      if (lock.tryLock() == null) {
+        System.err.println("labrys: waiting for another command that is building in " + folder);
+        lock.lock();
+      }
+      Files.createDirectories(folder);
+      Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
+      task.run(folder);
+    }
+    return folder;
+  }
+
+  private void deleteUnused() throws IOException {
+    for (String name : FileTrees.names(root)) {
+      Path folder = root.resolve(name);
+      if (isUnused(folder)) {
+        try (FileChannel lock = openLock(folder)) {
+          if (lock.tryLock() != null && isUnused(folder)) {
+            Files.deleteIfExists(folder.resolve(COMPLETE));
+            FileTrees.delete(folder);
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean isUnused(Path folder) {
+    return Files.isDirectory(folder)
+        && folder.toFile().lastModified() < Instant.now().minus(MAX_UNUSED).toEpochMilli();
+  }
+
+  /// Lock files are never deleted, because another process may be waiting for them.
+  private static FileChannel openLock(Path folder) throws IOException {
+    return FileChannel.open(
+        Path.of(folder + LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+}

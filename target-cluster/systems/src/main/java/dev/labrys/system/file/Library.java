@@ -1,0 +1,106 @@
+package dev.labrys.system.file;
+
+import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Yaml;
+import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.record.node.Output;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The field `library` of a system file. The setting of the same name selects a release or a
+/// working tree of it.
+///
+/// @param name its name in its registry
+/// @param minorVersions the supported minor versions, such as `3.7`
+/// @param adapterFunctions matches the start of the functions that belong to the adapter instead
+record Library(
+    String name,
+    List<String> minorVersions,
+    String defaultVersion,
+    Optional<Pattern> adapterFunctions) {
+  static final String SETTING = "library";
+
+  /// The placeholder for [#version].
+  static final String VERSION = "library-version";
+
+  private static final Pattern RELEASE = Pattern.compile("v?((\\d+\\.\\d+)([.-][\\w.-]+)?)");
+
+  /// Matches a frame of a crash. The clients of other languages omit their standard library.
+  private static final Pattern FRAME = Pattern.compile("\tat (?!java\\.|jdk\\.)(\\S+)");
+
+  /// The revision of each working tree, which a JVM builds only once.
+  private static final Map<String, String> REVISIONS = new ConcurrentHashMap<>();
+
+  static Library parse(Yaml yaml, Map<String, String> settings) {
+    YamlFields fields = YamlFields.of(yaml, Set.of("name", "versions", "adapter-functions"));
+    if (!settings.containsKey(SETTING)) {
+      throw yaml.error("declare the default version as 'library' under 'settings'");
+    }
+    return new Library(
+        YamlFields.text(fields.required("name")),
+        fields.items("versions", YamlFields::text),
+        settings.get(SETTING),
+        fields.optional("adapter-functions", pattern -> Pattern.compile(YamlFields.text(pattern))));
+  }
+
+  static boolean isRelease(Map<String, List<String>> values) {
+    return RELEASE.matcher(selected(values)).matches();
+  }
+
+  private static String selected(Map<String, List<String>> values) {
+    return values.getOrDefault(SETTING, List.of("")).getFirst();
+  }
+
+  /// Returns the selected release, or the default one for a working tree.
+  ///
+  /// @throws InvalidInputException if the setting is neither a supported release nor a directory
+  String version(Map<String, List<String>> values) {
+    String selected = selected(values);
+    Matcher release = RELEASE.matcher(selected);
+    if (release.matches() && minorVersions.contains(release.group(2))) {
+      return release.group(1);
+    }
+    if (selected.startsWith("/") && Files.isDirectory(Path.of(selected))) {
+      return defaultVersion;
+    }
+    throw new InvalidInputException(
+        "library=%s: expected a version %s.x of %s, or a directory with its source"
+            .formatted(selected, String.join(".x or ", minorVersions), name));
+  }
+
+  /// Returns the selected release, or the revision of the working tree.
+  String describe(Map<String, List<String>> values) {
+    String version = version(values);
+    return isRelease(values)
+        ? version
+        : REVISIONS.computeIfAbsent(selected(values), Library::revision);
+  }
+
+  private static String revision(String directory) {
+    try {
+      List<String> command =
+          List.of("git", "-c", "core.fsmonitor=false", "describe", "--tags", "--always", "--dirty");
+      return "working tree at " + Commands.run("git", command, Path.of(directory));
+    } catch (IOException | SystemMissingException _) {
+      return "working tree";
+    }
+  }
+
+  /// Returns whether the innermost frame of a crash is the adapter's own code.
+  boolean isInAdapter(Output.Crash crash) {
+    Matcher frame = FRAME.matcher(crash.reason());
+    return frame.find()
+        && adapterFunctions
+            .filter(pattern -> pattern.matcher(frame.group(1)).lookingAt())
+            .isPresent();
+  }
+}
