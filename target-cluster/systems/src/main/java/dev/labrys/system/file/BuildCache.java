@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 
 /// Folders that outlive a command. Any number of processes may share them, but each must make its
 /// calls one at a time, because file locks belong to a process.
