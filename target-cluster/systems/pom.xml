@@ -101,6 +101,7 @@
         <excludes>
           <exclude>**/target/**</exclude>
           <exclude>**/*_test.go</exclude>
+          <exclude>sdk/conformance/**</exclude>
         </excludes>
       </resource>
     </resources>

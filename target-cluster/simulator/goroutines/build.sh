@@ -2,7 +2,6 @@
 # Builds the tool into the current directory, and runs it with the given arguments.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
-mkdir -p tool-source
-cp "$here"/tool/*.go "$here/../sdk/go/labrys.go" tool-source
-(cd tool-source && GO111MODULE=off GOFLAGS='' CGO_ENABLED=0 go build -trimpath -o ../tool .)
+tool=$PWD/tool
+(cd "$here/tool" && GO111MODULE=on GOWORK=off GOFLAGS='' CGO_ENABLED=0 go build -trimpath -buildvcs=false -o "$tool" .)
 LABRYS_SIMULATOR=$here/.. exec ./tool "$@"

@@ -6,3 +6,7 @@ require (
 	go.etcd.io/raft/v3 v3.7.0
 	google.golang.org/protobuf v1.36.11
 )
+
+require labrys v0.0.0
+
+replace labrys => ../../simulator/sdk/go/labrys

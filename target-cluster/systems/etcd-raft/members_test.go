@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	pb "go.etcd.io/raft/v3/raftpb"
+
+	"labrys"
 )
 
 func TestNextChangeNeverRemovesTheLeader(t *testing.T) {
@@ -20,7 +22,7 @@ func TestNextChangeNeverRemovesTheLeader(t *testing.T) {
 		{"joint", []uint64{1, 2}, []uint64{3, 4}, ""},
 	} {
 		n := &node{
-			env:    &Env{ID: 1, Settings: map[string]string{"conf-change": test.mode}},
+			env:    &labrys.Env{ID: 1, Settings: map[string]string{"conf-change": test.mode}},
 			config: held(&pb.ConfState{Voters: []uint64{1, 2, 3}, VotersOutgoing: test.outgoing}),
 		}
 		got := "none"

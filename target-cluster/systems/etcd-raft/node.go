@@ -12,6 +12,8 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+
+	"labrys"
 )
 
 const (
@@ -28,7 +30,7 @@ var roles = map[raft.StateType]string{
 }
 
 type node struct {
-	env     *Env
+	env     *labrys.Env
 	raw     *raft.RawNode
 	storage *storage
 
@@ -36,7 +38,7 @@ type node struct {
 	snapshotEntries                              uint64
 
 	// The state machine.
-	store   Store
+	store   labrys.Store
 	config  ConfState
 	applied uint64
 
@@ -57,10 +59,10 @@ type state struct {
 
 func main() {
 	raft.SetLogger(quietLogger{&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}})
-	Serve("state log apply durable messages members transfer snapshot", start)
+	labrys.Serve("state log apply durable messages members transfer snapshot", start)
 }
 
-func start(env *Env) Node {
+func start(env *labrys.Env) labrys.Node {
 	n := &node{
 		env:             env,
 		parallelWrite:   boolSetting(env, "parallel-write"),
@@ -119,7 +121,7 @@ func (n *node) OnMessage(_ uint64, data []byte) {
 }
 
 func (n *node) OnRequest(id uint64, command string) {
-	if IsRead(command) && (n.isLeader() || n.followerReads && n.reported.Lead != raft.None) {
+	if labrys.IsRead(command) && (n.isLeader() || n.followerReads && n.reported.Lead != raft.None) {
 		n.reads[id] = command
 		n.raw.ReadIndex(encodeID(id))
 	} else if n.requireLeader(id) {
@@ -231,33 +233,33 @@ func describe(m Message) string {
 	return ""
 }
 
-func summarize(m Message) Summary {
+func summarize(m Message) labrys.Summary {
 	switch get(m.Type) {
 	case pb.MsgPreVote:
-		return Summary{Kind: "prevote-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
+		return labrys.Summary{Kind: "prevote-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
 	case pb.MsgPreVoteResp:
-		return Summary{Kind: "prevote-response", Term: get(m.Term), OK: !get(m.Reject)}
+		return labrys.Summary{Kind: "prevote-response", Term: get(m.Term), OK: !get(m.Reject)}
 	case pb.MsgVote:
-		return Summary{Kind: "vote-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
+		return labrys.Summary{Kind: "vote-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
 	case pb.MsgVoteResp:
-		return Summary{Kind: "vote-response", Term: get(m.Term), OK: !get(m.Reject)}
+		return labrys.Summary{Kind: "vote-response", Term: get(m.Term), OK: !get(m.Reject)}
 	case pb.MsgHeartbeat:
 		// A heartbeat names no previous entry.
-		return Summary{Kind: "append-request", Term: get(m.Term), Index: UnknownIndex}
+		return labrys.Summary{Kind: "append-request", Term: get(m.Term), Index: labrys.UnknownIndex}
 	case pb.MsgApp:
-		return Summary{Kind: "append-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
+		return labrys.Summary{Kind: "append-request", Term: get(m.Term), Index: get(m.Index), LogTerm: get(m.LogTerm)}
 	case pb.MsgAppResp, pb.MsgHeartbeatResp:
 		if get(m.Reject) {
-			return Summary{Kind: "append-response", Term: get(m.Term)}
+			return labrys.Summary{Kind: "append-response", Term: get(m.Term)}
 		}
-		return Summary{Kind: "append-response", Term: get(m.Term), Index: get(m.Index), OK: true}
+		return labrys.Summary{Kind: "append-response", Term: get(m.Term), Index: get(m.Index), OK: true}
 	case pb.MsgSnap:
 		last := m.Snapshot.Metadata
-		return Summary{Kind: "snapshot-request", Term: get(m.Term), Index: get(last.Index), LogTerm: get(last.Term)}
+		return labrys.Summary{Kind: "snapshot-request", Term: get(m.Term), Index: get(last.Index), LogTerm: get(last.Term)}
 	case pb.MsgTimeoutNow:
-		return Summary{Kind: "timeout-now", Term: get(m.Term)}
+		return labrys.Summary{Kind: "timeout-now", Term: get(m.Term)}
 	}
-	return Summary{}
+	return labrys.Summary{}
 }
 
 func (n *node) apply(entries []Entry) {
@@ -347,7 +349,7 @@ func (n *node) reportLog(snapshot Snapshot, entries []Entry) {
 	}
 }
 
-func hashEntry(entry Entry) uint64 { return Hash(entry.Data) + uint64(get(entry.Type)) }
+func hashEntry(entry Entry) uint64 { return labrys.Hash(entry.Data) + uint64(get(entry.Type)) }
 
 func encodeID(id uint64) []byte {
 	data := make([]byte, 8)
@@ -355,7 +357,7 @@ func encodeID(id uint64) []byte {
 	return data
 }
 
-func boolSetting(env *Env, name string) bool {
+func boolSetting(env *labrys.Env, name string) bool {
 	value, err := strconv.ParseBool(env.Settings[name])
 	if err != nil {
 		log.Fatalf("the setting %s must be true or false, not %q", name, env.Settings[name])
@@ -363,7 +365,7 @@ func boolSetting(env *Env, name string) bool {
 	return value
 }
 
-func numberSetting(env *Env, name string) uint64 {
+func numberSetting(env *labrys.Env, name string) uint64 {
 	value, err := strconv.ParseUint(env.Settings[name], 10, 31)
 	if err != nil || value == 0 {
 		log.Fatalf("the setting %s must be a positive number, not %q", name, env.Settings[name])

@@ -5,6 +5,8 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+
+	"labrys"
 )
 
 const logFile = "log"
@@ -14,13 +16,13 @@ const logFile = "log"
 // all. A snapshot starts a new log.
 type storage struct {
 	*raft.MemoryStorage
-	env       *Env
+	env       *labrys.Env
 	hardState HardState
 	current   func() Snapshot
 }
 
 // openStorage recovers a node's log. The function current returns a snapshot of its state machine.
-func openStorage(env *Env, current func() Snapshot) *storage {
+func openStorage(env *labrys.Env, current func() Snapshot) *storage {
 	s := &storage{MemoryStorage: raft.NewMemoryStorage(), env: env, current: current}
 	// All nodes start from the same snapshot, which is how the library recommends bootstrapping.
 	initial := held(&pb.SnapshotMetadata{Index: set[uint64](1), Term: set[uint64](1), ConfState: held(&pb.ConfState{Voters: env.Voters})})
@@ -94,15 +96,15 @@ func (s *storage) entries() []Entry {
 }
 
 func encodeRecord(snapshot Snapshot, hardState HardState, entries []Entry) []byte {
-	fields := AppendRecord(AppendRecord(nil, marshal(snapshot)), marshal(hardState))
+	fields := labrys.AppendRecord(labrys.AppendRecord(nil, marshal(snapshot)), marshal(hardState))
 	for i := range entries {
-		fields = AppendRecord(fields, marshal(entries[i]))
+		fields = labrys.AppendRecord(fields, marshal(entries[i]))
 	}
-	return AppendRecord(nil, fields)
+	return labrys.AppendRecord(nil, fields)
 }
 
 func decodeRecord(record []byte) (snapshot Snapshot, hardState HardState, entries []Entry) {
-	fields, _ := SplitRecords(record)
+	fields, _ := labrys.SplitRecords(record)
 	for _, field := range fields[2:] {
 		entries = append(entries, unmarshal[pb.Entry](field))
 	}

@@ -7,22 +7,13 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+
+	"labrys/labrystest"
 )
 
-func openLog(data []byte) *storage {
-	return openStorage(&Env{Voters: []uint64{1, 2, 3}, Files: map[string][]byte{logFile: data}, out: new(output)}, nil)
-}
-
-// written returns the contents of the log after the writes of a storage that started empty.
-func written(s *storage) (data []byte) {
-	for _, line := range strings.Split(string(s.env.out.buffer), "\n") {
-		if words := strings.Fields(line); words[0] == "append" {
-			data = append(data, decodeData(words[2])...)
-		} else if words[0] == "replace" {
-			data = decodeData(words[2])
-		}
-	}
-	return data
+func openLog(data []byte) (*storage, *labrystest.Recorder) {
+	recorder := labrystest.NewRecorder(map[string][]byte{logFile: data})
+	return openStorage(recorder.Env, nil), recorder
 }
 
 func saveEntries(s *storage, term, first, last uint64) {
@@ -35,7 +26,7 @@ func saveEntries(s *storage, term, first, last uint64) {
 
 func expectLog(t *testing.T, data []byte, want string) {
 	t.Helper()
-	s := openLog(data)
+	s, _ := openLog(data)
 	got := fmt.Sprintf("term %d, vote %d, snapshot %d:", get(s.hardState.Term), get(s.hardState.Vote), s.snapshotIndex())
 	for _, entry := range s.entries() {
 		got += fmt.Sprint(" ", get(entry.Term))
@@ -46,11 +37,11 @@ func expectLog(t *testing.T, data []byte, want string) {
 }
 
 func TestReadyIsRecoveredCompletelyOrNotAtAll(t *testing.T) {
-	s := openLog(nil)
+	s, recorder := openLog(nil)
 	saveEntries(s, 2, 2, 5)
-	synced := len(written(s))
+	synced := len(recorder.File(logFile))
 	saveEntries(s, 3, 3, 4)
-	data := written(s)
+	data := recorder.File(logFile)
 	for size := synced; size < len(data); size++ {
 		expectLog(t, data[:size], "term 2, vote 2, snapshot 1: 2 2 2 2")
 	}
@@ -58,18 +49,18 @@ func TestReadyIsRecoveredCompletelyOrNotAtAll(t *testing.T) {
 }
 
 func TestCompactionKeepsTheVoteAndLaterEntries(t *testing.T) {
-	s := openLog(nil)
+	s, recorder := openLog(nil)
 	saveEntries(s, 2, 2, 5)
 	s.compact(held(&pb.Snapshot{Metadata: held(&pb.SnapshotMetadata{Index: set[uint64](4), Term: set[uint64](2)})}))
-	expectLog(t, written(s), "term 2, vote 2, snapshot 4: 2")
+	expectLog(t, recorder.File(logFile), "term 2, vote 2, snapshot 4: 2")
 }
 
 func TestInstalledSnapshotKeepsTheVoteAndIsSynced(t *testing.T) {
-	s := openLog(nil)
+	s, recorder := openLog(nil)
 	saveEntries(s, 3, 2, 5)
 	s.save(raft.Ready{Snapshot: held(&pb.Snapshot{Metadata: held(&pb.SnapshotMetadata{Index: set[uint64](9), Term: set[uint64](3)})})})
-	expectLog(t, written(s), "term 3, vote 2, snapshot 9:")
-	if outputs := string(s.env.out.buffer); !strings.HasSuffix(outputs, "fsync\ndurable 9 3") {
+	expectLog(t, recorder.File(logFile), "term 3, vote 2, snapshot 9:")
+	if outputs := recorder.Outputs(); !strings.HasSuffix(outputs, "fsync\ndurable 9 3") {
 		t.Errorf("the snapshot was not synced before it was reported as durable:\n%s", outputs)
 	}
 }

@@ -18,7 +18,9 @@ installed=$(go version | sed -n 's/.* go1\.\([0-9]*\).*/\1/p')
 
 mkdir adapter
 cp "$adapter"/*.go "$adapter/go.mod" "$adapter/go.sum" adapter
+client=$(cd "$(dirname "$0")/../../simulator/sdk/go/labrys" && pwd)
 cd adapter
+go mod edit "-replace=labrys=$client"
 case ${library#v} in
 "$previous".[0-9]* | "$current".[0-9]*) go mod edit "-require=$module@v${library#v}" ;;
 *)

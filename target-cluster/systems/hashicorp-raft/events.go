@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/hashicorp/raft"
+
+	"labrys"
 )
 
 // observed is what the node has reported. The library's accessors for these values may be delayed,
@@ -137,4 +139,4 @@ func (n *node) reportApplied(entry *raft.Log) {
 	n.ReportApply(entry.Index, hashOf(entry))
 }
 
-func hashOf(entry *raft.Log) uint64 { return Hash(entry.Data) + uint64(entry.Type) }
+func hashOf(entry *raft.Log) uint64 { return labrys.Hash(entry.Data) + uint64(entry.Type) }

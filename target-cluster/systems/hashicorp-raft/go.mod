@@ -16,3 +16,7 @@ require (
 	github.com/mattn/go-isatty v0.0.14 // indirect
 	golang.org/x/sys v0.13.0 // indirect
 )
+
+require labrys v0.0.0
+
+replace labrys => ../../simulator/sdk/go/labrys

@@ -10,6 +10,9 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"labrys"
+	"labrys/goroutines"
 )
 
 const timeout, enqueueTimeout = 500 * time.Millisecond, time.Second
@@ -17,7 +20,7 @@ const timeout, enqueueTimeout = 500 * time.Millisecond, time.Second
 // node is the library's state machine, stores and transport. It is guarded by the lock of its
 // process, which it never holds during a call into the library that may be delayed.
 type node struct {
-	*Process
+	*goroutines.Process
 	raft *raft.Raft
 	disk
 	observed
@@ -25,7 +28,7 @@ type node struct {
 	calls       chan raft.RPC
 	onHeartbeat func(raft.RPC)
 
-	store   Store
+	store   labrys.Store
 	applied uint64
 	// The last term in which this node has applied a barrier as the leader.
 	barrierTerm uint64
@@ -33,9 +36,9 @@ type node struct {
 	changingMembers sync.Mutex
 }
 
-func main() { ServeProcess("state log apply messages members transfer snapshot", start) }
+func main() { goroutines.Serve("state log apply messages members transfer snapshot", start) }
 
-func start(p *Process) Service {
+func start(p *goroutines.Process) goroutines.Service {
 	n := &node{Process: p, calls: make(chan raft.RPC)}
 	config := raft.DefaultConfig()
 	config.LocalID = serverID(p.ID)
@@ -64,7 +67,7 @@ func start(p *Process) Service {
 }
 
 func (n *node) OnRequest(id uint64, command string) {
-	if IsRead(command) && n.Settings["reads"] == "verify-leader" {
+	if labrys.IsRead(command) && n.Settings["reads"] == "verify-leader" {
 		err := n.verifyLeader()
 		n.reply(id, err, func() string { return n.store.Apply(command) })
 		return
@@ -185,7 +188,7 @@ func (c contents) Persist(sink raft.SnapshotSink) error {
 func (contents) Release() {}
 
 // logWriter passes the library's log to the trace, without its timestamps.
-type logWriter struct{ *Process }
+type logWriter struct{ *goroutines.Process }
 
 func (w logWriter) Write(line []byte) (int, error) {
 	_, text, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" "))
@@ -217,6 +220,8 @@ func contains(nodes []uint64, node uint64) bool {
 	}
 	return false
 }
+
+func parseNumber(text string) uint64 { return must(strconv.ParseUint(text, 10, 64)) }
 
 func must[T any](value T, err error) T {
 	check(err)

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 
 	"github.com/hashicorp/raft"
+
+	"labrys"
 )
 
 // The library silently turns pre-vote off if the transport does not implement WithPreVote.
@@ -13,7 +15,7 @@ var _ interface {
 } = (*node)(nil)
 
 func (n *node) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, r *raft.RequestPreVoteRequest, response *raft.RequestPreVoteResponse) error {
-	summary := Summary{Kind: "prevote-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
+	summary := labrys.Summary{Kind: "prevote-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
 	return n.call(to, request{PreVote: must(json.Marshal(r))}, response, summary)
 }
 
@@ -27,7 +29,7 @@ func (*node) decodePreVote(data []byte) any {
 	return r
 }
 
-func (*node) summarizePreVote(response any) Summary {
+func (*node) summarizePreVote(response any) labrys.Summary {
 	r := response.(*raft.RequestPreVoteResponse)
-	return Summary{Kind: "prevote-response", Term: r.Term, OK: r.Granted}
+	return labrys.Summary{Kind: "prevote-response", Term: r.Term, OK: r.Granted}
 }

@@ -9,6 +9,8 @@ import (
 	"strconv"
 
 	"github.com/hashicorp/raft"
+
+	"labrys"
 )
 
 const journalFile = "journal"
@@ -92,7 +94,7 @@ func (n *node) save(w write) error {
 	if n.isRecovered {
 		n.report()
 		n.reportWrite(w)
-		n.Append(journalFile, AppendRecord(nil, must(json.Marshal(w))))
+		n.Append(journalFile, labrys.AppendRecord(nil, must(json.Marshal(w))))
 		n.Fsync()
 	}
 	n.perform(w)

@@ -8,18 +8,24 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"labrys"
+	"labrys/goroutines"
+	"labrys/labrystest"
 )
 
 // recoverNode returns a node that is not an initial voter, and on which the library does not run.
-func recoverNode(journal []byte) *node {
-	n := &node{Process: &Process{Env: &Env{ID: 4, Files: map[string][]byte{journalFile: journal}, out: new(output)}}}
+func recoverNode(journal []byte) (*node, *labrystest.Recorder) {
+	recorder := labrystest.NewRecorder(map[string][]byte{journalFile: journal})
+	recorder.Env.ID = 4
+	n := &node{Process: &goroutines.Process{Env: recorder.Env}}
 	n.recoverDisk(nil)
-	return n
+	return n, recorder
 }
 
 func journalOf(writes ...write) (journal []byte) {
 	for _, w := range writes {
-		journal = AppendRecord(journal, must(json.Marshal(w)))
+		journal = labrys.AppendRecord(journal, must(json.Marshal(w)))
 	}
 	return journal
 }
@@ -36,7 +42,7 @@ func snapshotAt(id string, index, term uint64) write {
 }
 
 func TestRecoveryReportsTheLogAfterTheHighestSnapshot(t *testing.T) {
-	n := recoverNode(journalOf(
+	n, recorder := recoverNode(journalOf(
 		write{Key: "CurrentTerm", Value: []byte("2")},
 		entries(1, 1, 6),
 		write{DeleteFrom: 5, DeleteTo: 6},
@@ -47,7 +53,7 @@ func TestRecoveryReportsTheLogAfterTheHighestSnapshot(t *testing.T) {
 	))
 	hash := hashOf(new(raft.Log))
 	want := fmt.Sprintf("snapshot 3 1\nentry 4 1 %d\nentry 5 2 %[1]d\nstate 2 -1 follower 0", hash)
-	if got := string(n.out.buffer); got != want {
+	if got := recorder.Outputs(); got != want {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
 	if first, last := must(n.FirstIndex()), must(n.LastIndex()); first != 2 || last != 5 {
@@ -56,21 +62,20 @@ func TestRecoveryReportsTheLogAfterTheHighestSnapshot(t *testing.T) {
 }
 
 func TestVoteIsSyncedAndRecovered(t *testing.T) {
-	n := recoverNode(nil)
-	n.out.buffer = nil
+	n, recorder := recoverNode(nil)
 	check(n.SetUint64([]byte("LastVoteTerm"), 7))
-	words := strings.Fields(string(n.out.buffer))
-	if len(words) != 4 || words[3] != "fsync" {
-		t.Fatalf("got the outputs %v", words)
+	if outputs := recorder.Outputs(); !strings.HasSuffix(outputs, "\nfsync") {
+		t.Fatalf("the vote was not synced:\n%s", outputs)
 	}
-	if got := must(recoverNode(decodeData(words[2])).GetUint64([]byte("LastVoteTerm"))); got != 7 {
+	n, _ = recoverNode(recorder.File(journalFile))
+	if got := must(n.GetUint64([]byte("LastVoteTerm"))); got != 7 {
 		t.Errorf("recovered %d, want 7", got)
 	}
 }
 
 func TestDetectsASnapshotThatDoesNotMatchTheLog(t *testing.T) {
 	for position, want := range map[[2]uint64]bool{{3, 1}: false, {3, 2}: true, {9, 1}: true} {
-		n := recoverNode(journalOf(entries(1, 1, 5)))
+		n, _ := recoverNode(journalOf(entries(1, 1, 5)))
 		check(n.save(snapshotAt("installed", position[0], position[1])))
 		if n.hasUnreportedEntries != want {
 			t.Errorf("index and term %v: got %v", position, n.hasUnreportedEntries)

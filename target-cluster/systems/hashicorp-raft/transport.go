@@ -9,6 +9,9 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"labrys"
+	"labrys/goroutines"
 )
 
 const (
@@ -34,11 +37,11 @@ type request struct {
 type preVoter interface {
 	configurePreVote(*raft.Config)
 	decodePreVote(data []byte) any
-	summarizePreVote(response any) Summary
+	summarizePreVote(response any) labrys.Summary
 }
 
-func (n *node) call(to raft.ServerID, r request, response interface{}, summary Summary) error {
-	data, ok := n.Call(parseNumber(string(to)), must(json.Marshal(r)), func() Summary {
+func (n *node) call(to raft.ServerID, r request, response interface{}, summary labrys.Summary) error {
+	data, ok := n.Call(parseNumber(string(to)), must(json.Marshal(r)), func() labrys.Summary {
 		n.report()
 		if r.Append != nil {
 			n.ReportFields(fmt.Sprintf("{Entries:%d LeaderCommitIndex:%d}", len(r.Append.Entries), r.Append.LeaderCommitIndex))
@@ -51,7 +54,7 @@ func (n *node) call(to raft.ServerID, r request, response interface{}, summary S
 	return json.Unmarshal(data, response)
 }
 
-func (n *node) OnCall(call Call) {
+func (n *node) OnCall(call goroutines.Call) {
 	var r request
 	check(json.Unmarshal(call.Data, &r))
 	responses := make(chan raft.RPCResponse, 1)
@@ -85,7 +88,7 @@ func (n *node) OnCall(call Call) {
 		n.ReportFields(fmt.Sprintf("{LastLog:%d}", response.LastLog))
 	}
 	if result.Error != nil {
-		n.Respond(call, nil, Summary{})
+		n.Respond(call, nil, labrys.Summary{})
 	} else if r.PreVote != nil {
 		n.Respond(call, must(json.Marshal(result.Response)), any(n).(preVoter).summarizePreVote(result.Response))
 	} else {
@@ -98,21 +101,21 @@ func isHeartbeat(r *raft.AppendEntriesRequest) bool {
 	return r != nil && r.PrevLogEntry == 0 && len(r.Entries) == 0 && r.LeaderCommitIndex == 0
 }
 
-func summarize(r request, response interface{}) Summary {
+func summarize(r request, response interface{}) labrys.Summary {
 	switch response := response.(type) {
 	case *raft.AppendEntriesResponse:
 		last := r.Append.PrevLogEntry + uint64(len(r.Append.Entries))
-		return Summary{Kind: "append-response", Term: response.Term, Index: last, OK: response.Success}
+		return labrys.Summary{Kind: "append-response", Term: response.Term, Index: last, OK: response.Success}
 	case *raft.RequestVoteResponse:
 		if response.Granted {
 			// A concurrent heartbeat can leave an earlier term in the response than that of the vote.
-			return Summary{Kind: "vote-response", Term: r.Vote.Term, OK: true}
+			return labrys.Summary{Kind: "vote-response", Term: r.Vote.Term, OK: true}
 		}
-		return Summary{Kind: "vote-response", Term: response.Term}
+		return labrys.Summary{Kind: "vote-response", Term: response.Term}
 	case *raft.InstallSnapshotResponse:
-		return Summary{Kind: "snapshot-response", Term: response.Term, OK: response.Success}
+		return labrys.Summary{Kind: "snapshot-response", Term: response.Term, OK: response.Success}
 	}
-	return Summary{}
+	return labrys.Summary{}
 }
 
 // The methods of raft.Transport.
@@ -132,27 +135,27 @@ func (n *node) SetHeartbeatHandler(handler func(raft.RPC)) {
 }
 
 func (n *node) AppendEntries(to raft.ServerID, _ raft.ServerAddress, r *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse) error {
-	return n.call(to, request{Append: r}, response, Summary{Kind: "append-request", Term: r.Term, Index: r.PrevLogEntry, LogTerm: r.PrevLogTerm})
+	return n.call(to, request{Append: r}, response, labrys.Summary{Kind: "append-request", Term: r.Term, Index: r.PrevLogEntry, LogTerm: r.PrevLogTerm})
 }
 
 func (n *node) RequestVote(to raft.ServerID, _ raft.ServerAddress, r *raft.RequestVoteRequest, response *raft.RequestVoteResponse) error {
-	summary := Summary{Kind: "vote-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
+	summary := labrys.Summary{Kind: "vote-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
 	if !contains(n.latestVoters(), n.ID) {
 		// The summary would count as a vote for this node, which a removed candidate does not cast.
-		summary = Summary{}
+		summary = labrys.Summary{}
 	}
 	return n.call(to, request{Vote: r}, response, summary)
 }
 
 func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, r *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, data io.Reader) error {
 	time.Sleep(snapshotTransferTime)
-	summary := Summary{Kind: "snapshot-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
+	summary := labrys.Summary{Kind: "snapshot-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
 	return n.call(to, request{Install: r, Snapshot: must(io.ReadAll(data))}, response, summary)
 }
 
 // TimeoutNow has no summary, because the request has no term.
 func (n *node) TimeoutNow(to raft.ServerID, _ raft.ServerAddress, r *raft.TimeoutNowRequest, response *raft.TimeoutNowResponse) error {
-	return n.call(to, request{TimeoutNow: r}, response, Summary{})
+	return n.call(to, request{TimeoutNow: r}, response, labrys.Summary{})
 }
 
 func (n *node) AppendEntriesPipeline(to raft.ServerID, _ raft.ServerAddress) (raft.AppendPipeline, error) {

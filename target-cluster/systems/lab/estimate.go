@@ -153,7 +153,7 @@ func (n *node) Inspect() bool {
 }
 
 func (n *node) reportEstimate(words ...interface{}) {
-	n.out.begin("estimate").text(strings.TrimSuffix(fmt.Sprintln(words...), "\n"))
+	n.ReportEstimate(strings.TrimSuffix(fmt.Sprintln(words...), "\n"))
 }
 
 // isLocked returns whether a goroutine may be in the middle of an update.

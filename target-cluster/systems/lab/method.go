@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"runtime"
 	"strings"
+
+	"labrys"
 )
 
 // Students choose their own names. A field is used only if it is the only one that matches.
@@ -93,16 +95,16 @@ func canSummarize() bool {
 
 var summarizes = canSummarize()
 
-func (m *method) summarize(args reflect.Value) Summary {
+func (m *method) summarize(args reflect.Value) labrys.Summary {
 	if args = indirect(args); !summarizes || m.kind == "" || m.preVote >= 0 && args.Field(m.preVote).Bool() {
-		return Summary{}
+		return labrys.Summary{}
 	}
 	// The caller's type may differ from the handler's, as long as the names of their fields match.
 	term := args.FieldByName(indirectType(m.Type.In(1)).Field(m.term).Name)
 	if !term.IsValid() || intOf(term) < 0 {
-		return Summary{}
+		return labrys.Summary{}
 	}
-	summary := Summary{Kind: m.kind, Term: uint64(intOf(term)), Index: UnknownIndex}
+	summary := labrys.Summary{Kind: m.kind, Term: uint64(intOf(term)), Index: labrys.UnknownIndex}
 	if m.kind != "snapshot-request" && m.priorIndex >= 0 && m.priorTerm >= 0 && args.Type() == indirectType(m.Type.In(1)) {
 		summary.Index, summary.LogTerm = uint64(intAt(args, m.priorIndex)), uint64(intAt(args, m.priorTerm))
 	}
@@ -111,7 +113,7 @@ func (m *method) summarize(args reflect.Value) Summary {
 
 // isAccepted returns whether a reply grants the vote or accepts the entries. The sender ignores a reply
 // from a later term.
-func (m *method) isAccepted(request Summary, reply reflect.Value) bool {
+func (m *method) isAccepted(request labrys.Summary, reply reflect.Value) bool {
 	reply = indirect(reply)
 	return m.accepted >= 0 && reply.Field(m.accepted).Bool() &&
 		(m.replyTerm < 0 || intOf(reply.Field(m.replyTerm)) <= int(request.Term))

@@ -3,6 +3,8 @@ package main
 import (
 	"reflect"
 	"testing"
+
+	"labrys"
 )
 
 // student has RPC handlers with unusual names.
@@ -35,18 +37,19 @@ func handler(name string) *method {
 }
 
 func TestSummarizesOnlyUnambiguousRequests(t *testing.T) {
+	summarizes = true
 	for _, test := range []struct {
 		handler string
 		args    interface{}
-		want    Summary
+		want    labrys.Summary
 	}{
-		{"AskForVote", &voteArgs{5, 4}, Summary{Kind: "vote-request", Term: 5, Index: UnknownIndex}},
-		{"AskForVote", &voteArgs{-1, 4}, Summary{}},
-		{"RequestPreVote", &voteArgs{5, 4}, Summary{}},
-		{"HandleHeartbeat", &appendArgs{5, 9, 4, nil}, Summary{Kind: "append-request", Term: 5, Index: 9, LogTerm: 4}},
+		{"AskForVote", &voteArgs{5, 4}, labrys.Summary{Kind: "vote-request", Term: 5, Index: labrys.UnknownIndex}},
+		{"AskForVote", &voteArgs{-1, 4}, labrys.Summary{}},
+		{"RequestPreVote", &voteArgs{5, 4}, labrys.Summary{}},
+		{"HandleHeartbeat", &appendArgs{5, 9, 4, nil}, labrys.Summary{Kind: "append-request", Term: 5, Index: 9, LogTerm: 4}},
 		// Gob matches fields by name, so the caller may use another type.
-		{"HandleHeartbeat", struct{ Other, LeaderTerm int }{1, 5}, Summary{Kind: "append-request", Term: 5, Index: UnknownIndex}},
-		{"InstallSnapshot", &ambiguousArgs{5, 5}, Summary{}},
+		{"HandleHeartbeat", struct{ Other, LeaderTerm int }{1, 5}, labrys.Summary{Kind: "append-request", Term: 5, Index: labrys.UnknownIndex}},
+		{"InstallSnapshot", &ambiguousArgs{5, 5}, labrys.Summary{}},
 	} {
 		if got := handler(test.handler).summarize(reflect.ValueOf(test.args)); got != test.want {
 			t.Errorf("%s(%v): got %v, want %v", test.handler, test.args, got, test.want)
@@ -56,7 +59,7 @@ func TestSummarizesOnlyUnambiguousRequests(t *testing.T) {
 
 func TestVoteFromALaterTermDoesNotCount(t *testing.T) {
 	for reply, want := range map[voteReply]bool{{5, true}: true, {4, true}: true, {6, true}: false, {5, false}: false} {
-		if got := handler("AskForVote").isAccepted(Summary{Term: 5}, reflect.ValueOf(reply)); got != want {
+		if got := handler("AskForVote").isAccepted(labrys.Summary{Term: 5}, reflect.ValueOf(reply)); got != want {
 			t.Errorf("%v in term 5: got %v", reply, got)
 		}
 	}

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"labrys"
+	"labrys/goroutines"
 	"labrys/hook"
 )
 
@@ -46,7 +48,7 @@ type persister interface {
 
 // node is guarded by the lock of its process, which it never holds while it calls the Raft.
 type node struct {
-	*Process
+	*goroutines.Process
 	raft      raft
 	made      chan struct{}
 	persister persister
@@ -70,7 +72,7 @@ type node struct {
 	sender  string
 
 	// The state machine.
-	store             Store
+	store             labrys.Store
 	applied, restored int
 	snapshotEntries   int
 	waiting           map[uint64]bool
@@ -81,10 +83,10 @@ func main() {
 	if canSummarize() {
 		features += " messages"
 	}
-	ServeProcess(features, start)
+	goroutines.Serve(features, start)
 }
 
-func start(p *Process) Service {
+func start(p *goroutines.Process) goroutines.Service {
 	n := &node{
 		Process:        p,
 		made:           make(chan struct{}),
@@ -123,7 +125,7 @@ func start(p *Process) Service {
 }
 
 func (n *node) recoverPersister() {
-	records, _ := SplitRecords(n.Files["persister"])
+	records, _ := labrys.SplitRecords(n.Files["persister"])
 	if len(records) == 0 {
 		return
 	}
@@ -149,7 +151,7 @@ func (n *node) recoverPersister() {
 func (n *node) save() {
 	n.Lock()
 	defer n.Unlock()
-	data := AppendRecord(AppendRecord(nil, n.persister.ReadRaftState()), n.persister.ReadSnapshot())
+	data := labrys.AppendRecord(labrys.AppendRecord(nil, n.persister.ReadRaftState()), n.persister.ReadSnapshot())
 	if n.through < persistencePart || bytes.Equal(data, n.saved) {
 		return
 	}
@@ -220,7 +222,7 @@ func (n *node) OnRequest(id uint64, command string) {
 
 // serveWithoutLog lets clients observe whether there is a leader. The store stays empty.
 func (n *node) serveWithoutLog(id uint64, command string) {
-	if !IsRead(command) {
+	if !labrys.IsRead(command) {
 		n.Fail(id, "the log is not implemented")
 	} else if n.role == "leader" {
 		n.OK(id, n.store.Apply(command))
@@ -268,14 +270,17 @@ func (n *node) apply(index int, command interface{}) []byte {
 	text, _ := command.(string)
 	n.Inspect()
 	n.ReportSource(n.sender)
-	n.ReportApply(uint64(index), Hash([]byte(text)))
+	n.ReportApply(uint64(index), labrys.Hash([]byte(text)))
 	n.ReportSource("")
 	n.applied = index
 	var id uint64
 	if strings.HasPrefix(text, commandPrefix) {
-		in := input{strings.TrimSuffix(text[len(commandPrefix):], ";")}
-		id = in.number()
-		result := n.store.Apply(in.rest)
+		number, command, _ := strings.Cut(strings.TrimSuffix(text[len(commandPrefix):], ";"), " ")
+		var err error
+		if id, err = strconv.ParseUint(number, 10, 64); err != nil {
+			panic(err)
+		}
+		result := n.store.Apply(command)
 		if n.waiting[id] {
 			delete(n.waiting, id)
 			n.OK(id, result)

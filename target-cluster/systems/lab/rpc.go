@@ -6,6 +6,9 @@ import (
 	"reflect"
 	"strings"
 	"time"
+
+	"labrys"
+	"labrys/goroutines"
 )
 
 // handling is an RPC that this node is handling.
@@ -21,11 +24,11 @@ func (n *node) call(end interface{}, name string, args, reply interface{}) bool 
 	summary := methodNamed(name).summarize(reflect.ValueOf(args))
 	n.Lock()
 	n.callsUnderWay++
-	source, request := describeCaller(), encode(AppendRecord(nil, []byte(name)), args)
+	source, request := describeCaller(), encode(labrys.AppendRecord(nil, []byte(name)), args)
 	n.Unlock()
-	response, ok := n.Call(n.peers[end], request, func() Summary {
+	response, ok := n.Call(n.peers[end], request, func() labrys.Summary {
 		summary = n.sending(summary)
-		if n.Inspect(); summary.Index != UnknownIndex {
+		if n.Inspect(); summary.Index != labrys.UnknownIndex {
 			summary.Index += uint64(n.estimate.shift)
 		}
 		n.ReportSource(source)
@@ -43,21 +46,21 @@ func (n *node) call(end interface{}, name string, args, reply interface{}) bool 
 }
 
 // sending reports the role that a request reveals, and returns the summary to send.
-func (n *node) sending(request Summary) Summary {
+func (n *node) sending(request labrys.Summary) labrys.Summary {
 	switch term := int(request.Term); request.Kind {
 	case "vote-request":
 		n.observe(term, "candidate")
 	case "append-request", "snapshot-request":
 		if n.observe(term, "leader"); n.ledTerm != term {
 			// A slow goroutine has sent this in a later term. The node may have led unobserved.
-			return Summary{}
+			return labrys.Summary{}
 		}
 	}
 	return request
 }
 
-func (n *node) OnCall(call Call) {
-	names, _ := SplitRecords(call.Data[:4+int(call.Data[3])])
+func (n *node) OnCall(call goroutines.Call) {
+	names, _ := labrys.SplitRecords(call.Data[:4+int(call.Data[3])])
 	m := methodNamed(string(names[0]))
 	args, reply := reflect.New(m.Type.In(1)), reflect.New(m.Type.In(2).Elem())
 	n.Do(func() { decode(call.Data[4+len(m.Name):], args.Interface()) })
@@ -78,9 +81,9 @@ func (n *node) OnCall(call Call) {
 	isInspected := n.Inspect()
 	n.ReportSource(m.source)
 	n.ReportFields(describeFields(reply))
-	response := Summary{}
+	response := labrys.Summary{}
 	if request.Kind != "" && m.isAccepted(request, reply) {
-		response = Summary{Kind: strings.Replace(request.Kind, "request", "response", 1), Term: request.Term, OK: true}
+		response = labrys.Summary{Kind: strings.Replace(request.Kind, "request", "response", 1), Term: request.Term, OK: true}
 		if request.Kind == "append-request" {
 			if n.leader = call.From; isInspected && h.index > 0 {
 				response.Index = uint64(h.index + n.estimate.shift)

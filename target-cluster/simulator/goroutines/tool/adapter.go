@@ -28,7 +28,7 @@ func buildAdapter(dir string, packages []string) {
 			w.instrument(file)
 		}
 	}
-	w.addNode(dir)
+	w.add(nodePackage, dir, false)
 	for importPath := range sources {
 		if w.originals[importPath] == "" {
 			fail("the adapter in %s does not import %s", dir, importPath)

@@ -14,6 +14,8 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
+
+	"labrys/internal/wire"
 )
 
 const (
@@ -36,7 +38,7 @@ var (
 type process struct {
 	pid int
 	// Pipes are faster than a socket, which also wakes its writer for each read.
-	stdin, stdout socket
+	stdin, stdout wire.Socket
 	in            *bufio.Reader
 	dir           string
 	// What the node has printed during the current step.
@@ -53,19 +55,19 @@ func host(program string) {
 		fail("the node %s", probe.describeExit())
 	}
 	probe.stop()
-	simulator := must(connect(os.Getenv("LABRYS_SOCKET")))
+	simulator := must(wire.Connect(os.Getenv("LABRYS_SOCKET")))
 	in := bufio.NewReaderSize(simulator, 1<<16)
-	out := new(output).begin(string(bytes.TrimSpace(hello)))
+	out := new(wire.Output).Begin(string(bytes.TrimSpace(hello)))
 	processes := map[uint64]*process{}
-	for out.flush(simulator) == nil {
+	for simulator.Send(out.Take()) == nil {
 		line, err := in.ReadString('\n')
 		if err != nil {
 			break
 		}
-		words := input{line[:len(line)-1]}
-		node, _, kind := words.number(), words.word(), words.word()
+		words := wire.Input{Rest: line[:len(line)-1]}
+		node, _, kind := words.Number(), words.Word(), words.Word()
 		if kind == "start" {
-			processes[node], _ = launch(program, words.number())
+			processes[node], _ = launch(program, words.Number())
 		}
 		if kind == "stop" {
 			processes[node].stop()
@@ -73,7 +75,7 @@ func host(program string) {
 		} else {
 			processes[node].step(line, out)
 		}
-		out.begin("done")
+		out.Begin("done")
 	}
 }
 
@@ -93,7 +95,7 @@ func launch(program string, seed uint64) (*process, []byte) {
 	stdin, stdout := pipe(), pipe()
 	defer syscall.Close(stdin[0])
 	defer syscall.Close(stdout[1])
-	p := &process{stdin: socket(stdin[1]), stdout: socket(stdout[0]), dir: must(os.MkdirTemp(filepath.Dir(program), "node"))}
+	p := &process{stdin: wire.Socket(stdin[1]), stdout: wire.Socket(stdout[0]), dir: must(os.MkdirTemp(filepath.Dir(program), "node"))}
 	p.in = bufio.NewReaderSize(p.stdout, 1<<14)
 	files := []uintptr{uintptr(stdin[0]), uintptr(stdout[1]), uintptr(stdout[1])}
 	p.pid = must(syscall.ForkExec(program, []string{"node"}, &syscall.ProcAttr{
@@ -109,22 +111,22 @@ func pipe() (ends [2]int) {
 	return ends
 }
 
-func (p *process) step(line string, out *output) {
+func (p *process) step(line string, out *wire.Output) {
 	if p.pid == 0 {
 		return
 	}
 	// If the process has exited, reading says so.
-	_ = (&output{[]byte(line[:len(line)-1])}).flush(p.stdin)
+	_ = p.stdin.Send([]byte(line))
 	outputs := p.readOutputs()
 	if len(p.printed) > 0 {
 		for _, text := range strings.Split(strings.TrimSuffix(p.printedText(), "\n"), "\n") {
-			out.begin("print").text(text)
+			out.Begin("print").Text(text)
 		}
 	}
 	if outputs == nil {
-		out.begin("crash").text(p.describeExit())
-	} else if len(outputs) > 1 {
-		out.begin(string(outputs[:len(outputs)-1]))
+		out.Begin("crash").Text(p.describeExit())
+	} else if len(outputs) > 0 {
+		out.Begin(string(outputs[:len(outputs)-1]))
 	}
 	p.printed = p.printed[:0]
 }

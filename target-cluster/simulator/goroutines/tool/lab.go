@@ -84,7 +84,7 @@ func buildLab(raftDir string) {
 		l.editFile(dir, file)
 	}
 	l.require(l.raftPackage())
-	l.addNode(bundledFile("../systems/lab"))
+	l.add(nodePackage, bundledFile("../systems/lab"), false)
 	l.write(nodePackage+"/tree.go", fmt.Sprintf(`package main
 
 import tree %q

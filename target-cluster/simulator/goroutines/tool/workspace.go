@@ -62,13 +62,6 @@ func minorVersion(version string) int {
 // bundledFile resolves a path relative to the simulator's directory.
 func bundledFile(name string) string { return filepath.Join(os.Getenv("LABRYS_SIMULATOR"), name) }
 
-// addNode adds an adapter, its driver, and everything that it imports.
-func (w *workspace) addNode(dir string) {
-	w.add(nodePackage, dir, false)
-	w.copy(bundledFile("sdk/go/labrys.go"), nodePackage+"/labrys.go")
-	w.copy(bundledFile("goroutines/driver.go"), nodePackage+"/driver.go")
-}
-
 // add copies a package and everything that it imports.
 func (w *workspace) add(importPath, dir string, withTests bool) {
 	w.originals[importPath] = dir
@@ -102,7 +95,9 @@ func (w *workspace) add(importPath, dir string, withTests bool) {
 }
 
 func (w *workspace) require(importPath string) {
-	if w.originals[importPath] != "" || importPath == hookPackage || isDir(filepath.Join(w.goroot, "src", importPath)) {
+	// The module labrys must match this tool, so compile adds the bundled one.
+	isBundled := isDir(bundledFile("sdk/go/" + importPath))
+	if w.originals[importPath] != "" || isBundled || isDir(filepath.Join(w.goroot, "src", importPath)) {
 		return
 	}
 	dir := w.local(importPath)
@@ -148,7 +143,7 @@ func languageVersion(dir string) int {
 
 // compile runs "go build" or "go test".
 func (w *workspace) compile(verb string, args ...string) {
-	w.copyMatches(bundledFile("goroutines/hook"), "*.go", hookPackage)
+	w.copyMatches(bundledFile("sdk/go/labrys"), "*", "labrys")
 	w.write(hookPackage+"/positions.go", fmt.Sprintf("package hook\n\nvar positions = %#v\n", w.positions))
 	flags := []string{verb, "-trimpath", "-tags=faketime"}
 	if overlay, isExact := w.writeOverlay(); isExact {

@@ -1,23 +1,25 @@
 // An example node to replace with your Raft. It is linearizable but not fault-tolerant: node 1
 // keeps the only copy of the data, and the other nodes redirect clients to it.
 //
-// labrys.go lists everything that a node can do. For a complete adapter, see the system etcd-raft.
+// labrys.Env lists everything that a node can do. For a complete adapter, see the system etcd-raft.
 package main
+
+import "labrys"
 
 const primary = 1
 
 type exampleNode struct {
-	env   *Env
-	store Store
+	env   *labrys.Env
+	store labrys.Store
 }
 
 func main() {
 	// Add a feature once the node reports its events, such as "state log apply durable messages".
-	Serve("", start)
+	labrys.Serve("", start)
 }
 
 // start is called whenever a node starts. Only its files survive a crash.
-func start(env *Env) Node {
+func start(env *labrys.Env) labrys.Node {
 	n := &exampleNode{env: env}
 	for _, command := range env.RecoverRecords("log") {
 		n.store.Apply(string(command))
@@ -31,8 +33,8 @@ func (n *exampleNode) OnRequest(id uint64, command string) {
 		n.env.Redirect(id, primary)
 		return
 	}
-	if !IsRead(command) {
-		n.env.Append("log", AppendRecord(nil, []byte(command)))
+	if !labrys.IsRead(command) {
+		n.env.Append("log", labrys.AppendRecord(nil, []byte(command)))
 		n.env.Fsync() // Without this line, a hunt finds lost writes.
 	}
 	n.env.OK(id, n.store.Apply(command))

@@ -1,11 +1,11 @@
+//go:build faketime
+
 package hook
 
 import (
 	"testing"
 	"time"
 )
-
-// These tests need virtual time, like every program that imports this package.
 
 func useSites(names ...string) {
 	positions, sites = names, make([]site, len(names))

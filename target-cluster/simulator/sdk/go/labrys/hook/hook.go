@@ -2,16 +2,11 @@
 // randomness from LABRYS_SEED, before the importing package is initialized.
 //
 // The program runs on one processor in the runtime's virtual time (the build tag faketime), which
-// advances only while all goroutines are blocked.
+// advances only while all goroutines are blocked. Without that tag, importing the package has no effect.
 package hook
 
 import (
-	cryptorand "crypto/rand"
 	"math/rand"
-	"os"
-	"runtime"
-	"runtime/debug"
-	"strconv"
 	"time"
 )
 
@@ -27,10 +22,6 @@ const (
 	longDelayInterval = time.Second
 	// Long delays take at most this fraction of the time, so that a correct program stays live.
 	maxDelayShare = 0.1
-
-	maxGarbage = 2 << 20
-	// Endless recursion crashes long before it exhausts the memory.
-	maxStack = 32 << 20
 )
 
 var (
@@ -55,36 +46,8 @@ type site struct {
 	isBusy        bool
 }
 
-func init() {
-	seed, _ := strconv.ParseUint(os.Getenv("LABRYS_SEED"), 10, 64)
-	random = generator(seed)
-	seedRuntime(random.next())
-	runtime.MemProfileRate = 0
-	debug.SetMaxStack(maxStack)
-	cryptorand.Reader = &random
-	// Programs often seed their generators from the clock, which must differ between nodes.
-	time.Sleep(random.below(1000 * time.Hour))
-	start = time.Now()
-	Reseed()
-	debug.SetGCPercent(-1)
-	go collectGarbage()
-}
-
 // Reseed seeds math/rand. It undoes a constant seed, which would be the same on all nodes.
 func Reseed() { rand.Seed(int64(random.next())) }
-
-// collectGarbage replaces the automatic collector, whose timing would affect the schedule.
-func collectGarbage() {
-	var stats runtime.MemStats
-	for live := uint64(0); ; {
-		time.Sleep(500*time.Millisecond + 333*time.Nanosecond)
-		if runtime.ReadMemStats(&stats); stats.HeapAlloc > 2*live+maxGarbage {
-			runtime.GC()
-			runtime.ReadMemStats(&stats)
-			live = stats.HeapAlloc
-		}
-	}
-}
 
 // Yield may delay the calling goroutine, as a loaded machine would. It precedes each lock, channel
 // send and select, and the body of each goroutine.

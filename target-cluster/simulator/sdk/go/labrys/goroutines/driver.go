@@ -1,7 +1,7 @@
-// This file runs a node that uses goroutines, timers and blocking calls. Each start of a node is a
-// separate process, so a crash ends all of its goroutines.
-
-package main
+// Package goroutines runs a node that uses goroutines, timers and blocking calls. Each start of a node
+// is a separate process, so a crash ends all of its goroutines. The program must be built as described
+// in docs/guide/go-libraries.md in Labrys.
+package goroutines
 
 import (
 	"bufio"
@@ -12,7 +12,9 @@ import (
 	"sync"
 	"time"
 
+	"labrys"
 	"labrys/hook"
+	"labrys/internal/wire"
 )
 
 const (
@@ -38,7 +40,7 @@ const (
 type Service interface {
 	// OnCall handles a call from another node, and ends by calling Process.Respond.
 	OnCall(call Call)
-	// OnRequest is as in Node.
+	// OnRequest is as in labrys.Node.
 	OnRequest(id uint64, command string)
 }
 
@@ -60,7 +62,7 @@ type Call struct {
 // Process is the environment of a Service. Hold its lock while you use Env.
 type Process struct {
 	sync.Mutex
-	*Env
+	*labrys.Env
 
 	service Service
 	started chan struct{}
@@ -75,22 +77,21 @@ type Process struct {
 	handlers int
 }
 
-// ServeProcess runs one node until it is stopped. The function start may block.
-func ServeProcess(features string, start func(*Process) Service) {
+// Serve runs one node until it is stopped. The function start may block.
+func Serve(features string, start func(*Process) Service) {
 	p := &Process{started: make(chan struct{}), pending: map[uint64]chan Call{}}
 	if !hook.IsExact {
 		features += " inexact"
 	}
-	in := bufio.NewReaderSize(socket(0), 1<<14)
-	out := new(output).begin("labrys 1").text(features)
-	nodes := map[uint64]*Env{}
+	in := bufio.NewReaderSize(wire.Socket(0), 1<<14)
+	host := labrys.NewHost(features, func(env *labrys.Env) labrys.Node { return p.begin(env, start) })
 	p.Lock()
-	for writeFrame(out) == nil {
+	for writeFrame(host.TakeOutputs()) == nil {
 		line, err := in.ReadString('\n')
 		if err != nil {
 			break
 		}
-		step(strings.TrimSuffix(line, "\n"), nodes, func(env *Env) Node { return p.begin(env, start) }, out)
+		host.Step(strings.TrimSuffix(line, "\n"))
 		// The shortest sleep ends when all goroutines are blocked.
 		p.sleep(time.Nanosecond)
 		if inspector, ok := p.service.(Inspector); ok {
@@ -101,17 +102,16 @@ func ServeProcess(features string, start func(*Process) Service) {
 	os.Exit(0)
 }
 
-// writeFrame sends the outputs of a step to the host. The frame has the layout of those in which the
+// writeFrame sends the outputs of a step to the tool. The frame has the layout of those in which the
 // runtime wraps standard output, so that both can share a pipe and stay in order.
-func writeFrame(out *output) error {
-	frame := append(make([]byte, 16, 16+len(out.buffer)+1), out.buffer...)
+func writeFrame(outputs []byte) error {
+	frame := append(make([]byte, 16, 16+len(outputs)), outputs...)
 	copy(frame, "\x00\x00LB")
-	binary.BigEndian.PutUint32(frame[12:], uint32(len(out.buffer)+1))
-	out.buffer = out.buffer[:0]
-	return (&output{frame}).flush(socket(1))
+	binary.BigEndian.PutUint32(frame[12:], uint32(len(outputs)))
+	return wire.Socket(1).Send(frame)
 }
 
-func (p *Process) begin(env *Env, start func(*Process) Service) Node {
+func (p *Process) begin(env *labrys.Env, start func(*Process) Service) labrys.Node {
 	p.Env, p.origin = env, time.Now().Add(-env.Now)
 	hook.Reseed()
 	switch delays := env.Settings["goroutine-delays"]; delays {
@@ -175,7 +175,7 @@ func (p *Process) scheduleTick() {
 // Call sends a request and waits for the response. It returns false if none arrives in time, whether
 // or not the request was handled. The function before runs with the lock held, just before the
 // request is sent; it may report events, and returns the summary of the request.
-func (p *Process) Call(to uint64, request []byte, before func() Summary) ([]byte, bool) {
+func (p *Process) Call(to uint64, request []byte, before func() labrys.Summary) ([]byte, bool) {
 	p.Lock()
 	if time.Since(p.windowStart) > callWindow {
 		p.windowStart, p.callsInWindow = time.Now(), 0
@@ -212,7 +212,7 @@ func (p *Process) Attribute(number uint64) {
 }
 
 // Respond sends the response to a call. The caller must hold the lock.
-func (p *Process) Respond(call Call, response []byte, summary Summary) {
+func (p *Process) Respond(call Call, response []byte, summary labrys.Summary) {
 	p.Send(call.From, withHeader(responseTag, call.id, response), summary)
 }
 
@@ -272,13 +272,13 @@ func (n processNode) OnRequest(id uint64, command string) {
 }
 
 func (n processNode) OnMembers(id uint64, voters []uint64) {
-	n.spawn(func() { n.service.(MembersHandler).OnMembers(id, voters) })
+	n.spawn(func() { n.service.(labrys.MembersHandler).OnMembers(id, voters) })
 }
 
 func (n processNode) OnTransfer(id, target uint64) {
-	n.spawn(func() { n.service.(TransferHandler).OnTransfer(id, target) })
+	n.spawn(func() { n.service.(labrys.TransferHandler).OnTransfer(id, target) })
 }
 
 func (n processNode) OnSnapshot(id uint64) {
-	n.spawn(func() { n.service.(SnapshotHandler).OnSnapshot(id) })
+	n.spawn(func() { n.service.(labrys.SnapshotHandler).OnSnapshot(id) })
 }

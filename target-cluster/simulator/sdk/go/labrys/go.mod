@@ -1,0 +1,3 @@
+module labrys
+
+go 1.18
