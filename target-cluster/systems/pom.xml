@@ -102,6 +102,7 @@
           <exclude>**/target/**</exclude>
           <exclude>**/*_test.go</exclude>
           <exclude>sdk/conformance/**</exclude>
+          <exclude>sdk/rust/examples/**</exclude>
         </excludes>
       </resource>
     </resources>

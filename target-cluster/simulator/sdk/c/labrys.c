@@ -152,7 +152,7 @@ static void write_nodes(const struct labrys_nodes *nodes)
 /* Writes free text and ends the line. */
 static void write_text(const char *text)
 {
-    fputs(*text == '\0' ? " -" : " ", out);
+    fputs(*text == '\0' ? "" : " ", out);
     for (; *text != '\0'; text++) {
         putc_unlocked(*text == '\n' || *text == '\r' ? ' ' : *text, out);
     }
@@ -161,10 +161,16 @@ static void write_text(const char *text)
 
 static void write_formatted(const char *output, const char *format, va_list values)
 {
-    char text[1024];
-    vsnprintf(text, sizeof text, format, values);
+    va_list copy;
+    va_copy(copy, values);
+    int length = vsnprintf(NULL, 0, format, copy);
+    va_end(copy);
+    size_t size = length < 0 ? 1 : (size_t)length + 1;
+    char *text = labrys_alloc(size);
+    vsnprintf(text, size, format, values);
     fputs(output, out);
     write_text(text);
+    labrys_free(text);
 }
 
 void labrys_send(int to, struct labrys_bytes data, const struct labrys_summary *summary)
@@ -172,15 +178,16 @@ void labrys_send(int to, struct labrys_bytes data, const struct labrys_summary *
     fprintf(out, "send %d", to);
     write_data(data);
     if (summary != NULL) {
-        fprintf(out, " %s %" PRIu64 " %" PRIu64 " %" PRIu64 " %d", summary->kind, summary->term,
-                summary->index, summary->log_term, summary->ok);
+        fprintf(out, " %s %" PRIu64 " %" PRId64 " %" PRIu64 " %d", summary->kind, summary->term,
+                (int64_t)summary->index, summary->log_term, summary->ok);
     }
     fputc('\n', out);
 }
 
 void labrys_ok(uint64_t request, const char *result)
 {
-    fprintf(out, "ok %" PRIu64 "%s%s\n", request, result ? " " : "", result ? result : "");
+    fprintf(out, "ok %" PRIu64, request);
+    write_text(result == NULL ? "" : result);
 }
 
 void labrys_fail(uint64_t request, const char *reason)
@@ -255,7 +262,8 @@ void labrys_state(uint64_t term, int vote, enum labrys_role role, uint64_t commi
     }
     current->has_state = true;
     *last = (struct state){term, commit_index, vote, role};
-    fprintf(out, "state %" PRIu64 " %d %s %" PRIu64 "\n", term, vote, ROLES[role], commit_index);
+    fprintf(out, "state %" PRIu64 " %d %s %" PRId64 "\n", term, vote, ROLES[role],
+            (int64_t)commit_index);
 }
 
 static bool are_equal(const struct labrys_nodes *a, const struct labrys_nodes *b)

@@ -65,7 +65,7 @@ void labrys_free(void *memory);
 /* Describes a message to the invariants, for the feature "messages". */
 struct labrys_summary {
     const char *kind; /* such as "vote-request" or "append-response" */
-    uint64_t term, index, log_term;
+    uint64_t term, index, log_term; /* the index is -1 in a request that names no entry */
     bool ok;
 };
 

@@ -105,7 +105,7 @@ class Node:
 
     def emit(self, *words):
         """Sends any line of the protocol, such as the event emit("apply", index, hash)."""
-        _outputs.append(" ".join(map(str, words)).replace("\n", " "))
+        _outputs.append(" ".join(str(word) for word in words if word != "").replace("\n", " "))
 
 
 def stable_hash(data):

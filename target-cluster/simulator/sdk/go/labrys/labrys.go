@@ -4,7 +4,6 @@ package labrys
 
 import (
 	"math/rand"
-	"strconv"
 	"strings"
 	"time"
 
@@ -77,7 +76,7 @@ func (e *Env) Send(to uint64, data []byte, summary Summary) {
 		if summary.OK {
 			ok = 1
 		}
-		e.out.Text(summary.Kind).Number(summary.Term, summary.Index, summary.LogTerm, ok)
+		e.out.Text(summary.Kind).Number(summary.Term).Signed(int64(summary.Index)).Number(summary.LogTerm, ok)
 	}
 }
 
@@ -129,12 +128,12 @@ func (e *Env) Print(text string) { e.out.Begin("print").Text(text) }
 // ReportState reports a change of any of these values (feature "state"). The vote is 0 for none and
 // -1 for unknown. The role is "follower", "precandidate", "candidate" or "leader".
 func (e *Env) ReportState(term uint64, vote int, role string, commit uint64) {
-	e.out.Begin("state").Number(term).Text(strconv.Itoa(vote)).Text(role).Number(commit)
+	e.out.Begin("state").Number(term).Signed(int64(vote)).Text(role).Number(commit)
 }
 
 // ReportRole is like ReportState, for a node whose vote and commit index can't be observed.
 func (e *Env) ReportRole(term uint64, role string) {
-	e.out.Begin("state").Number(term).Text("-1").Text(role).Text("-1")
+	e.out.Begin("state").Number(term).Signed(-1).Text(role).Signed(-1)
 }
 
 // ReportSource names the code that causes the outputs up to the next message, for findings.

@@ -113,6 +113,11 @@ func (o *Output) Number(numbers ...uint64) *Output {
 	return o
 }
 
+func (o *Output) Signed(number int64) *Output {
+	o.buffer = strconv.AppendInt(append(o.buffer, ' '), number, 10)
+	return o
+}
+
 func (o *Output) List(numbers []uint64) *Output {
 	if len(numbers) == 0 {
 		return o.Text("-")

@@ -3,7 +3,6 @@ package dev.labrys.sim.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.InputCodec;
 import dev.labrys.record.node.LineReader;
@@ -19,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -110,24 +108,5 @@ final class CodecTest {
         .usingRecursiveComparison()
         .withStrictTypeChecking()
         .isEqualTo(new ArrayList<>(outputs));
-  }
-
-  @Test
-  void linesHaveTheDocumentedFormat() throws IOException {
-    OutputCodec.writeHello(Set.of(Feature.MESSAGES, Feature.STATE), writer).endLine();
-    Summary vote = new Summary(Summary.Kind.VOTE_RESPONSE, 5, 0, 0, true);
-    OutputCodec.write(new Output.Send(1, new byte[] {8, 2, 16, 5}, vote), writer).endLine();
-    OutputCodec.write(new Event.Apply(1, -1), writer).endLine();
-    OutputCodec.write(new Output.Print("two\nlines"), writer).endLine();
-    writer.flush();
-
-    assertThat(bytes.toString(StandardCharsets.UTF_8))
-        .isEqualTo(
-            """
-            labrys 1 state messages
-            send 1 CAIQBQ== vote-response 5 0 0 1
-            apply 1 18446744073709551615
-            print two lines
-            """);
   }
 }

@@ -1,0 +1,7 @@
+module node
+
+go 1.18
+
+require labrys v0.0.0
+
+replace labrys => ../../go/labrys

@@ -1,0 +1,135 @@
+package dev.labrys.sim.protocol;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.record.node.LineReader;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Runs the protocol's test vectors against each client library.
+@Tag("full")
+@Timeout(300)
+final class ConformanceTest {
+  private static final Path VECTORS = Path.of("sdk/conformance/vectors.txt");
+  private static final Pattern REPETITION = Pattern.compile("\\{(\\w+)\\*(\\d+)}");
+
+  @TempDir private Path folder;
+
+  /// An input and its expected outputs. The first exchange has no input.
+  private record Exchange(int lineNumber, String input, List<String> outputs) {}
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          c      | gcc -Wall -Werror -Ic -o "$OUT" c/labrys.c conformance/node.c && "$OUT"
+          go     | cd conformance/go && CGO_ENABLED=0 go run -trimpath .
+          java   | "$JAVA_HOME/bin/java" dev.labrys.sim.protocol.ConformanceNode
+          python | PYTHONPATH=python python3 -B conformance/node.py
+          rust   | cd rust && cargo run --locked --target-dir "$OUT" --example conformance
+          """)
+  void clientMatchesTheVectors(String client, String script) throws IOException {
+    Path socket = folder.resolve("socket");
+    Map<String, String> environment =
+        Map.ofEntries(
+            Map.entry(ProtocolServer.SOCKET_VARIABLE, socket.toString()),
+            Map.entry("OUT", folder.resolve("out").toString()),
+            Map.entry("JAVA_HOME", System.getProperty("java.home")),
+            Map.entry("CLASSPATH", System.getProperty("java.class.path")));
+    try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      server.bind(UnixDomainSocketAddress.of(socket));
+      ChildProcess process =
+          new ChildProcess(List.of("sh", "-c", "cd sdk && " + script), environment);
+      try {
+        try (SocketChannel channel = accept(server, process)) {
+          compare(readVectors(client), channel, process);
+        }
+        assertThat(process.awaitExit()).as("exit code%s", process.describeOutput()).hasValue(0);
+      } finally {
+        process.kill();
+      }
+    }
+  }
+
+  private static SocketChannel accept(ServerSocketChannel server, ChildProcess process)
+      throws IOException {
+    try (Selector selector = Selector.open()) {
+      server.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+      while (selector.select(100) == 0) {
+        assertThat(process.isAlive() && !Thread.currentThread().isInterrupted())
+            .withFailMessage(() -> "the node did not connect" + process.describeOutput())
+            .isTrue();
+      }
+      return server.accept();
+    }
+  }
+
+  private static List<Exchange> readVectors(String client) throws IOException {
+    List<Exchange> exchanges = new ArrayList<>(List.of(new Exchange(1, "", new ArrayList<>())));
+    List<String> lines = Files.readAllLines(VECTORS);
+    boolean applies = false;
+    for (int i = 0; i < lines.size(); i++) {
+      String line =
+          REPETITION
+              .matcher(lines.get(i))
+              .replaceAll(match -> match.group(1).repeat(Integer.parseInt(match.group(2))));
+      assertThat(line).matches("|#.*|[<>] .+|\\[.+]");
+      if (line.startsWith("[")) {
+        applies = line.matches(".*\\b" + client + "\\b.*");
+      } else if (applies && line.startsWith(">")) {
+        exchanges.add(new Exchange(i + 1, line.substring(2), new ArrayList<>()));
+      } else if (applies && line.startsWith("<")) {
+        exchanges.getLast().outputs().add(line.substring(2));
+      }
+    }
+    return exchanges;
+  }
+
+  private static void compare(List<Exchange> exchanges, SocketChannel channel, ChildProcess process)
+      throws IOException {
+    LineReader reader = new LineReader(channel, Integer.MAX_VALUE);
+    assertThat(List.of(readLine(reader, process))).isEqualTo(exchanges.getFirst().outputs());
+    SoftAssertions softly = new SoftAssertions();
+    for (Exchange exchange : exchanges.subList(1, exchanges.size())) {
+      channel.write(UTF_8.encode(exchange.input() + "\n"));
+      List<String> outputs = new ArrayList<>();
+      for (String line; !(line = readLine(reader, process)).equals("done"); ) {
+        outputs.add(line);
+      }
+      // Without the anchor, compiling a long repetitive literal takes quadratic time.
+      String pattern =
+          "^" + Pattern.quote(String.join("\n", exchange.outputs())).replace("...", "\\E.*\\Q");
+      softly
+          .assertThat(String.join("\n", outputs))
+          .as("%s:%d", VECTORS, exchange.lineNumber())
+          .matches(pattern);
+    }
+    softly.assertAll();
+  }
+
+  private static String readLine(LineReader reader, ChildProcess process) throws IOException {
+    assertThat(reader.nextLine())
+        .withFailMessage(() -> "the node disconnected" + process.describeOutput())
+        .isTrue();
+    return reader.text();
+  }
+}
