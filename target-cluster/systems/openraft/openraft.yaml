@@ -1,0 +1,46 @@
+# See docs/guide/other-systems.md.
+name: openraft
+description: the async Rust library openraft, in simulation (Linux only)
+library:
+  name: openraft
+  versions: ["0.9"]
+  adapter-functions: "node::"
+needs:
+  cargo: "install Rust 1.91 or later; see https://rustup.rs"
+build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}"]
+simulate: "{build}/node"
+# A follower waits for the leader's lease of 300 ms, then for 150 to 300 ms, then for its next tick.
+election-timeout: 675ms
+status: true
+workload: cas-register
+settings:
+  library: 0.9.26
+  # The longest delay of a task in a call to the storage or the network.
+  jitter-ms: 1
+  # index uses ensure_linearizable, and log writes an entry for each read.
+  reads: index
+  # What is durable: each snapshot, or the state machine after each apply.
+  persist: snapshot
+  # What the optional save_committed does: synced, unsynced or never.
+  save-committed: synced
+  # Fields of the library's Config.
+  max-payload-entries: 300
+  snapshot-entries: 5000
+  snapshot-chunk-size: 3145728
+  trailing-entries: 1000
+  # A planted bug in the adapter: it reports appended entries as flushed without a sync.
+  skip-sync: "false"
+vary:
+  jitter-ms: [0, 1, 100]
+  reads: [index, index, log]
+  persist: [snapshot, machine]
+  save-committed: [synced, unsynced, never]
+  max-payload-entries: [1, 4, 300]
+  snapshot-entries: [5, 50, 5000]
+  snapshot-chunk-size: [64, 3145728]
+  trailing-entries: [0, 4, 1000]
+tolerates: [idle-periods, membership-changes]
+verify:
+  - expect: valid
+  - set: skip-sync=true
+    expect: invalid

@@ -1,0 +1,200 @@
+//! The log and the vote, in one file of records.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeBounds;
+use std::sync::{Arc, Mutex, MutexGuard};
+
+use labrys::{Event, join_records};
+use openraft::storage::{LogFlushed, RaftLogStorage};
+use openraft::{EntryPayload, LogState, RaftLogReader};
+use serde::{Deserialize, Serialize};
+
+use crate::report::position;
+use crate::{Entry, LogId, Shared, StorageResult, Types, Vote, decode, encode};
+
+const FILE: &str = "log";
+
+#[derive(Serialize, Deserialize)]
+enum Record {
+    Vote(Vote),
+    Committed(Option<LogId>),
+    Entry(Entry),
+    Truncate(u64),
+    Purge(LogId),
+}
+
+#[derive(Default)]
+struct Contents {
+    vote: Option<Vote>,
+    committed: Option<LogId>,
+    purged: Option<LogId>,
+    entries: BTreeMap<u64, Entry>,
+    /// The client requests that were ever among the entries.
+    requests: BTreeSet<u64>,
+}
+
+impl Contents {
+    fn update(&mut self, record: Record) {
+        match record {
+            Record::Vote(vote) => self.vote = Some(vote),
+            Record::Committed(id) => self.committed = id,
+            Record::Entry(entry) => {
+                if let EntryPayload::Normal(command) = &entry.payload {
+                    self.requests.insert(command.request);
+                }
+                self.entries.insert(entry.log_id.index, entry);
+            }
+            Record::Truncate(index) => drop(self.entries.split_off(&index)),
+            Record::Purge(id) => {
+                self.entries = self.entries.split_off(&(id.index + 1));
+                self.purged = Some(id);
+            }
+        }
+    }
+
+    /// Returns the shortest file with these contents.
+    fn compacted(&self) -> Vec<u8> {
+        let records = std::iter::once(Record::Committed(self.committed))
+            .chain(self.purged.map(Record::Purge))
+            .chain(self.vote.map(Record::Vote))
+            .chain(self.entries.values().cloned().map(Record::Entry));
+        join_records(records.map(|record| encode(&record)))
+    }
+
+    fn last(&self) -> Option<LogId> {
+        self.entries.values().next_back().map(|entry| entry.log_id).or(self.purged)
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Saving {
+    Synced,
+    Unsynced,
+    Never,
+}
+
+#[derive(Clone)]
+pub struct Log {
+    shared: Arc<Shared>,
+    contents: Arc<Mutex<Contents>>,
+    save_committed: Saving,
+    skips_sync: bool,
+}
+
+impl Log {
+    /// Recovers the file, and reports its entries.
+    pub fn open(shared: Arc<Shared>) -> Log {
+        let mut contents = Contents::default();
+        for record in shared.context.recover_records(FILE) {
+            contents.update(decode(record));
+        }
+        shared.reporter().recover(contents.vote, contents.committed);
+        shared.reporter().snapshot(position(contents.purged));
+        contents.entries.values().for_each(|entry| shared.reporter().entry(entry));
+        let modes =
+            [("synced", Saving::Synced), ("unsynced", Saving::Unsynced), ("never", Saving::Never)];
+        Log {
+            contents: Arc::new(Mutex::new(contents)),
+            save_committed: shared.context.choice("save-committed", &modes),
+            skips_sync: shared.context.setting("skip-sync"),
+            shared,
+        }
+    }
+
+    pub fn has_appended(&self, request: u64) -> bool {
+        self.contents().requests.contains(&request)
+    }
+
+    fn contents(&self) -> MutexGuard<'_, Contents> {
+        self.contents.lock().unwrap()
+    }
+
+    fn write(&self, record: Record) {
+        self.shared.context.append(FILE, &join_records([encode(&record)]));
+        self.contents().update(record);
+    }
+}
+
+impl RaftLogReader<Types> for Log {
+    async fn try_get_log_entries<R: RangeBounds<u64> + Send>(
+        &mut self,
+        range: R,
+    ) -> StorageResult<Vec<Entry>> {
+        self.shared.jitter().await;
+        Ok(self.contents().entries.range(range).map(|(_, entry)| entry.clone()).collect())
+    }
+}
+
+impl RaftLogStorage<Types> for Log {
+    type LogReader = Log;
+
+    async fn get_log_state(&mut self) -> StorageResult<LogState<Types>> {
+        let contents = self.contents();
+        Ok(LogState { last_purged_log_id: contents.purged, last_log_id: contents.last() })
+    }
+
+    async fn get_log_reader(&mut self) -> Log {
+        self.clone()
+    }
+
+    async fn save_vote(&mut self, vote: &Vote) -> StorageResult<()> {
+        self.shared.reporter().vote(*vote);
+        self.write(Record::Vote(*vote));
+        self.shared.context.sync().await;
+        Ok(())
+    }
+
+    async fn read_vote(&mut self) -> StorageResult<Option<Vote>> {
+        Ok(self.contents().vote)
+    }
+
+    async fn save_committed(&mut self, committed: Option<LogId>) -> StorageResult<()> {
+        self.shared.reporter().commit(position(committed).index);
+        if self.save_committed != Saving::Never {
+            self.write(Record::Committed(committed));
+        }
+        if self.save_committed == Saving::Synced {
+            self.shared.context.sync().await;
+        }
+        Ok(())
+    }
+
+    async fn read_committed(&mut self) -> StorageResult<Option<LogId>> {
+        Ok(self.contents().committed)
+    }
+
+    async fn append<I>(&mut self, entries: I, callback: LogFlushed<Types>) -> StorageResult<()>
+    where
+        I: IntoIterator<Item = Entry> + Send,
+    {
+        for entry in entries {
+            self.shared.reporter().entry(&entry);
+            self.write(Record::Entry(entry));
+        }
+        let (log, last) = (self.clone(), self.contents().last());
+        tokio::spawn(async move {
+            if !log.skips_sync {
+                log.shared.context.sync().await;
+                log.shared.context.report(Event::Durable(position(last)));
+            }
+            callback.log_io_completed(Ok(()));
+        });
+        Ok(())
+    }
+
+    async fn truncate(&mut self, first: LogId) -> StorageResult<()> {
+        self.shared.reporter().truncate(first);
+        self.write(Record::Truncate(first.index));
+        self.shared.context.sync().await;
+        Ok(())
+    }
+
+    async fn purge(&mut self, last: LogId) -> StorageResult<()> {
+        self.shared.jitter().await;
+        self.shared.reporter().snapshot(position(last));
+        self.contents().update(Record::Purge(last));
+        self.shared.context.replace(FILE, &self.contents().compacted());
+        self.shared.context.sync().await;
+        Ok(())
+    }
+}

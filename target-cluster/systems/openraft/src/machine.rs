@@ -1,0 +1,174 @@
+//! The state machine and its snapshots. The library allows two designs, and the setting `persist`
+//! selects one: either snapshots are durable, or the state machine is after each `apply`.
+
+use std::io::Cursor;
+use std::sync::{Arc, Mutex, MutexGuard};
+
+use labrys::{Env, Event, Store};
+use openraft::storage::RaftStateMachine;
+use openraft::{EmptyNode, EntryPayload, RaftSnapshotBuilder, Snapshot, SnapshotMeta};
+
+use crate::report::{hash, position};
+use crate::{Entry, LogId, Members, Shared, StorageResult, Types, decode, encode};
+
+const FILE: &str = "snapshot";
+
+#[derive(Default)]
+struct State {
+    applied: Option<LogId>,
+    members: Members,
+    store: Store,
+}
+
+impl State {
+    fn encode(&self) -> Vec<u8> {
+        encode(&(self.applied, &self.members, self.store.snapshot()))
+    }
+
+    fn decode(data: &[u8]) -> State {
+        let (applied, members, store): (_, _, Vec<u8>) = decode(data);
+        State { applied, members, store: Store::restore(&store) }
+    }
+
+    fn to_snapshot(&self, env: &Env) -> Snapshot<Types> {
+        let meta = SnapshotMeta {
+            last_log_id: self.applied,
+            last_membership: self.members.clone(),
+            snapshot_id: env.random(u64::MAX).to_string(),
+        };
+        Snapshot { meta, snapshot: Box::new(Cursor::new(self.encode())) }
+    }
+}
+
+#[derive(Clone)]
+pub struct Machine {
+    shared: Arc<Shared>,
+    is_durable: bool,
+    state: Arc<Mutex<State>>,
+    snapshot: Arc<Mutex<Option<Snapshot<Types>>>>,
+}
+
+impl Machine {
+    /// Recovers the file, and completes the report of what the node has recovered.
+    pub fn open(shared: Arc<Shared>) -> Machine {
+        let context = &shared.context;
+        let is_durable = context.choice("persist", &[("snapshot", false), ("machine", true)]);
+        let saved = context.files.get(FILE).map(|data| State::decode(data));
+        let snapshot =
+            saved.as_ref().filter(|_| !is_durable).map(|state| state.to_snapshot(context));
+        let state = saved.unwrap_or_default();
+        shared.reporter().restore(position(state.applied), &state.members);
+        Machine {
+            shared,
+            is_durable,
+            state: Arc::new(state.into()),
+            snapshot: Arc::new(snapshot.into()),
+        }
+    }
+
+    pub fn read(&self, command: &str) -> String {
+        self.state().store.apply(command)
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap()
+    }
+
+    fn execute(&self, entry: Entry) -> String {
+        let (mut state, index) = (self.state(), position(entry.log_id).index);
+        self.shared.context.report(Event::Apply { index, hash: hash(&entry) });
+        state.applied = Some(entry.log_id);
+        let mut result = String::new();
+        match entry.payload {
+            EntryPayload::Blank => {}
+            EntryPayload::Normal(command) => result = state.store.apply(&command.text),
+            EntryPayload::Membership(members) => {
+                state.members = Members::new(state.applied, members)
+            }
+        }
+        self.shared.context.report(Event::Digest { index, hash: state.store.digest() });
+        result
+    }
+
+    /// Makes a snapshot the current one, and returns false if there is a newer one.
+    fn offer(&self, snapshot: &Snapshot<Types>) -> bool {
+        let mut current = self.snapshot.lock().unwrap();
+        let is_newest =
+            current.as_ref().is_none_or(|old| old.meta.last_log_id <= snapshot.meta.last_log_id);
+        if is_newest {
+            *current = Some(snapshot.clone());
+        }
+        is_newest
+    }
+
+    async fn persist(&self, data: &[u8]) {
+        self.shared.context.replace(FILE, data);
+        self.shared.context.sync().await;
+    }
+}
+
+pub struct Builder {
+    machine: Machine,
+    snapshot: Snapshot<Types>,
+}
+
+impl RaftSnapshotBuilder<Types> for Builder {
+    async fn build_snapshot(&mut self) -> StorageResult<Snapshot<Types>> {
+        self.machine.shared.jitter().await;
+        if self.machine.offer(&self.snapshot) && !self.machine.is_durable {
+            self.machine.persist(self.snapshot.snapshot.get_ref()).await;
+        }
+        Ok(self.snapshot.clone())
+    }
+}
+
+impl RaftStateMachine<Types> for Machine {
+    type SnapshotBuilder = Builder;
+
+    async fn applied_state(&mut self) -> StorageResult<(Option<LogId>, Members)> {
+        let state = self.state();
+        Ok((state.applied, state.members.clone()))
+    }
+
+    async fn apply<I>(&mut self, entries: I) -> StorageResult<Vec<String>>
+    where
+        I: IntoIterator<Item = Entry> + Send,
+    {
+        self.shared.jitter().await;
+        let results = entries.into_iter().map(|entry| self.execute(entry)).collect();
+        if self.is_durable {
+            let data = self.state().encode();
+            self.persist(&data).await;
+        }
+        Ok(results)
+    }
+
+    async fn get_snapshot_builder(&mut self) -> Builder {
+        Builder { machine: self.clone(), snapshot: self.state().to_snapshot(&self.shared.context) }
+    }
+
+    async fn begin_receiving_snapshot(&mut self) -> StorageResult<Box<Cursor<Vec<u8>>>> {
+        Ok(Box::default())
+    }
+
+    async fn install_snapshot(
+        &mut self,
+        meta: &SnapshotMeta<u64, EmptyNode>,
+        data: Box<Cursor<Vec<u8>>>,
+    ) -> StorageResult<()> {
+        self.shared.jitter().await;
+        let (state, last) = (State::decode(data.get_ref()), position(meta.last_log_id));
+        self.shared.reporter().restore(last, &state.members);
+        self.shared.context.report(Event::Digest { index: last.index, hash: state.store.digest() });
+        self.offer(&state.to_snapshot(&self.shared.context));
+        *self.state() = state;
+        self.persist(data.get_ref()).await;
+        self.shared.context.report(Event::Durable(last));
+        Ok(())
+    }
+
+    async fn get_current_snapshot(&mut self) -> StorageResult<Option<Snapshot<Types>>> {
+        self.shared.jitter().await;
+        Ok(self.snapshot.lock().unwrap().clone())
+    }
+}

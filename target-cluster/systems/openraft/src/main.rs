@@ -1,0 +1,196 @@
+//! A key/value store on openraft, for the simulator.
+
+mod log;
+mod machine;
+mod network;
+mod report;
+
+use std::collections::BTreeSet;
+use std::error::Error;
+use std::io::Cursor;
+use std::sync::{Arc, Mutex, MutexGuard};
+use std::time::Duration;
+
+use labrys::{Event, Input, Reply, Store};
+use labrys_tokio::{Context, Message, Service};
+use openraft::error::{ClientWriteError, ForwardToLeader, RaftError};
+use openraft::{Config, EmptyNode, Raft, ServerState, SnapshotPolicy, TryAsRef};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use log::Log;
+use machine::Machine;
+use network::{Network, Request};
+use report::Reporter;
+
+openraft::declare_raft_types!(pub Types: D = Command, R = String, NodeId = u64, Node = EmptyNode,
+    Entry = Entry, SnapshotData = Cursor<Vec<u8>>, AsyncRuntime = openraft::TokioRuntime);
+
+type Entry = openraft::Entry<Types>;
+type LogId = openraft::LogId<u64>;
+type Members = openraft::StoredMembership<u64, EmptyNode>;
+type Vote = openraft::Vote<u64>;
+type StorageResult<T> = Result<T, openraft::StorageError<u64>>;
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Command {
+    request: u64,
+    text: String,
+}
+
+/// What the storage and the network of a node share.
+struct Shared {
+    context: Arc<Context>,
+    reporter: Mutex<Reporter>,
+    max_jitter: Duration,
+}
+
+impl Shared {
+    fn reporter(&self) -> MutexGuard<'_, Reporter> {
+        self.reporter.lock().unwrap()
+    }
+
+    async fn jitter(&self) {
+        self.context.jitter(self.max_jitter).await
+    }
+}
+
+struct Node {
+    context: Arc<Context>,
+    raft: Raft<Types>,
+    log: Log,
+    machine: Machine,
+    uses_read_index: bool,
+}
+
+fn main() -> std::io::Result<()> {
+    labrys_tokio::serve::<Node>()
+}
+
+impl Service for Node {
+    const FEATURES: &str = "state log apply durable messages members snapshot";
+
+    async fn start(context: Arc<Context>) -> Node {
+        let shared = Arc::new(Shared {
+            reporter: Mutex::new(Reporter::new(context.clone())),
+            max_jitter: Duration::from_millis(context.setting("jitter-ms")),
+            context: context.clone(),
+        });
+        let (log, machine) = (Log::open(shared.clone()), Machine::open(shared.clone()));
+        let (config, network) = (Arc::new(config(&context)), Network(shared.clone()));
+        // Nodes that start at the same instant would tick in step, and split their votes.
+        let tick_millis = config.heartbeat_interval * 3 / 2;
+        tokio::time::sleep(Duration::from_millis(context.random(tick_millis))).await;
+        let raft = match Raft::new(context.id, config, network, log.clone(), machine.clone()).await
+        {
+            Ok(raft) => raft,
+            Err(error) => {
+                context.crash(&format!("Raft::new failed: {error}"));
+                std::future::pending().await
+            }
+        };
+        tokio::spawn(watch(raft.clone(), shared));
+        // All nodes may initialize with the same voters. This fails if the node has any state.
+        let _ = raft.initialize(BTreeSet::from_iter(context.voters.clone())).await;
+        let uses_read_index = context.choice("reads", &[("index", true), ("log", false)]);
+        Node { context, raft, log, machine, uses_read_index }
+    }
+
+    async fn call(&self, _: u64, data: &[u8]) -> Option<Message> {
+        Some(decode::<Request>(data).handle(&self.raft).await)
+    }
+
+    async fn request(&self, request: Input) -> Reply {
+        let done = |()| Reply::Ok(String::new());
+        match request {
+            Input::Request { id, command } if self.uses_read_index && Store::is_read(&command) => {
+                self.read(id, &command).await
+            }
+            Input::Request { id, command } => self.write(id, command).await,
+            Input::Members { voters, .. } => {
+                self.change_members(voters).await.map_or_else(refuse, done)
+            }
+            Input::Snapshot { .. } => {
+                self.compact().await.map_or_else(|error| Reply::Unknown(error.to_string()), done)
+            }
+            _ => unreachable!("{request:?}"),
+        }
+    }
+}
+
+impl Node {
+    async fn read(&self, id: u64, command: &str) -> Reply {
+        if let Err(error) = self.raft.ensure_linearizable().await {
+            return refuse(error);
+        }
+        self.context.report(Event::Read(id));
+        Reply::Ok(self.machine.read(command))
+    }
+
+    async fn write(&self, request: u64, text: String) -> Reply {
+        match self.raft.client_write(Command { request, text }).await {
+            Ok(response) => Reply::Ok(response.data),
+            // ForwardToLeader also means that the entry was removed here. Others may still have it.
+            Err(error) if self.log.has_appended(request) => Reply::Unknown(error.to_string()),
+            Err(error) => refuse(error),
+        }
+    }
+
+    async fn change_members(
+        &self,
+        voters: Vec<u64>,
+    ) -> Result<(), RaftError<u64, ClientWriteError<u64, EmptyNode>>> {
+        let current = self.raft.metrics().borrow().membership_config.clone();
+        for id in voters.iter().filter(|id| current.membership().get_node(id).is_none()) {
+            self.raft.add_learner(*id, EmptyNode {}, false).await?;
+        }
+        self.raft.change_membership(voters, false).await.map(drop)
+    }
+
+    async fn compact(&self) -> Result<(), Box<dyn Error + Send + Sync>> {
+        let applied = self.raft.metrics().borrow().last_applied.ok_or("nothing is applied")?;
+        self.raft.trigger().snapshot().await?;
+        let wait = self.raft.wait(Some(Duration::from_secs(1)));
+        wait.metrics(|metrics| metrics.snapshot >= Some(applied), "snapshot").await?;
+        Ok(self.raft.trigger().purge_log(applied.index).await?)
+    }
+}
+
+fn config(context: &Context) -> Config {
+    let config = Config {
+        max_payload_entries: context.setting("max-payload-entries"),
+        snapshot_policy: SnapshotPolicy::LogsSinceLast(context.setting("snapshot-entries")),
+        snapshot_max_chunk_size: context.setting("snapshot-chunk-size"),
+        max_in_snapshot_log_to_keep: context.setting("trailing-entries"),
+        ..Config::default()
+    };
+    config.validate().expect("valid settings")
+}
+
+/// Reports what only the metrics show: a fatal error, and a leader that has left the cluster.
+async fn watch(raft: Raft<Types>, shared: Arc<Shared>) {
+    let mut receiver = raft.metrics();
+    while receiver.changed().await.is_ok() {
+        let metrics = receiver.borrow();
+        if let Err(error) = &metrics.running_state {
+            shared.context.crash(&format!("the library has stopped: {error}"));
+        } else if metrics.state == ServerState::Learner {
+            shared.reporter().step_down(metrics.vote);
+        }
+    }
+}
+
+fn refuse<E: Error + TryAsRef<ForwardToLeader<u64, EmptyNode>>>(error: RaftError<u64, E>) -> Reply {
+    match error.forward_to_leader() {
+        Some(forward) => Reply::Redirect(forward.leader_id),
+        None => Reply::Fail(error.to_string()),
+    }
+}
+
+fn encode(value: &impl Serialize) -> Vec<u8> {
+    postcard::to_stdvec(value).unwrap()
+}
+
+fn decode<T: DeserializeOwned>(data: &[u8]) -> T {
+    postcard::from_bytes(data).unwrap()
+}

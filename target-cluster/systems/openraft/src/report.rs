@@ -1,0 +1,129 @@
+//! Derives events from the library's calls to its storage. It makes those in order and before it
+//! acts on them, whereas its metrics come late.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use labrys::{Event, Position, Role};
+use labrys_tokio::Context;
+use openraft::EntryPayload;
+
+use crate::{Entry, LogId, Members, Vote, encode};
+
+/// One set of voters, or the old and the new one.
+type Voters = Vec<BTreeSet<u64>>;
+
+/// Converts a log ID, whose indexes start at 0.
+pub fn position(id: impl Into<Option<LogId>>) -> Position {
+    id.into()
+        .map(|id| Position { index: id.index + 1, term: id.leader_id.term })
+        .unwrap_or_default()
+}
+
+pub fn hash(entry: &Entry) -> u64 {
+    labrys::hash(&encode(&entry.payload))
+}
+
+pub struct Reporter {
+    context: Arc<Context>,
+    vote: Vote,
+    has_stepped_down: bool,
+    commit: u64,
+    snapshot: u64,
+    /// The configurations in the log, by index.
+    configs: BTreeMap<u64, Voters>,
+}
+
+impl Reporter {
+    pub fn new(context: Arc<Context>) -> Reporter {
+        let (vote, configs) = Default::default();
+        Reporter { context, vote, has_stepped_down: false, commit: 0, snapshot: 0, configs }
+    }
+
+    /// Notes the recovered state, which [`Reporter::restore`] reports.
+    pub fn recover(&mut self, vote: Option<Vote>, committed: Option<LogId>) {
+        (self.vote, self.commit) = (vote.unwrap_or_default(), position(committed).index);
+    }
+
+    pub fn entry(&mut self, entry: &Entry) {
+        let at = position(entry.log_id);
+        self.context.report(Event::Entry { at, hash: hash(entry) });
+        if let EntryPayload::Membership(members) = &entry.payload {
+            self.configs.insert(at.index, members.get_joint_config().clone());
+            self.voters();
+        }
+    }
+
+    pub fn truncate(&mut self, first: LogId) {
+        let index = position(first).index;
+        self.context.report(Event::Truncate(index));
+        if !self.configs.split_off(&index).is_empty() {
+            self.voters();
+        }
+    }
+
+    /// For Labrys, a snapshot and the removal of its entries are one event: whichever comes first.
+    pub fn snapshot(&mut self, last: Position) {
+        if last.index > self.snapshot {
+            self.snapshot = last.index;
+            self.context.report(Event::Snapshot(last));
+        }
+    }
+
+    /// Reports that the state machine was recovered from the disk, or replaced by a snapshot.
+    pub fn restore(&mut self, last: Position, members: &Members) {
+        self.snapshot(last);
+        if members.log_id().is_some() {
+            self.configs.insert(last.index, members.membership().get_joint_config().clone());
+            self.voters();
+        }
+        self.commit(self.commit.max(last.index));
+        self.context.report(Event::Restore(last.index));
+    }
+
+    pub fn vote(&mut self, vote: Vote) {
+        (self.vote, self.has_stepped_down) = (vote, false);
+        self.state();
+    }
+
+    pub fn commit(&mut self, index: u64) {
+        self.commit = index;
+        self.state();
+    }
+
+    /// A leader that has removed itself keeps its vote.
+    pub fn step_down(&mut self, vote: Vote) {
+        if self.vote == vote && !self.has_stepped_down {
+            self.has_stepped_down = true;
+            self.state();
+        }
+    }
+
+    fn voters(&self) {
+        if let Some(latest) = self.configs.values().next_back() {
+            let mut sets = latest.iter().rev().map(|set| Vec::from_iter(set.iter().copied()));
+            let (voters, outgoing) = (sets.next().unwrap(), sets.next().unwrap_or_default());
+            self.context.report(Event::Voters { voters: &voters, outgoing: &outgoing });
+        }
+    }
+
+    fn state(&self) {
+        let leader = self.vote.leader_id;
+        let role = match leader.voted_for == Some(self.context.id) && !self.has_stepped_down {
+            true if self.vote.committed => Role::Leader,
+            true => Role::Candidate,
+            false => Role::Follower,
+        };
+        // A follower stores its leader in place of its own vote.
+        let vote = match leader.voted_for {
+            Some(_) if self.vote.committed && role == Role::Follower => labrys::Vote::Unknown,
+            node => node.map_or(labrys::Vote::None, labrys::Vote::For),
+        };
+        self.context.report(Event::State {
+            term: leader.term,
+            vote,
+            role,
+            commit: Some(self.commit),
+        });
+    }
+}

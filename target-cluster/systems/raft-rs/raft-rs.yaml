@@ -1,0 +1,65 @@
+# See docs/guide/other-systems.md.
+name: raft-rs
+description: the Raft library of TiKV, in simulation
+library:
+  name: raft
+  versions: ["0.7"]
+  adapter-functions: "node::"
+needs:
+  cargo: "install Rust 1.91 or later; see https://rustup.rs"
+build: [sh, "{here}/../rust-crate/build.sh", "{here}", raft, "{library}", "{cache}"]
+simulate: "{build}/node"
+election-timeout: 200ms
+status: true
+workload: cas-register
+settings:
+  library: 0.7.0
+  # Fields of the library's Config.
+  pre-vote: "true"
+  check-quorum: "true"
+  batch-append: "false"
+  skip-bcast-commit: "false"
+  max-message-size: 1048576
+  max-inflight: 256
+  max-committed-size: 1048576
+  # Use advance_append_async, and keep running during a sync.
+  async-writes: "false"
+  # Collect inputs for up to this long before taking a Ready.
+  batch-ms: 0
+  # Apply committed entries up to this much later.
+  apply-delay-ms: 0
+  snapshot-entries: 1000
+  follower-reads: "true"
+  # Repeat an unanswered read_index with the same context.
+  retry-reads: "false"
+  # single, joint or auto-leave.
+  conf-change: single
+  # The library never makes a removed leader step down. The adapter does, after this time.
+  removed-leader-ms: 0
+  # A planted bug in the adapter: every node sends its messages before it syncs its log.
+  send-before-sync: "false"
+vary:
+  pre-vote: ["true", "false"]
+  check-quorum: ["true", "false"]
+  batch-append: ["true", "false", "false"]
+  skip-bcast-commit: ["true", "false", "false"]
+  max-message-size: [0, 128, 1048576]
+  max-inflight: [1, 4, 256]
+  max-committed-size: [1, 1048576]
+  async-writes: ["true", "false"]
+  batch-ms: [0, 0, 2]
+  apply-delay-ms: [0, 0, 5, 50]
+  snapshot-entries: [5, 50, 1000]
+  follower-reads: ["true", "false"]
+  retry-reads: ["true", "false"]
+  conf-change: [single, joint, auto-leave]
+  removed-leader-ms: [0, 500]
+tolerates:
+  - idle-periods: {skip-bcast-commit: "false"}
+  - partial-partitions: {pre-vote: "true", check-quorum: "true"}
+  - membership-changes: {pre-vote: "true"}
+  - membership-changes: {check-quorum: "true"}
+verify:
+  - expect: valid
+  - set: send-before-sync=true
+    expect: invalid

@@ -1,0 +1,146 @@
+//! The log and the state machine.
+//!
+//! Each record of the log file holds a snapshot, which may be empty, the hard state and any number
+//! of entries, so a `Ready` is saved completely or not at all. A snapshot starts a new file.
+
+use std::sync::Arc;
+
+use labrys::{Env, Position, Store, join_records, split_records};
+use protobuf::Message as _;
+use raft::prelude::*;
+use raft::{GetEntriesContext, StorageError};
+
+const FILE: &str = "log";
+
+#[derive(Default)]
+pub struct Log {
+    env: Arc<Env>,
+    pub store: Store,
+    /// The last applied entry, and the configuration at that entry.
+    pub applied: SnapshotMetadata,
+    pub hard_state: HardState,
+    /// The entry before `entries`.
+    pub base: Position,
+    pub entries: Vec<Entry>,
+}
+
+impl Log {
+    /// Recovers the log. The state machine is left at the snapshot.
+    pub fn open(env: Arc<Env>) -> Log {
+        // All nodes start from the same snapshot.
+        let mut log = Log { env: env.clone(), ..Log::default() };
+        (log.applied.index, log.applied.term, log.hard_state.term) = (1, 1, 1);
+        log.applied.mut_conf_state().set_voters(env.voters.clone());
+        log.update(&log.current_snapshot(), &[]);
+
+        for record in env.recover_records(FILE) {
+            let (fields, _) = split_records(record);
+            log.hard_state = HardState::parse_from_bytes(fields[1]).unwrap();
+            let entries = fields[2..].iter().map(|field| Entry::parse_from_bytes(field).unwrap());
+            log.update(&Snapshot::parse_from_bytes(fields[0]).unwrap(), &Vec::from_iter(entries));
+        }
+        log
+    }
+
+    /// Writes a `Ready` without a sync. A snapshot in it replaces the state machine.
+    pub fn save(&mut self, ready: &Ready) {
+        if let Some(hard_state) = ready.hs() {
+            self.hard_state = hard_state.clone();
+        }
+        self.update(ready.snapshot(), ready.entries());
+        if !ready.snapshot().is_empty() {
+            self.env.replace(FILE, &self.record(ready.snapshot(), ready.entries()));
+        } else if ready.hs().is_some() || !ready.entries().is_empty() {
+            self.env.append(FILE, &self.record(ready.snapshot(), ready.entries()));
+        }
+    }
+
+    /// Replaces the applied entries with a snapshot. It needs no sync: the old file is valid too.
+    pub fn compact(&mut self) {
+        self.entries.drain(..(self.applied.index - self.base.index) as usize);
+        self.rebase();
+        self.env.replace(FILE, &self.record(&self.current_snapshot(), &self.entries));
+    }
+
+    pub fn last(&self) -> Position {
+        self.entries
+            .last()
+            .map_or(self.base, |last| Position { index: last.index, term: last.term })
+    }
+
+    fn update(&mut self, snapshot: &Snapshot, entries: &[Entry]) {
+        if !snapshot.is_empty() {
+            self.store = Store::restore(&snapshot.data);
+            self.applied = snapshot.get_metadata().clone();
+            self.entries.clear();
+            self.rebase();
+        }
+        if let Some(first) = entries.first() {
+            if !(self.base.index + 1..=self.last().index + 1).contains(&first.index) {
+                self.env.crash("the entries of a Ready are not adjacent to the log");
+            }
+            self.entries.truncate((first.index - self.base.index - 1) as usize);
+            self.entries.extend_from_slice(entries);
+        }
+    }
+
+    fn rebase(&mut self) {
+        self.base = Position { index: self.applied.index, term: self.applied.term };
+        self.hard_state.commit = self.hard_state.commit.max(self.base.index);
+    }
+
+    fn current_snapshot(&self) -> Snapshot {
+        let (data, metadata) = (self.store.snapshot().into(), Some(self.applied.clone()).into());
+        Snapshot { data, metadata, ..Snapshot::default() }
+    }
+
+    fn record(&self, snapshot: &Snapshot, entries: &[Entry]) -> Vec<u8> {
+        let header = [snapshot.write_to_bytes(), self.hard_state.write_to_bytes()];
+        let fields = header.into_iter().chain(entries.iter().map(Entry::write_to_bytes));
+        join_records([join_records(fields.map(Result::unwrap))])
+    }
+}
+
+impl Storage for Log {
+    fn initial_state(&self) -> raft::Result<RaftState> {
+        Ok(RaftState::new(self.hard_state.clone(), self.applied.get_conf_state().clone()))
+    }
+
+    fn entries(
+        &self,
+        low: u64,
+        high: u64,
+        max_size: impl Into<Option<u64>>,
+        _: GetEntriesContext,
+    ) -> raft::Result<Vec<Entry>> {
+        let start = low.checked_sub(self.base.index + 1).ok_or(StorageError::Compacted)?;
+        let range = start as usize..(start + high - low) as usize;
+        let (limit, mut size) = (max_size.into().unwrap_or(u64::MAX), 0);
+        let fits = |entry: &&Entry| {
+            size += u64::from(entry.compute_size());
+            entry.index == low || size <= limit
+        };
+        let entries = self.entries.get(range).ok_or(StorageError::Unavailable)?;
+        Ok(entries.iter().take_while(fits).cloned().collect())
+    }
+
+    fn term(&self, index: u64) -> raft::Result<u64> {
+        Ok(match index.checked_sub(self.base.index).ok_or(StorageError::Compacted)? {
+            0 => self.base.term,
+            offset => self.entries.get(offset as usize - 1).ok_or(StorageError::Unavailable)?.term,
+        })
+    }
+
+    fn first_index(&self) -> raft::Result<u64> {
+        Ok(self.base.index + 1)
+    }
+
+    fn last_index(&self) -> raft::Result<u64> {
+        Ok(self.last().index)
+    }
+
+    /// Returns a fresh snapshot, because a follower rejects one from before it became a member.
+    fn snapshot(&self, _request_index: u64, _to: u64) -> raft::Result<Snapshot> {
+        Ok(self.current_snapshot())
+    }
+}
