@@ -92,7 +92,9 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
       case Input.Timer(int id) -> execute(timers.remove(id));
       case Input.Request(long id, byte[] data) ->
           reply(id, request(id, new String(data, StandardCharsets.UTF_8)));
-      case Input.SetMembers(long id, List<Integer> voters) -> setMembers(id, voters);
+      case Input.SetMembers(long id, List<Integer> voters, _) -> setMembers(id, voters);
+      case Input.Campaign _, Input.Closed _ ->
+          throw new IllegalStateException("unexpected " + input);
       case Input.Transfer(long id, int target) ->
           reply(id, raft.transferLeadership(new Endpoint(target)));
       case Input.TakeSnapshot(long id) -> reply(id, raft.takeSnapshot());

@@ -103,6 +103,7 @@ final class SimulatedRun {
       if (simulation.features().contains(Feature.INEXACT)) {
         recorder.record(new Entry.Remark(Feature.INEXACT_REPLAY));
       }
+      recorder.record(new Entry.Reached(simulation.reached()));
       recorder.finish();
       return new Result(recorder, raft);
     } catch (InterruptedException e) {

@@ -9,6 +9,7 @@ import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
 import static dev.labrys.nemesis.Target.Role.MAJORITY;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
@@ -79,6 +80,7 @@ record DrawnCluster(
       return Optional.of("it affects a majority, and 'allow-majority-loss' is not set");
     }
     if (!fault.isToleratedBy(system)
+        || (fault.hazards().contains(Hazard.CLOCK) && !tolerances.contains(Tolerance.CLOCK_SKEW))
         || (fault.changesMembers() && !tolerances.contains(Tolerance.MEMBERSHIP_CHANGES))) {
       return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
     }

@@ -12,9 +12,15 @@ import static dev.labrys.cluster.CrashTrigger.After.WRITE;
 import static dev.labrys.nemesis.Fault.Direction.BOTH;
 import static dev.labrys.nemesis.Fault.Direction.INBOUND;
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
+import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
+import static dev.labrys.nemesis.FaultKind.CLOCK_JUMP;
+import static dev.labrys.nemesis.FaultKind.CLOCK_STROBE;
 import static dev.labrys.nemesis.FaultKind.CRASH;
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.FaultKind.DELAY_CLIENTS;
+import static dev.labrys.nemesis.FaultKind.DISK_ERROR;
+import static dev.labrys.nemesis.FaultKind.DISK_FULL;
+import static dev.labrys.nemesis.FaultKind.DISK_READ_ONLY;
 import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
 import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
@@ -26,6 +32,7 @@ import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.SPLIT;
 import static dev.labrys.nemesis.FaultKind.STALL_TIMERS;
+import static dev.labrys.nemesis.FaultKind.TIMER_DRIFT;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
 import static dev.labrys.nemesis.FaultOption.AFTER;
@@ -39,6 +46,7 @@ import static dev.labrys.nemesis.FaultOption.JITTER;
 import static dev.labrys.nemesis.FaultOption.LAYOUT;
 import static dev.labrys.nemesis.FaultOption.LOSS;
 import static dev.labrys.nemesis.FaultOption.REORDER;
+import static dev.labrys.nemesis.FaultOption.TIMER_RATE;
 import static dev.labrys.nemesis.SplitLayout.BRIDGE;
 import static dev.labrys.nemesis.SplitLayout.HALVES;
 import static dev.labrys.nemesis.SplitLayout.MAJORITIES_RING;
@@ -109,7 +117,7 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
     }
     Fault inner = losesPower ? POWER_LOSS.on(ALL) : fault();
     Step delay = delay(losesPower ? draw.range(0.02, 0.1) : draw.range(0.2, 3));
-    return new Step[] {delay, inner.isEvent() ? begin(inner) : inject(inner, draw.range(0.2, 5))};
+    return new Step[] {delay, Steps.briefly(inner, draw.range(0.2, 5))};
   }
 
   /// Draws bursts of messages that arrive in a later term, or none. Between bursts, the cluster
@@ -163,6 +171,8 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
                 () -> CUT_CLIENTS.on(minorityTarget()),
                 () -> TRANSFER.on(ONE),
                 () -> SNAPSHOT.on(draw.any(LEADER, ONE, ALL))));
+    generators.add(this::hardware);
+    generators.add(() -> CAMPAIGN.on(ONE));
     if (cluster.profile().mixesMembershipChanges()) {
       generators.add(() -> REMOVE.on(draw.any(LEADER, ONE, MINORITY)));
     }
@@ -172,6 +182,15 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
       generators.add(() -> crashAfterMessage(draw.any(LEADER, ONE, FOLLOWERS, ALL)));
     }
     return generators;
+  }
+
+  /// Draws a failing disk or a wrong clock.
+  private Fault hardware() {
+    return draw.anyOf(
+        List.of(
+            draw.any(DISK_FULL, DISK_ERROR, DISK_READ_ONLY).on(minorityTarget()),
+            TIMER_DRIFT.on(anyTarget()).with(TIMER_RATE, draw.percentage(-50, 50)),
+            draw.any(CLOCK_JUMP, CLOCK_STROBE).on(minorityTarget())));
   }
 
   private Fault isolate() {

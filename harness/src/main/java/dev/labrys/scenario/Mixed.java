@@ -10,7 +10,7 @@ final class Mixed {
       new Scenario(
           "mixed",
           "One to three kinds of faults repeat, overlap and nest around a failover",
-          new Scenario.Weight(165, 28, 16),
+          new Scenario.Weight(70, 28, 16),
           List.of(FaultMix.ANY_FAULT),
           run -> run.withRandomEnding(run.phases(phase -> steps(run, phase)), run.end()));
 

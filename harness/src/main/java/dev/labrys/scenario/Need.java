@@ -12,6 +12,10 @@ interface Need {
   /// The other nodes can elect a leader while one is down.
   Need SPARE_NODE = nodes(3);
 
+  /// Faults can follow each other faster than a real cluster could inject them.
+  Need SIMULATION =
+      that(cluster -> cluster.profile() == Profile.SIMULATED, "it needs a simulated cluster");
+
   /// Returns why `cluster` does not meet this need, for users; empty if it does.
   Optional<String> unmetBy(DrawnCluster cluster);
 

@@ -69,6 +69,19 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
         Client.Routing.OWN_NODE);
   }
 
+  /// Returns a run of parallel steps from `start` to `end`. Its load is usually light, because its
+  /// time is better spent on elections.
+  Experiment intense(List<Step> steps, double start, double end) {
+    Experiment run = healed(List.of(batch(steps).at(draw.nanos(start))), end);
+    Experiment.Load load = run.load();
+    int clients = Math.min(load.clients(), (int) draw.any(2, 3, 3, 10));
+    return run.toBuilder()
+        .load(
+            new Experiment.Load(
+                load.workload(), clients, load.rate(), load.time(), load.timeout(), load.routing()))
+        .build();
+  }
+
   /// Returns a run whose faults are all healed at `end`.
   Experiment healed(List<Step> steps, double end) {
     long quiet = draw.chance(cluster.profile().earlyEndPercent) ? Plan.Ending.UNTIL_RECOVERED : 0;

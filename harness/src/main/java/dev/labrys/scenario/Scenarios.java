@@ -24,7 +24,12 @@ public final class Scenarios {
           DamagedFile.SCENARIO,
           ColdStart.SCENARIO,
           Idle.SCENARIO,
-          StalledLeader.SCENARIO);
+          StalledLeader.SCENARIO,
+          Adversarial.SCENARIO,
+          Storm.SCENARIO,
+          Churn.SCENARIO,
+          Bursts.AT_STEPS,
+          Bursts.IN_SITUATIONS);
 
   private Scenarios() {}
 

@@ -1,6 +1,7 @@
 package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
+import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.LATENCY;
@@ -19,6 +20,7 @@ import static dev.labrys.nemesis.FaultOption.REORDER;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
 import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.MAJORITY;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
@@ -58,6 +60,16 @@ record Steps(Draw draw, DrawnCluster cluster) {
     return Step.of(new Task.Inject(fault, Plan.Length.Until.THE_END, List.of()));
   }
 
+  /// Returns a step that injects `fault` for `length`, unless it is instantaneous.
+  static Step briefly(Fault fault, TimeRange length) {
+    return fault.isEvent() ? begin(fault) : inject(fault, length);
+  }
+
+  /// Returns a step that performs one of `steps`, drawn anew each time.
+  static Step anyOf(List<Step> steps) {
+    return Step.of(new Task.Mix(steps.stream().map(step -> new Plan.Choice(1, step)).toList()));
+  }
+
   static Step delay(TimeRange length) {
     return Step.of(new Task.Wait(length));
   }
@@ -75,7 +87,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
     return Step.of(new Task.Inject(fault, Plan.Length.Until.DONE, List.of(wait)));
   }
 
-  private Step after(double delay, Step step) {
+  Step after(double delay, Step step) {
     return Step.of(new Task.Sequence(List.of(delay(draw.exactly(delay)), step)));
   }
 
@@ -137,6 +149,15 @@ record Steps(Draw draw, DrawnCluster cluster) {
 
   private static boolean restarts(Fault fault) {
     return fault.has(FaultEffect.STOPS_PROCESS);
+  }
+
+  /// Sometimes draws a step that slows all syncs, so that other things happen during them.
+  Optional<Step> occasionalSlowDisks() {
+    Fault slow =
+        DISK_SLOW
+            .on(draw.any(ALL, ALL, MAJORITY))
+            .with(DELAY, draw.duration(draw.any(0.01, 0.03, 0.1)));
+    return Optional.of(begin(slow)).filter(_ -> draw.chance(30) && cluster.allows(slow));
   }
 
   /// Draws a [#slowNetwork] as often as the profile says.

@@ -1,7 +1,9 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.record.node.Situation;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +14,8 @@ import java.util.regex.Pattern;
 ///
 /// @param kind the observed property
 /// @param count the threshold, or 1 for kinds without one
-public record Condition(Kind kind, long count) {
+/// @param situation the situation that a [Kind#STEP] must reach, if any
+public record Condition(Kind kind, long count, Optional<Situation> situation) {
 
   /// A condition that always holds.
   public static final Condition NOW = new Condition(Kind.NOW, 1);
@@ -31,6 +34,8 @@ public record Condition(Kind kind, long count) {
     UNCOMMITTED,
     /// A node has a newer snapshot.
     SNAPSHOT,
+    /// A simulated node has handled a message, or has reached the situation.
+    STEP,
     /// Clients have completed `count` more operations.
     OPERATIONS;
 
@@ -53,12 +58,22 @@ public record Condition(Kind kind, long count) {
     }
   }
 
+  public Condition(Kind kind, long count) {
+    this(kind, count, Optional.empty());
+  }
+
+  public static Condition of(Situation situation) {
+    return new Condition(Kind.STEP, 1, Optional.of(situation));
+  }
+
   /// Returns whether the condition holds `now`.
   ///
   /// @param before the observation that changes are relative to
   boolean holds(Observation before, Observation now) {
     return switch (kind) {
       case NOW -> true;
+      case STEP -> false; // Polling does not show steps.
+
       case ELECTION -> now.leaderTerm() > before.leaderTerm();
       case LEADERLESS -> now.leaderTerm() < 0;
       case UNCOMMITTED -> now.uncommitted() >= count;
@@ -74,6 +89,11 @@ public record Condition(Kind kind, long count) {
   ///
   /// @throws InvalidInputException if `text` is not a valid condition
   static Condition parse(String text) {
+    for (Situation situation : Situation.values()) {
+      if (situation.toString().equals(text)) {
+        return of(situation);
+      }
+    }
     Matcher matcher = SYNTAX.matcher(text);
     if (matcher.matches()) {
       for (Kind kind : Kind.values()) {
@@ -88,11 +108,13 @@ public record Condition(Kind kind, long count) {
     throw new InvalidInputException(
         "\"%s\" is not a condition; expected election, leaderless, uncommitted=3, snapshot,"
                 .formatted(text)
-            + " operations=1000");
+            + " operations=1000 or, in simulation, step or a situation such as split-vote");
   }
 
   @Override
   public String toString() {
-    return kind.isCounted() ? kind + "=" + count : kind.toString();
+    return kind.isCounted()
+        ? kind + "=" + count
+        : situation.map(Situation::toString).orElse(kind.toString());
   }
 }

@@ -5,6 +5,7 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Tactic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -25,9 +26,13 @@ import java.util.TreeSet;
 ///
 /// @param nodes the state of each node
 /// @param links the impaired links
-/// @param members the members of the cluster
+/// @param members the voters of the cluster
 record DesiredState(
-    SortedMap<NodeId, Node> nodes, Map<DirectedLink, LinkState> links, SortedSet<NodeId> members) {
+    SortedMap<NodeId, Node> nodes,
+    Map<DirectedLink, LinkState> links,
+    SortedSet<NodeId> members,
+    SortedSet<NodeId> learners,
+    List<Tactic> tactics) {
 
   /// The desired state of a node.
   record Node(ProcessState process, NodeConditions conditions) {
@@ -53,6 +58,8 @@ record DesiredState(
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
     links = Collections.unmodifiableMap(new LinkedHashMap<>(links));
     members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
+    learners = Collections.unmodifiableSortedSet(new TreeSet<>(learners));
+    tactics = List.copyOf(tactics);
   }
 
   /// Returns the state of a cluster of `nodes` under `faults`, whose targets must be resolved.
@@ -67,7 +74,14 @@ record DesiredState(
               () -> new IllegalArgumentException(fault + " does not describe a cluster state"))
           .accept(fault, builder);
     }
-    return new DesiredState(builder.nodes, builder.links, builder.members);
+    builder.learners.retainAll(builder.members);
+    builder.members.removeAll(builder.learners);
+    return new DesiredState(
+        builder.nodes, builder.links, builder.members, builder.learners, builder.tactics);
+  }
+
+  boolean hasSameMembership(DesiredState other) {
+    return members.equals(other.members) && learners.equals(other.learners);
   }
 
   /// Returns the size of the largest fully connected group of healthy nodes.
@@ -105,6 +119,8 @@ record DesiredState(
     private final TreeMap<NodeId, Node> nodes = new TreeMap<>();
     private final Map<DirectedLink, LinkState> links = new LinkedHashMap<>();
     private final TreeSet<NodeId> members;
+    private final TreeSet<NodeId> learners = new TreeSet<>();
+    private final List<Tactic> tactics = new ArrayList<>();
 
     private Builder(List<NodeId> all) {
       this.all = all;
@@ -180,6 +196,14 @@ record DesiredState(
 
     private void setLink(DirectedLink link, LinkState state) {
       links.merge(link, state, LinkState::and);
+    }
+
+    void use(Tactic tactic) {
+      tactics.add(tactic);
+    }
+
+    void demote(SortedSet<NodeId> targets) {
+      learners.addAll(requireNamed(targets));
     }
 
     void remove(SortedSet<NodeId> targets) {

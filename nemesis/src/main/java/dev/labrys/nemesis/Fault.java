@@ -144,7 +144,13 @@ public final class Fault {
 
   /// Returns the capabilities that this fault needs.
   public Set<Capability> needs() {
-    return collect(Capability.class, kind.definition().needs);
+    Set<Capability> needs = new TreeSet<>(collect(Capability.class, kind.definition().needs));
+    if (find(TARGET)
+        .filter(target -> target == Target.Role.ACTOR || target == Target.Role.PEER)
+        .isPresent()) {
+      needs.add(Capability.OBSERVE_STEPS);
+    }
+    return needs;
   }
 
   /// Returns whether `system` claims to tolerate this fault.
@@ -153,7 +159,7 @@ public final class Fault {
   }
 
   /// Returns the hazards that a system must tolerate to survive this fault.
-  Set<Hazard> hazards() {
+  public Set<Hazard> hazards() {
     Set<Hazard> hazards = new TreeSet<>(collect(Hazard.class, kind.definition().hazards));
     for (FaultEffect effect : effects) {
       switch (effect) {
@@ -178,6 +184,11 @@ public final class Fault {
   /// Returns whether this fault is instantaneous, so that there is nothing to heal.
   public boolean isEvent() {
     return has(FaultEffect.INSTANTANEOUS);
+  }
+
+  /// Returns whether writes return errors, as opposed to hanging.
+  public boolean failsWritesAtOnce() {
+    return has(FaultEffect.FAILS_WRITES) && hazards().contains(Hazard.KILL);
   }
 
   public boolean changesMembers() {

@@ -10,6 +10,7 @@ import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
 import static dev.labrys.nemesis.FaultOption.DIRECTION;
 import static dev.labrys.nemesis.FaultOption.DROP;
 import static dev.labrys.nemesis.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.FaultOption.ELECTION_TIMEOUT;
 import static dev.labrys.nemesis.FaultOption.FILE;
 import static dev.labrys.nemesis.FaultOption.JITTER;
 import static dev.labrys.nemesis.FaultOption.LAYOUT;
@@ -19,6 +20,7 @@ import static dev.labrys.nemesis.FaultOption.OFFSET;
 import static dev.labrys.nemesis.FaultOption.PACKET_LOSS;
 import static dev.labrys.nemesis.FaultOption.PERIOD;
 import static dev.labrys.nemesis.FaultOption.REORDER;
+import static dev.labrys.nemesis.FaultOption.TACTIC;
 import static dev.labrys.nemesis.FaultOption.TARGET;
 import static dev.labrys.nemesis.FaultOption.TIMER_RATE;
 import static dev.labrys.nemesis.Target.Role.ALL;
@@ -38,6 +40,7 @@ import dev.labrys.cluster.NodeConditions.Disk;
 import dev.labrys.cluster.NodeConditions.Timers;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.nemesis.DesiredState.ProcessState;
@@ -282,7 +285,46 @@ public enum FaultKind {
           .state((fault, state) -> state.remove(fault.nodes()))
           .phrases("%s is removed from the cluster", "%s rejoins")
           .unconfirmedPhrases(
-              "the harness tries to remove %s", "the harness cancels the removal of %s"));
+              "the harness tries to remove %s", "the harness cancels the removal of %s")),
+  DEMOTE(
+      define("Makes the target a learner, and a voter again when healed")
+          .targets(LEADER, ONE, MINORITY)
+          .needs(Capability.DEMOTE_VOTERS)
+          .effects(FaultEffect.CHANGES_MEMBERSHIP)
+          .resolvedBy(TargetResolver::notAllNodes)
+          .state((fault, state) -> state.demote(fault.nodes()))
+          .phrases("%s is no longer voting", "the harness ends the demotion of %s")
+          .unconfirmedPhrases(
+              "the harness tries to demote %s", "the harness cancels the demotion of %s")),
+  CAMPAIGN(
+      define("Asks the target to start an election")
+          .targets(ONE)
+          .needs(Capability.START_ELECTIONS)
+          .request(FaultKind::campaign)
+          .phrases("%s is asked to start an election", "")),
+  ADVERSARY(
+      define("Reacts to each message and event of all nodes with a tactic")
+          .targets(ALL)
+          .option(TACTIC, Tactic.Kind.SHORT_TERMS)
+          .option(ELECTION_TIMEOUT, ofMillis(300))
+          .option(CHANCE, Percentage.of(100))
+          .needs(Capability.OBSERVE_STEPS)
+          .needs(Capability.CLASSIFY_MESSAGES)
+          .effectIf(fault -> fault.get(TACTIC).restartsNodes(), FaultEffect.MAY_RESTART_PROCESS)
+          .effectIf(
+              fault -> fault.get(TACTIC) == Tactic.Kind.SHORT_TERMS, FaultEffect.MAY_DEPOSE_LEADER)
+          .hazardIf(fault -> fault.get(TACTIC) == Tactic.Kind.CHOSEN_CANDIDATES, Hazard.CLOCK)
+          .resolvedBy(TargetResolver::allNodes)
+          .state((fault, state) ->
+              state.use(
+                  new Tactic(
+                      fault.get(TACTIC),
+                      fault.get(ELECTION_TIMEOUT).toNanos(),
+                      millionths(fault, CHANCE))))
+          .phrases(fault ->
+              new Phrases(
+                  "an adversary now " + fault.get(TACTIC).action(),
+                  "the adversary no longer " + fault.get(TACTIC).action())));
 
   // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")
@@ -430,6 +472,12 @@ public enum FaultKind {
 
   private static boolean truncates(Fault fault) {
     return fault.get(DAMAGE_TYPE) == NodeFiles.DamageType.CUT;
+  }
+
+  private static void campaign(Cluster cluster, Set<NodeId> targets) throws IOException {
+    for (NodeId node : targets) {
+      cluster.campaign(node);
+    }
   }
 
   /// Fails only if no target takes a snapshot.

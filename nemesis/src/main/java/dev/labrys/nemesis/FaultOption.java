@@ -4,6 +4,7 @@ import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeConditions.Timers;
 import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -58,6 +59,10 @@ public final class FaultOption<T> {
   public static final FaultOption<NodeFiles.Part> FILE = choice("file", NodeFiles.Part.class);
   public static final FaultOption<NodeFiles.DamageType> DAMAGE_TYPE =
       choice("how", NodeFiles.DamageType.class);
+
+  public static final FaultOption<Tactic.Kind> TACTIC = choice("tactic", Tactic.Kind.class);
+  public static final FaultOption<Duration> ELECTION_TIMEOUT =
+      duration("election-timeout", nanos -> require(nanos >= 1_000_000, "expected at least 1ms"));
 
   private final String name;
   private final Class<T> type;

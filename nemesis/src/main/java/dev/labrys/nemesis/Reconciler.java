@@ -1,8 +1,6 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
-import dev.labrys.cluster.DirectedLink;
-import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
@@ -11,7 +9,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -84,7 +81,7 @@ final class Reconciler {
   private void healAll(int attempts, Collection<NodeId> remaining, Consumer<List<String>> onDone) {
     DesiredState before = desired;
     desired = DesiredState.of(nodes, List.of());
-    isMembershipDirty |= !desired.members().equals(before.members());
+    isMembershipDirty |= !desired.hasSameMembership(before);
     dirtyNodes.clear();
     Tally tally =
         new Tally(failures -> {
@@ -110,12 +107,12 @@ final class Reconciler {
     DesiredState before = desired;
     desired = DesiredState.of(nodes, inForce);
     Tally tally = new Tally(onDone);
-    if (!desired.links().equals(before.links())) {
+    if (!desired.links().equals(before.links()) || !desired.tactics().equals(before.tactics())) {
       setNetwork(tally.expect(NETWORK));
     } else if (isNetworkDirty) {
       setNetwork(_ -> {});
     }
-    if (!desired.members().equals(before.members())) {
+    if (!desired.hasSameMembership(before)) {
       setMembers(tally.expect(MEMBERS));
     } else if (isMembershipDirty && !isChangingMembers) {
       setMembers(_ -> {});
@@ -162,13 +159,14 @@ final class Reconciler {
   }
 
   private void setNetwork(Consumer<Optional<Exception>> result) {
-    Map<DirectedLink, LinkState> links = desired.links();
+    DesiredState state = desired;
 
     timeline.perform(
         NETWORK,
         TIMEOUT,
         () -> {
-          cluster.network(links);
+          cluster.network(state.links());
+          cluster.setTactics(state.tactics());
           evidence.afterNetworkChange();
         },
         failure -> {
@@ -191,7 +189,8 @@ final class Reconciler {
   }
 
   private void requestMembers() {
-    SortedSet<NodeId> members = desired.members();
+    DesiredState state = desired;
+    SortedSet<NodeId> members = state.members();
     AtomicBoolean isConfirmed = new AtomicBoolean();
     AtomicBoolean hasLeader = new AtomicBoolean();
     long fromNanos = timeline.nowNanos();
@@ -200,7 +199,7 @@ final class Reconciler {
         TIMEOUT,
         () -> {
           hasLeader.set(cluster.leader().isPresent());
-          isConfirmed.set(cluster.members(members));
+          isConfirmed.set(cluster.members(members, state.learners()));
         },
         failure -> {
           if (hasLeader.get()) {
@@ -212,7 +211,7 @@ final class Reconciler {
                   ? failure
                   : Optional.of(new TimeoutException("the change was not confirmed"));
           adminLog.completed(AdminOperation.MEMBERSHIP_CHANGE, members, fromNanos, error);
-          if (error.isEmpty() && members.equals(desired.members())) {
+          if (error.isEmpty() && state.hasSameMembership(desired)) {
             notifyWaiting(Optional.empty());
           } else if (timeline.nowNanos() >= membersDeadline
               || fromNanos - leaderlessSinceNanos > leaderTimeoutNanos) {

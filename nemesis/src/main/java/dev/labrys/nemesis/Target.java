@@ -22,7 +22,11 @@ public sealed interface Target {
     LEADER,
     FOLLOWERS,
     MINORITY_WITH_LEADER,
-    MAJORITY_WITH_LEADER;
+    MAJORITY_WITH_LEADER,
+    /// The node that the last awaited step or situation concerned.
+    ACTOR,
+    /// The other node in that step or situation.
+    PEER;
 
     @Override
     public String toString() {

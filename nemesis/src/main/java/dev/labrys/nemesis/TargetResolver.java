@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
@@ -16,10 +17,15 @@ import java.util.stream.Stream;
 final class TargetResolver {
   private final List<NodeId> nodes;
   private final RandomGenerator random;
+  private Map<Target.Role, NodeId> involved = Map.of();
 
   TargetResolver(List<NodeId> nodes, RandomGenerator random) {
     this.nodes = List.copyOf(nodes);
     this.random = random;
+  }
+
+  void involve(NodeId actor, NodeId peer) {
+    involved = Map.of(Target.Role.ACTOR, actor, Target.Role.PEER, peer);
   }
 
   /// Returns a random node.
@@ -33,7 +39,7 @@ final class TargetResolver {
       case Target.Role role ->
           switch (role) {
             case LEADER, FOLLOWERS, MINORITY_WITH_LEADER, MAJORITY_WITH_LEADER -> true;
-            case ONE, MINORITY, MAJORITY, ALL -> false;
+            case ONE, MINORITY, MAJORITY, ALL, ACTOR, PEER -> false;
           };
       case Target.Named _ -> false;
       case Target.Drawn(List<Target.Choice> choices) ->
@@ -61,7 +67,7 @@ final class TargetResolver {
           choices.stream().mapToInt(choice -> maxAffected(choice.target(), nodes)).max().orElse(0);
       case Target.Role role ->
           switch (role) {
-            case ONE, LEADER -> 1;
+            case ONE, LEADER, ACTOR, PEER -> 1;
             case MINORITY, MINORITY_WITH_LEADER -> minority(nodes);
             case MAJORITY, MAJORITY_WITH_LEADER -> nodes / 2 + 1;
             case FOLLOWERS -> nodes - 1;
@@ -86,6 +92,11 @@ final class TargetResolver {
     return fault.links().isEmpty()
         ? fault.with(TARGET, Target.of(pick(fault.get(TARGET), leader)))
         : fault;
+  }
+
+  /// Resolves a fault that concerns the whole cluster, whatever its target.
+  Fault allNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
+    return anyNodes(fault.with(TARGET, Target.Role.ALL), leader);
   }
 
   /// Resolves a target that must spare at least one node.
@@ -122,6 +133,11 @@ final class TargetResolver {
       case ONE -> shuffled().subList(0, 1);
       case MINORITY -> shuffled().subList(0, minority(nodes.size()));
       case MAJORITY -> shuffled().subList(0, majority);
+      case ACTOR, PEER ->
+          List.of(
+              Optional.ofNullable(involved.get(role))
+                  .orElseThrow(() ->
+                      new MissedException("the plan has not waited for a step or a situation")));
       case ALL -> nodes;
       case LEADER -> List.of(requireLeader(leader));
       case FOLLOWERS -> withFirst(requireLeader(leader)).subList(1, nodes.size());

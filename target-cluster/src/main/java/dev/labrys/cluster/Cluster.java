@@ -3,6 +3,7 @@ package dev.labrys.cluster;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.UnexpectedExit;
+import dev.labrys.record.node.Situation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -123,6 +125,37 @@ public interface Cluster extends AutoCloseable {
   default boolean members(SortedSet<NodeId> members) throws IOException {
     capabilities().require(Capability.CHANGE_MEMBERS);
     return false;
+  }
+
+  /// Requests a membership change like [#members(SortedSet)], in which some other nodes stay as
+  /// learners.
+  default boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException {
+    if (!learners.isEmpty()) {
+      capabilities().require(Capability.DEMOTE_VOTERS);
+    }
+    return members(voters);
+  }
+
+  /// Asks `node` to start an election. Returns once the request has been sent.
+  ///
+  /// @throws IOException if the node is down
+  default void campaign(NodeId node) throws IOException {
+    capabilities().require(Capability.START_ELECTIONS);
+  }
+
+  /// Sets the tactics of the adversary, replacing those set before.
+  default void setTactics(List<Tactic> tactics) {
+    if (!tactics.isEmpty()) {
+      capabilities().require(Capability.OBSERVE_STEPS);
+    }
+  }
+
+  /// Calls `listener` once, right after the next step that reaches a situation, with the two nodes
+  /// that it concerns most.
+  ///
+  /// @param situation empty for any step that handles a message
+  default void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
+    capabilities().require(Capability.OBSERVE_STEPS);
   }
 
   /// Returns the status that `node` reports; empty if the request times out or is not supported.

@@ -15,6 +15,8 @@ public enum Tolerance {
 
   /// All nodes catch up after a fault even if no client sends a request.
   IDLE_PERIODS,
+  /// Safety does not depend on the nodes' clocks, as it does with leader leases.
+  CLOCK_SKEW,
   /// A node may find a flipped bit in one of its files. It must not harm the others, but may refuse
   /// to start.
   DAMAGED_FILES;

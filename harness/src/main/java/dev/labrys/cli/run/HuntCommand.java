@@ -225,6 +225,10 @@ public final class HuntCommand implements Callable<Integer> {
       terminal.print(HuntText.inconclusiveGroups(terminal, trials, state));
       terminal.print(HuntText.scenarios(state, swarm.inapplicable()));
 
+      if (isSimulated && state.runs() > 0) {
+        terminal.print(
+            HuntText.situations(state.coverage(), plan.simulated().orElseThrow().features()));
+      }
       return ExitCode.of(state.verdict()).code();
     }
   }

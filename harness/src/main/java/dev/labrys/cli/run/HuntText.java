@@ -14,6 +14,8 @@ import dev.labrys.experiment.store.Replay;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Trials;
+import dev.labrys.record.node.Feature;
+import dev.labrys.record.node.Situation;
 import dev.labrys.report.Seconds;
 import dev.labrys.scenario.Scenario;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -185,6 +188,18 @@ final class HuntText {
         });
     inapplicable.forEach((scenario, reason) ->
         text.append("  %-19s not applicable: %s\n".formatted(scenario, reason)));
+    return text.toString();
+  }
+
+  /// Lists how often each situation was reached, and what the adapter needs for the others.
+  static String situations(Coverage coverage, Set<Feature> features) {
+    StringBuilder text = new StringBuilder("\n  %-25s %9s\n".formatted("situation", "reached"));
+    for (Situation situation : Situation.values()) {
+      long count = coverage.count(situation);
+      text.append(
+          "  %-25s %,9d%s\n"
+              .formatted(situation, count, count == 0 ? "  " + situation.need(features) : ""));
+    }
     return text.toString();
   }
 

@@ -219,7 +219,12 @@ final class Execution implements Observer {
               });
       case Output.Crash _ -> cursor.hasPanicked = true;
       case Event event -> record(moment, event);
-      case Output.SetTimer _, Output.CancelTimer _, Output.Print _, Output.Abort _ -> {}
+      case Output.SetTimer _,
+          Output.CancelTimer _,
+          Output.Print _,
+          Output.Abort _,
+          Output.Via _,
+          Output.Close _ -> {}
     }
     reported.accept(observer -> observer.output(nanos, node, output));
     if (output instanceof Output.Send) {

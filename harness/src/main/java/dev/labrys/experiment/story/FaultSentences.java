@@ -106,11 +106,20 @@ final class FaultSentences {
 
   /// Describes the crash of a node by the fault that caused it, without a final period.
   static String crash(List<RecordedFault> faults, String node, long nanos) {
-    boolean losesPower =
+    List<RecordedFault> active =
         faults.stream()
             .filter(fault ->
                 fault.targets(node) && fault.startNanos() <= nanos && nanos <= fault.healedNanos())
-            .anyMatch(fault -> fault.has(FaultEffect.LOSES_UNSYNCED_DATA));
+            .toList();
+    if (active.stream()
+            .noneMatch(fault -> fault.has(FaultEffect.STOPS_PROCESS) && fault.startNanos() == nanos)
+        && active.stream()
+            .map(fault -> Fault.parse(fault.fault().text()))
+            .anyMatch(Fault::failsWritesAtOnce)) {
+      return node + " stops while its writes are failing";
+    }
+    boolean losesPower =
+        active.stream().anyMatch(fault -> fault.has(FaultEffect.LOSES_UNSYNCED_DATA));
     List<String> others =
         faults.stream()
             .filter(fault ->

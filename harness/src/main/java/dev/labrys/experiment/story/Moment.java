@@ -139,6 +139,7 @@ final class Moment {
   boolean isEventful() {
     return !(input instanceof Input.Timer
             || input instanceof Input.Synced
+            || input instanceof Input.Closed
             || input instanceof Input.Message)
         || received != null
         || hasActed();

@@ -174,8 +174,15 @@ final class Sentences {
                   ? "receives a client request"
                   : "receives the request '%s'"
                       .formatted(new String(data, StandardCharsets.US_ASCII)));
-      case Input.SetMembers(_, List<Integer> voters) ->
-          clauses.add("is asked to make %s the voters".formatted(names(voters)));
+      case Input.SetMembers(_, List<Integer> voters, List<Integer> learners) ->
+          clauses.add(
+              "is asked to make %s the voters%s"
+                  .formatted(
+                      names(voters),
+                      learners.isEmpty() ? "" : " (learners: %s)".formatted(names(learners))));
+      case Input.Campaign _ -> clauses.add("is asked to start an election");
+      case Input.Closed(_, boolean isComplete) ->
+          clauses.add(isComplete ? "completes a transfer" : "learns that a connection has failed");
       case Input.Transfer(_, int target) ->
           clauses.add("is asked to transfer leadership to n" + target);
       case Input.TakeSnapshot _ -> clauses.add("is asked to take a snapshot");

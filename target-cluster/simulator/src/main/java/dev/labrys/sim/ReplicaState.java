@@ -39,6 +39,20 @@ public record ReplicaState(
       return index;
     }
 
+    /// Returns whether this log and `other` have different entries at the same index.
+    boolean conflictsWith(Log other) {
+      long index = Math.min(lastIndex, other.lastIndex);
+      return index > Math.max(snapshotIndex, other.snapshotIndex)
+          && termAt(index) != other.termAt(index);
+    }
+
+    /// Returns whether a node with the log `other` would refuse its vote (§5.4.1).
+    boolean isBehind(Log other) {
+      return lastRun.term == other.lastRun.term
+          ? lastIndex < other.lastIndex
+          : lastRun.term < other.lastRun.term;
+    }
+
     private Log append(long index, long term) {
       Run previous = lastRun.containing(index - 1);
       return new Log(
@@ -83,7 +97,7 @@ public record ReplicaState(
           log.termAt(index) == term ? new ReplicaState(state, members, log, applied, index) : this;
       case Event.Apply(long index, _) -> new ReplicaState(state, members, log, index, durable);
       case Event.Restore(long index) -> new ReplicaState(state, members, log, index, durable);
-      case Event.Digest _, Event.Read _, Event.Execute _, Event.Violation _ -> this;
+      case Event.Config _, Event.Digest _, Event.Read _, Event.Execute _, Event.Violation _ -> this;
     };
   }
 
@@ -97,6 +111,19 @@ public record ReplicaState(
 
   public Event.Role role() {
     return state == null ? Event.Role.FOLLOWER : state.role();
+  }
+
+  boolean isLeader() {
+    return role() == Event.Role.LEADER;
+  }
+
+  /// Returns the last entry that the node is known to consider committed.
+  long knownCommit() {
+    return Math.max(commitIndex(), applied);
+  }
+
+  boolean hasVoter(int node) {
+    return members == null || members.voters().contains(node) || members.outgoing().contains(node);
   }
 
   public int vote() {

@@ -116,6 +116,9 @@ public final class SimClient implements AsyncClient {
                 .call(
                     id -> {
                       current.arrived.add(new Attempt(node, id));
+                      if (current.kind == RequestKind.READ) {
+                        simulation.situations().readArrives(node, id);
+                      }
                       return new Input.Request(id, current.request);
                     },
                     caller));

@@ -10,14 +10,17 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Situation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// A [Simulation] behind the interface of a real cluster. Its methods take no virtual time.
@@ -37,16 +41,18 @@ public final class SimCluster implements Cluster {
   private final List<String> remarks = new ArrayList<>();
   private Consumer<NodeId> onTriggeredCrash = _ -> {};
   private Consumer<NodeId> onRepair = _ -> {};
-  private MembershipChange change = new MembershipChange(List.of());
+  private MembershipChange change = new MembershipChange(List.of(), List.of());
 
   private record Machine(SimNode node, FileFaults files, CrashFaults crashes) {}
 
   /// The latest requested set of voters.
   private static final class MembershipChange {
     private final List<Integer> voters;
+    private final List<Integer> learners;
     private boolean isCommitted;
 
-    private MembershipChange(List<Integer> voters) {
+    private MembershipChange(List<Integer> voters, List<Integer> learners) {
+      this.learners = learners;
       this.voters = voters;
     }
   }
@@ -69,6 +75,15 @@ public final class SimCluster implements Cluster {
             .without(Capability.SHIFT_CLOCK, "simulated nodes have no wall clock; use timer-drift");
     all = require(all, Capability.CHANGE_MEMBERS, features, Feature.MEMBERS, Feature.STATE);
     all = require(all, Capability.TRANSFER_LEADERSHIP, features, Feature.TRANSFER, Feature.STATE);
+    all =
+        require(
+            all,
+            Capability.DEMOTE_VOTERS,
+            features,
+            Feature.LEARNERS,
+            Feature.MEMBERS,
+            Feature.STATE);
+    all = require(all, Capability.START_ELECTIONS, features, Feature.CAMPAIGN);
     all = require(all, Capability.TAKE_SNAPSHOTS, features, Feature.SNAPSHOT);
     all = require(all, Capability.CLASSIFY_MESSAGES, features, Feature.MESSAGES);
     return require(all, Capability.DAMAGE_FILES, features, Feature.CHECKSUMS);
@@ -192,17 +207,46 @@ public final class SimCluster implements Cluster {
   }
 
   @Override
+  public void campaign(NodeId id) throws IOException {
+    capabilities.require(Capability.START_ELECTIONS);
+    if (!machine(id).node().isUp()) {
+      throw new IOException("the target is down");
+    }
+    machine(id).node().call(Input.Campaign::new, _ -> {});
+  }
+
+  @Override
+  public void setTactics(List<Tactic> tactics) {
+    simulation.adversary().set(tactics, node -> onTriggeredCrash.accept(NodeId.numbered(node)));
+  }
+
+  @Override
+  public void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
+    simulation
+        .situations()
+        .afterNext(
+            situation,
+            (actor, peer) -> listener.accept(NodeId.numbered(actor), NodeId.numbered(peer)));
+  }
+
+  @Override
   public boolean members(SortedSet<NodeId> members) throws IOException {
+    return members(members, Collections.emptySortedSet());
+  }
+
+  @Override
+  public boolean members(SortedSet<NodeId> members, SortedSet<NodeId> demoted) throws IOException {
     capabilities.require(Capability.CHANGE_MEMBERS);
     List<Integer> voters = members.stream().map(id -> machine(id).node().number()).toList();
-    if (!voters.equals(change.voters)) {
-      change = new MembershipChange(voters);
+    List<Integer> learners = demoted.stream().map(id -> machine(id).node().number()).toList();
+    if (!voters.equals(change.voters) || !learners.equals(change.learners)) {
+      change = new MembershipChange(voters, learners);
     }
     MembershipChange current = change;
     if (!current.isCommitted) {
       leadingNode()
           .call(
-              id -> new Input.SetMembers(id, voters),
+              id -> new Input.SetMembers(id, voters, learners),
               reply -> current.isCommitted |= reply.result() == Output.Result.OK);
     }
     return current.isCommitted;

@@ -62,20 +62,38 @@ final class SimNetwork {
     return used;
   }
 
-  void send(int from, Output.Send message) {
+  /// What happens when a message arrives, and when it is lost.
+  record Fate(Runnable arrive, Runnable drop) {}
+
+  /// Returns the node that a message is addressed to.
+  SimNode receiver(int from, Output.Send message) {
     int to = message.to();
     if (to < 1 || to >= links.length) {
       throw new AdapterException(
           "n%d sent a message to node %d, but the nodes are 1 to %d"
               .formatted(from, to, links.length - 1));
     }
+    return simulation.node(to);
+  }
+
+  /// @param connection null for a message that travels on its own
+  void send(int from, Output.Send message, @Nullable Connection connection) {
+    SimNode receiver = receiver(from, message);
     Envelope envelope = new Envelope(++messages, from, message);
-    links[from][to].transmit(
-        () -> simulation.node(to).receive(envelope),
-        () ->
-            simulation
-                .observers()
-                .forEach(observer -> observer.dropped(simulation.nowNanos(), envelope)));
+    Fate direct =
+        new Fate(
+            () -> receiver.receive(envelope),
+            () ->
+                simulation
+                    .observers()
+                    .forEach(observer -> observer.dropped(simulation.nowNanos(), envelope)));
+    Fate fate = connection == null ? direct : connection.add(direct);
+    simulation
+        .adversary()
+        .route(
+            envelope,
+            () -> links[from][message.to()].transmit(fate.arrive(), fate.drop()),
+            fate.drop());
   }
 
   /// Sends a client's request or its reply. These are never duplicated.

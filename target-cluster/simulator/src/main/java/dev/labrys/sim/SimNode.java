@@ -31,6 +31,12 @@ public final class SimNode {
   private static final int MAX_BACKLOG = 10_000;
 
   private static final int MAX_TIMERS = 10_000;
+  private static final int MAX_CONNECTIONS = 1_000_000;
+
+  /// The times after which a node learns that a connection was reset, or has timed out.
+  private static final long RESET_NANOS = 1_000_000;
+
+  private static final long MAX_CONNECTION_TIMEOUT_NANOS = 200_000_000;
 
   private final Simulation simulation;
   private final int number;
@@ -42,6 +48,9 @@ public final class SimNode {
   private final Consumer<Output> collector = outputs::add;
   private final Map<Integer, SimTimer> timers = new TreeMap<>();
   private final Map<Long, Consumer<Output.Reply>> callers = new HashMap<>();
+  private final Map<Long, Connection> connections = new HashMap<>();
+  private Output.@Nullable Via via;
+  private long incarnation;
   private ReplicaState state = ReplicaState.INITIAL;
   private Optional<String> crashReason = Optional.empty();
   private @Nullable CrashPoint crashPoint;
@@ -146,6 +155,9 @@ public final class SimNode {
     inputs.clear();
     outputs.clear();
     callers.clear();
+    connections.clear();
+    via = null;
+    incarnation++;
     timers.values().forEach(SimTimer::clear);
     timers.clear();
     disk.cancelSyncs();
@@ -201,6 +213,17 @@ public final class SimNode {
   /// Returns a number that identifies the node's current connections; -1 if it is down.
   long connections() {
     return isUp ? epoch : -1;
+  }
+
+  /// Returns a number that changes whenever the process ends.
+  long incarnation() {
+    return incarnation;
+  }
+
+  /// Restarts a running node at once. Messages that are in flight reach the new process.
+  void restart() {
+    stop();
+    start();
   }
 
   void receive(Envelope envelope) {
@@ -261,7 +284,10 @@ public final class SimNode {
       observer.output(simulation.nowNanos(), number, output);
     }
     switch (output) {
-      case Output.Send send -> simulation.network().send(number, send);
+      case Output.Send send -> simulation.network().send(number, send, takeConnection(send));
+      case Output.Via next -> via = next;
+      case Output.Close(long id) ->
+          Optional.ofNullable(connections.get(id)).ifPresent(Connection::close);
       case Output.Reply reply -> reply(reply);
       case Output.SetTimer(int id, long delayNanos) ->
           timer(id).set(clock.nowNanos() + Math.clamp(delayNanos, 0, Long.MAX_VALUE / 4));
@@ -287,6 +313,46 @@ public final class SimNode {
     if (point != null && point.after().test(output)) {
       crashAndRestart(point);
     }
+  }
+
+  /// Returns the connection that the node has selected for a message, and opens it if it is new.
+  private @Nullable Connection takeConnection(Output.Send message) {
+    if (via == null) {
+      return null;
+    }
+    long id = via.connection();
+    long opener = incarnation;
+    via = null;
+    SimNode receiver = simulation.network().receiver(number, message);
+    Connection connection =
+        connections.computeIfAbsent(
+            id,
+            _ ->
+                new Connection(
+                    receiver,
+                    isComplete -> {
+                      boolean timesOut = !isComplete && receiver.isUp && random.nextBoolean();
+                      simulation.after(
+                          RESET_NANOS
+                              + (timesOut
+                                  ? Randoms.below(random, MAX_CONNECTION_TIMEOUT_NANOS)
+                                  : 0),
+                          () -> {
+                            if (opener == incarnation) {
+                              enqueue(new Input.Closed(id, isComplete));
+                            }
+                          });
+                    }));
+    if (connection.receiver() != message.to()) {
+      throw new AdapterException(
+          "n%d used connection %d for both n%d and n%d"
+              .formatted(number, id, connection.receiver(), message.to()));
+    }
+    if (connections.size() > MAX_CONNECTIONS) {
+      throw new AdapterException(
+          "n%d has opened more than %,d connections".formatted(number, MAX_CONNECTIONS));
+    }
+    return connection;
   }
 
   private void reply(Output.Reply reply) {

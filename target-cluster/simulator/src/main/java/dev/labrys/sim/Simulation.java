@@ -7,6 +7,7 @@ import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
 import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Situation;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.time.EventQueue;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,6 +45,8 @@ public final class Simulation implements AutoCloseable {
 
   private final List<SimNode> nodes = new ArrayList<>();
   private final SimNetwork network;
+  private final Situations situations;
+  private final Adversary adversary;
 
   private BiConsumer<Integer, String> onCrash =
       (node, reason) -> {
@@ -69,6 +74,9 @@ public final class Simulation implements AutoCloseable {
       nodes.add(new SimNode(this, number));
     }
     this.network = new SimNetwork(this, size);
+    this.situations = new Situations(this);
+    this.adversary = new Adversary(this, situations, system.client((_, _, _) -> {}).isEmpty());
+    observers.add(situations);
     this.adapter = system.open();
   }
 
@@ -143,6 +151,21 @@ public final class Simulation implements AutoCloseable {
   /// Returns the random stream with this name.
   public RandomGenerator random(String name) {
     return SimRandom.of(seed, name);
+  }
+
+  /// Returns how often each [Situation] has been reached, by its name.
+  public SortedMap<String, Long> reached() {
+    SortedMap<String, Long> counts = new TreeMap<>();
+    situations.counts().forEach((situation, count) -> counts.put(situation.toString(), count));
+    return counts;
+  }
+
+  Situations situations() {
+    return situations;
+  }
+
+  Adversary adversary() {
+    return adversary;
   }
 
   EventQueue queue() {

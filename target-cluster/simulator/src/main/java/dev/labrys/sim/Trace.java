@@ -99,8 +99,14 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
       case Input.Synced(long id) -> new Content("synced").with("id", id);
       case Input.Request(long id, byte[] data) ->
           new Content("request").with("id", id).with("data", data);
-      case Input.SetMembers(long id, List<Integer> voters) ->
-          new Content("set-members").with("id", id).with("voters", voters);
+      case Input.SetMembers(long id, List<Integer> voters, List<Integer> learners) ->
+          new Content("set-members")
+              .with("id", id)
+              .with("voters", voters)
+              .with("learners", learners);
+      case Input.Campaign(long id) -> new Content("campaign").with("id", id);
+      case Input.Closed(long id, boolean isComplete) ->
+          new Content("closed").with("connection", id).with("complete", isComplete);
       case Input.Transfer(long id, int target) ->
           new Content("transfer").with("id", id).with("to", target);
       case Input.TakeSnapshot(long id) -> new Content("take-snapshot").with("id", id);
@@ -114,6 +120,8 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
         Content reply = new Content("reply").with("id", id).with("result", word(result));
         yield leader > 0 ? reply.with("leader", leader) : reply.with("data", data);
       }
+      case Output.Via(long id) -> new Content("via").with("connection", id);
+      case Output.Close(long id) -> new Content("close").with("connection", id);
       case Output.SetTimer(int id, long delay) ->
           new Content("set-timer").with("id", id).with("delay-nanos", delay);
       case Output.CancelTimer(int id) -> new Content("cancel-timer").with("id", id);
@@ -147,6 +155,8 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
           new Content("voters").with("voters", voters).with("outgoing", outgoing);
       case Event.Entry(long index, long term, long hash) ->
           at("entry", index).with("term", term).with("hash", Long.toHexString(hash));
+      case Event.Config(long index, Event.Members members) ->
+          new Content("config").with("index", index).with("voters", members.voters());
       case Event.Truncate(long index) -> at("truncate", index);
       case Event.Snapshot(long index, long term) -> at("snapshot", index).with("term", term);
       case Event.Durable(long index, long term) -> at("durable", index).with("term", term);

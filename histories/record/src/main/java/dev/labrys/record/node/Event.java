@@ -37,6 +37,11 @@ public sealed interface Event extends Output {
   /// @param hash any hash of the entry's contents that is the same on all nodes
   record Entry(long index, long term, long hash) implements Event {}
 
+  /// The entry at `index`, which has just been reported, changes the configuration.
+  ///
+  /// @param members without voters if the entry holds only the difference
+  record Config(long index, Members members) implements Event {}
+
   /// The entries from `index` on were removed.
   record Truncate(long index) implements Event {}
 

@@ -14,6 +14,16 @@ public enum Feature {
   MESSAGES,
   /// Handles [Input.SetMembers], and reports [Event.Members].
   MEMBERS,
+  /// Handles the learners of [Input.SetMembers].
+  LEARNERS,
+  /// Reports [Event.Config], and uses a configuration as soon as it is in its log.
+  CONFIG_AT_APPEND,
+  /// Reports [Event.Config], and uses a configuration once it knows it to be committed.
+  CONFIG_AT_COMMIT,
+  /// Reports [Event.Config], and uses a configuration once it has applied it.
+  CONFIG_AT_APPLY,
+  /// Handles [Input.Campaign].
+  CAMPAIGN,
   /// Handles [Input.Transfer].
   TRANSFER,
   /// Handles [Input.TakeSnapshot].

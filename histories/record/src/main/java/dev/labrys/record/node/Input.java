@@ -43,11 +43,26 @@ public sealed interface Input {
   /// Asks the leader to make exactly these nodes the voters. The reply is `OK` once that
   /// configuration is committed. The request is repeated until then, so the node may take one step
   /// at a time, such as adding a single node, and reply `FAIL`.
-  record SetMembers(long id, List<Integer> voters) implements Input {}
+  ///
+  /// @param learners the nodes that must receive the log without voting; all others are removed
+  record SetMembers(long id, List<Integer> voters, List<Integer> learners) implements Input {
+    public SetMembers(long id, List<Integer> voters) {
+      this(id, voters, List.of());
+    }
+  }
 
   /// Asks the leader to transfer leadership.
   record Transfer(long id, int target) implements Input {}
 
   /// Asks the node to take a snapshot and compact its log.
   record TakeSnapshot(long id) implements Input {}
+
+  /// Asks the node to start an election, as an operator can.
+  record Campaign(long id) implements Input {}
+
+  /// A connection has ended; see [Output.Via].
+  ///
+  /// @param isComplete true if the node has closed it and all its messages have arrived; false if
+  ///   it was refused or has broken
+  record Closed(long connection, boolean isComplete) implements Input {}
 }

@@ -20,8 +20,13 @@ public final class InputCodec {
       case Input.Timer(int id) -> line.word("timer").number(id);
       case Input.Synced(long id) -> line.word("synced").number(id);
       case Input.Request(long id, byte[] data) -> line.word("request").number(id).text(data);
-      case Input.SetMembers(long id, List<Integer> voters) ->
-          line.word("members").number(id).list(voters);
+      case Input.SetMembers(long id, List<Integer> voters, List<Integer> learners) -> {
+        line.word("members").number(id).list(voters);
+        yield learners.isEmpty() ? line : line.list(learners);
+      }
+      case Input.Campaign(long id) -> line.word("campaign").number(id);
+      case Input.Closed(long id, boolean isComplete) ->
+          line.word("closed").number(id).number(isComplete ? 1 : 0);
       case Input.Transfer(long id, int target) -> line.word("transfer").number(id).number(target);
       case Input.TakeSnapshot(long id) -> line.word("snapshot").number(id);
     };
@@ -35,7 +40,11 @@ public final class InputCodec {
       case "timer" -> new Input.Timer(line.integer());
       case "synced" -> new Input.Synced(line.number());
       case "request" -> new Input.Request(line.number(), line.rest());
-      case "members" -> new Input.SetMembers(line.number(), line.list());
+      case "members" ->
+          new Input.SetMembers(
+              line.number(), line.list(), line.hasWord() ? line.list() : List.of());
+      case "campaign" -> new Input.Campaign(line.number());
+      case "closed" -> new Input.Closed(line.number(), line.number() != 0);
       case "transfer" -> new Input.Transfer(line.number(), line.integer());
       case "snapshot" -> new Input.TakeSnapshot(line.number());
       default -> throw new IllegalArgumentException("unknown input " + line.quote());

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 public sealed interface Output
     permits Event,
         Output.Send,
+        Output.Via,
+        Output.Close,
         Output.Reply,
         Output.SetTimer,
         Output.CancelTimer,
@@ -30,6 +32,14 @@ public sealed interface Output
       this(to, data, Summary.NONE);
     }
   }
+
+  /// Puts the next [Send] on a connection, which its first message opens. The messages of a
+  /// connection arrive in order and at most once, and none arrives after one was lost. The sender
+  /// then gets [Input.Closed], and needs a new ID to reconnect.
+  record Via(long connection) implements Output {}
+
+  /// Asks for [Input.Closed] when all messages of a connection have arrived.
+  record Close(long connection) implements Output {}
 
   /// Replies to a client or admin request.
   ///

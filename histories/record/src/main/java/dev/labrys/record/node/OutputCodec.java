@@ -60,6 +60,8 @@ public final class OutputCodec {
             case REDIRECT -> line.word("redirect").number(id).number(leader);
             case UNKNOWN -> line.word("unknown").number(id).text(data);
           };
+      case Output.Via(long id) -> line.word("via").number(id);
+      case Output.Close(long id) -> line.word("close").number(id);
       case Output.SetTimer(int id, long delay) -> line.word("timer").number(id).number(delay);
       case Output.CancelTimer(int id) -> line.word("cancel").number(id);
       case Output.Append(String file, byte[] data) -> line.word("append").word(file).data(data);
@@ -86,6 +88,8 @@ public final class OutputCodec {
       case "fail" -> new Output.Reply(line.number(), Output.Result.FAIL, 0, line.rest());
       case "redirect" -> Output.Reply.redirect(line.number(), line.integer());
       case "unknown" -> new Output.Reply(line.number(), Output.Result.UNKNOWN, 0, line.rest());
+      case "via" -> new Output.Via(line.number());
+      case "close" -> new Output.Close(line.number());
       case "timer" -> new Output.SetTimer(line.integer(), line.number());
       case "cancel" -> new Output.CancelTimer(line.integer());
       case "append" -> new Output.Append(readFileName(line), line.data());
@@ -112,6 +116,8 @@ public final class OutputCodec {
           line.word("voters").list(voters).list(outgoing);
       case Event.Entry(long index, long term, long hash) ->
           line.word("entry").number(index).number(term).hash(hash);
+      case Event.Config(long index, Event.Members members) ->
+          line.word("config").number(index).list(members.voters()).list(members.outgoing());
       case Event.Truncate(long index) -> line.word("truncate").number(index);
       case Event.Snapshot(long index, long term) ->
           line.word("snapshot").number(index).number(term);
@@ -133,6 +139,7 @@ public final class OutputCodec {
           new Event.State(line.number(), line.integer(), ROLES.parse(line.word()), line.number());
       case "voters" -> new Event.Members(line.list(), line.list());
       case "entry" -> new Event.Entry(line.number(), line.number(), line.number());
+      case "config" -> new Event.Config(line.number(), new Event.Members(line.list(), line.list()));
       case "truncate" -> new Event.Truncate(line.number());
       case "snapshot" -> new Event.Snapshot(line.number(), line.number());
       case "durable" -> new Event.Durable(line.number(), line.number());

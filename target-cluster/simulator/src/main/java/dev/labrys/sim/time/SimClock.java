@@ -11,6 +11,8 @@ public final class SimClock {
   private long baseGlobal;
   private long baseLocal;
   private long gainPpm;
+  private int driftPpm;
+  private double speed = 1;
 
   /// @param localNanos the initial reading
   /// @param onChange called after the clock is changed
@@ -32,6 +34,17 @@ public final class SimClock {
       throw new IllegalArgumentException(
           "clock drift must be at most %d ppm in either direction: %d".formatted(MAX_PPM, gainPpm));
     }
+    driftPpm = gainPpm;
+    setGain(Math.round((MILLION + driftPpm) * speed) - MILLION);
+  }
+
+  /// Multiplies the rate of the clock, including its drift, by a positive factor.
+  public void setSpeed(double factor) {
+    speed = factor;
+    drift(driftPpm);
+  }
+
+  private void setGain(long gainPpm) {
     if (gainPpm == this.gainPpm) {
       return;
     }
@@ -55,7 +68,7 @@ public final class SimClock {
   /// `localNanos`.
   long timeOf(long localNanos) {
     long ahead = localNanos - baseLocal;
-    if (ahead > FOREVER) {
+    if (ahead > FOREVER * Math.min(1, speed)) {
       return FOREVER;
     }
     if (gainPpm == 0) {

@@ -5,6 +5,7 @@ import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
+import dev.labrys.record.node.Situation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,9 +17,14 @@ import java.util.stream.Stream;
 /// @param leaderChanges the number of terms with a leader after the first of each run
 /// @param snapshots the number of snapshots that nodes were seen to take or install
 /// @param faults how often each kind of fault was injected, by its name
+/// @param situations how often each situation was reached in simulation, by its name
 public record Coverage(
-    long leaderChanges, long restarts, long snapshots, Map<String, Long> faults) {
-  public static final Coverage NONE = new Coverage(0, 0, 0, Map.of());
+    long leaderChanges,
+    long restarts,
+    long snapshots,
+    Map<String, Long> faults,
+    Map<String, Long> situations) {
+  public static final Coverage NONE = new Coverage(0, 0, 0, Map.of(), Map.of());
 
   public static Coverage of(RunEvents events) {
     List<RecordedFault> injected =
@@ -37,7 +43,11 @@ public record Coverage(
         injected.stream()
             .collect(
                 Collectors.groupingBy(
-                    fault -> fault.fault().kind(), TreeMap::new, Collectors.counting())));
+                    fault -> fault.fault().kind(), TreeMap::new, Collectors.counting())),
+        events.entries(Entry.Reached.class).stream()
+            .<Map<String, Long>>map(Entry.Reached::situations)
+            .findFirst()
+            .orElse(Map.of()));
   }
 
   static long termsWithLeader(RunEvents events) {
@@ -60,13 +70,22 @@ public record Coverage(
         .count();
   }
 
+  public long count(Situation situation) {
+    return situations.getOrDefault(situation.toString(), 0L);
+  }
+
   public Coverage plus(Coverage other) {
-    Map<String, Long> sum = new TreeMap<>(faults);
-    other.faults.forEach((kind, count) -> sum.merge(kind, count, Long::sum));
     return new Coverage(
         leaderChanges + other.leaderChanges,
         restarts + other.restarts,
         snapshots + other.snapshots,
-        sum);
+        sum(faults, other.faults),
+        sum(situations, other.situations));
+  }
+
+  private static Map<String, Long> sum(Map<String, Long> first, Map<String, Long> second) {
+    Map<String, Long> sum = new TreeMap<>(first);
+    second.forEach((name, count) -> sum.merge(name, count, Long::sum));
+    return sum;
   }
 }

@@ -81,6 +81,18 @@ public enum Invariant {
       "commit index",
       "apply",
       "read"),
+  CURRENT_VOTERS(
+      "Current Voters",
+      "§6",
+      "A node counts votes among the voters of the configuration in its log",
+      "state",
+      "config"),
+  MEMBERSHIP_OVERLAP(
+      "Membership Overlap",
+      "§6",
+      "No two configurations that may be in use have disjoint majorities",
+      "commit index",
+      "config"),
   EXACTLY_ONCE("Exactly Once", "§8", "A retried command is executed once", "execute");
 
   private final String title;

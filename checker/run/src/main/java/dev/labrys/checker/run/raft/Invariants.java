@@ -24,6 +24,7 @@ public final class Invariants implements Observer {
   private final Elections elections;
   private final Logs logs;
   private final Commits commits;
+  private final Configurations configurations;
 
   /// The protocol's names of the events that some node has reported.
   private final Set<String> seen = new HashSet<>();
@@ -49,6 +50,7 @@ public final class Invariants implements Observer {
             .toList();
     this.elections = new Elections(features, nodes);
     this.logs = new Logs(features, elections, committed);
+    this.configurations = new Configurations(features, members, committed);
     this.commits = new Commits(features, nodes, elections, logs, committed);
   }
 
@@ -126,6 +128,10 @@ public final class Invariants implements Observer {
         saw("entry", Feature.LOG);
         logs.append(node, entry);
       }
+      case Event.Config config -> {
+        seen.add("config");
+        configurations.append(node, config);
+      }
       case Event.Truncate(long index) -> logs.truncate(node, index);
       case Event.Snapshot(long index, long term) -> {
         commits.snapshot(node, new Position(index, term));
@@ -170,6 +176,9 @@ public final class Invariants implements Observer {
     }
     elections.state(node, state);
     node.state = state;
+    if (!node.isRecovering) {
+      configurations.state(node, before);
+    }
     finishRecovery(node);
     commits.state(node, before);
   }
@@ -191,6 +200,7 @@ public final class Invariants implements Observer {
     }
     if (!node.isRecovering) {
       logs.stepped(node);
+      configurations.stepped(node);
     }
   }
 

@@ -67,6 +67,10 @@ final class NodeView {
     members = changed;
   }
 
+  Event.Members members() {
+    return members;
+  }
+
   boolean isLeader() {
     return isUp && state.role() == Event.Role.LEADER;
   }
@@ -81,7 +85,7 @@ final class NodeView {
     return !isQuorum(members, test.negate()) || !isQuorum(membersBefore, test.negate());
   }
 
-  private static boolean isQuorum(Event.Members members, IntPredicate test) {
+  static boolean isQuorum(Event.Members members, IntPredicate test) {
     return isMajority(members.voters(), test)
         && (members.outgoing().isEmpty() || isMajority(members.outgoing(), test));
   }
@@ -104,6 +108,10 @@ final class NodeView {
   }
 
   String describeVoters() {
+    return describe(members);
+  }
+
+  static String describe(Event.Members members) {
     return members.outgoing().isEmpty()
         ? "the voters " + members.voters()
         : "the joint voters %s and %s".formatted(members.voters(), members.outgoing());

@@ -102,7 +102,7 @@ final class Shell {
     this.outputs = outputs;
     switch (input) {
       case Input.Start _ -> inputs.add(new Started());
-      case Input.Stop _ -> {}
+      case Input.Stop _, Input.Campaign _, Input.Closed _ -> {}
       case Input.Timer _ -> inputs.add(new TimerFired());
       case Input.Message(int from, byte[] data) ->
           inputs.add(
@@ -112,7 +112,7 @@ final class Shell {
         performWaiting();
       }
       case Input.Request(long id, byte[] data) -> request(id, ClientRequest.decode(data));
-      case Input.SetMembers(long id, List<Integer> voters) ->
+      case Input.SetMembers(long id, List<Integer> voters, _) ->
           setMembers(id, voters.stream().map(ServerId::new).toList());
       case Input.Transfer(long id, int target) ->
           inputs.add(new TransferRequested(new RequestId(id), new ServerId(target)));

@@ -1,0 +1,150 @@
+package dev.labrys.checker.run.raft;
+
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Feature;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+
+/// Checks that nodes use the configurations in their logs, and that leaders change them safely.
+final class Configurations {
+  /// Quorums are compared by enumeration.
+  private static final int MAX_COMPARED_NODES = 12;
+
+  private final Set<Feature> features;
+  private final Event.Members initial;
+  private final CommittedLog committed;
+
+  /// The configuration entries of all logs. If one holds only a difference, it has no voters until
+  /// the first node uses it.
+  private final TreeMap<Position, Event.Members> entries =
+      new TreeMap<>(Comparator.comparingLong(Position::index).thenComparingLong(Position::term));
+
+  /// The configuration that a node has created in its current step. It may report the commit of the
+  /// previous one only afterwards.
+  private final Map<NodeView, Position> created = new HashMap<>();
+
+  Configurations(Set<Feature> features, List<Integer> initialVoters, CommittedLog committed) {
+    this.features = features;
+    this.initial = new Event.Members(initialVoters, List.of());
+    this.committed = committed;
+  }
+
+  void append(NodeView node, Event.Config config) {
+    if (node.log.entry(config.index()) == null) {
+      throw new AdapterException(
+          "%s reported a configuration at entry %d, which is not in its log"
+              .formatted(node, config.index()));
+    }
+    Position position = node.log.at(config.index());
+    if (!features.contains(Feature.UNORDERED)
+        && entries.putIfAbsent(position, config.members()) == null) {
+      created.put(node, position);
+    }
+  }
+
+  /// Checks the voters of a node that starts or wins an election. At other times, it may still be
+  /// replaying or updating them.
+  void state(NodeView node, Event.State before) {
+    if (entries.isEmpty()
+        || node.state.role() == Event.Role.FOLLOWER
+        || (node.state.role() == before.role() && node.state.term() == before.term())) {
+      return;
+    }
+    effectiveIndex(node)
+        .ifPresent(index ->
+            requireVoters(node, latest(node, Math.max(index, node.log.snapshot().index()))));
+  }
+
+  private OptionalLong effectiveIndex(NodeView node) {
+    if (features.contains(Feature.CONFIG_AT_APPEND)) {
+      return OptionalLong.of(node.log.lastIndex());
+    }
+    if (features.contains(Feature.CONFIG_AT_COMMIT)) {
+      return OptionalLong.of(node.state.commitIndex());
+    }
+    return features.contains(Feature.CONFIG_AT_APPLY)
+        ? OptionalLong.of(node.applied)
+        : OptionalLong.empty();
+  }
+
+  private void requireVoters(NodeView node, Position entry) {
+    Event.Members expected = members(entry);
+    if (expected.voters().isEmpty()) {
+      entries.put(entry, node.members());
+    } else if (!isSame(expected.voters(), node.members().voters())
+        || !isSame(expected.outgoing(), node.members().outgoing())) {
+      throw Invariant.CURRENT_VOTERS
+          .violated(
+              "%s takes part in an election with %s, but %s has %s"
+                  .formatted(node, node.describeVoters(), name(entry), NodeView.describe(expected)),
+              node)
+          .about(entry.index());
+    }
+  }
+
+  void stepped(NodeView node) {
+    Position next = created.remove(node);
+    if (next == null
+        || !node.isLeader()
+        || node.state.commitIndex() == Event.State.UNKNOWN_COMMIT) {
+      return;
+    }
+    Position previous = latest(node, next.index() - 1);
+    Position stable =
+        latest(node, Math.min(previous.index(), committed.prefixOf(node.log, next.index())));
+    boolean areKnown = !members(next).voters().isEmpty() && !members(stable).voters().isEmpty();
+    if (areKnown ? mayDisagree(members(stable), members(next)) : !stable.equals(previous)) {
+      String problem =
+          areKnown
+              ? "with %s, a majority of which need not overlap a majority of %s in %s, the last committed one"
+                  .formatted(
+                      NodeView.describe(members(next)),
+                      NodeView.describe(members(stable)),
+                      name(stable))
+              : "before %s was committed".formatted(name(previous));
+      throw Invariant.MEMBERSHIP_OVERLAP
+          .violated("%s appended %s %s".formatted(node, name(next), problem), node)
+          .about(next.index(), previous.index());
+    }
+  }
+
+  /// Returns the last configuration entry of a node up to `index`, or zero if there is none.
+  private Position latest(NodeView node, long index) {
+    return entries.headMap(new Position(index, Long.MAX_VALUE), true).descendingKeySet().stream()
+        .filter(entry ->
+            entry.index() < node.log.snapshot().index()
+                ? committed.contains(entry)
+                : node.log.covers(entry))
+        .findFirst()
+        .orElse(Position.ZERO);
+  }
+
+  private Event.Members members(Position entry) {
+    return entries.getOrDefault(entry, initial);
+  }
+
+  private boolean mayDisagree(Event.Members first, Event.Members second) {
+    int nodes = initial.voters().size();
+    return nodes <= MAX_COMPARED_NODES
+        && IntStream.range(0, 1 << nodes)
+            .<IntPredicate>mapToObj(subset -> node -> (subset & (1 << (node - 1))) != 0)
+            .anyMatch(
+                side -> NodeView.isQuorum(first, side) && NodeView.isQuorum(second, side.negate()));
+  }
+
+  private static boolean isSame(List<Integer> first, List<Integer> second) {
+    return first.containsAll(second) && second.containsAll(first);
+  }
+
+  private static String name(Position entry) {
+    return entry.index() == 0 ? "the initial configuration" : "the configuration in entry " + entry;
+  }
+}

@@ -1,0 +1,74 @@
+package dev.labrys.scenario;
+
+import static dev.labrys.nemesis.FaultKind.ADVERSARY;
+import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
+import static dev.labrys.nemesis.FaultOption.CHANCE;
+import static dev.labrys.nemesis.FaultOption.ELECTION_TIMEOUT;
+import static dev.labrys.nemesis.FaultOption.TACTIC;
+import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.scenario.Steps.begin;
+
+import dev.labrys.cluster.Tactic;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Percentage;
+import dev.labrys.nemesis.Plan.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Dozens of short terms. Each tactic is used in only some runs, because those that one bug needs
+/// get in the way of another.
+final class Adversarial {
+  static final Scenario SCENARIO =
+      new Scenario(
+          "adversary",
+          "An adversary decides about each message, and deposes every leader",
+          new Scenario.Weight(100, 1, 1),
+          List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ADVERSARY.on(ALL))),
+          Adversarial::draw);
+
+  private Adversarial() {}
+
+  private static Experiment draw(RunBuilder run) {
+    Draw draw = run.draw();
+    double start = draw.chance(85) ? run.cluster().profile().warmUp : 0;
+    double end = start + draw.any(10, 15, 25);
+    List<Step> steps = new ArrayList<>(tactics(run));
+    // Without clients, the adversary alone decides which leaders get entries.
+    if (run.cluster().hasKeyValueClients() && draw.chance(50)) {
+      steps.add(begin(CUT_CLIENTS.on(ALL)));
+    }
+    run.steps().occasionalSlowDisks().ifPresent(steps::add);
+    return run.intense(steps, start, end);
+  }
+
+  /// Draws the steps that start an adversary; none if the cluster allows none.
+  static List<Step> tactics(RunBuilder run) {
+    Draw draw = run.draw();
+    return Stream.of(Tactic.Kind.values())
+        .map(tactic ->
+            ADVERSARY
+                .on(ALL)
+                .with(TACTIC, tactic)
+                .with(ELECTION_TIMEOUT, draw.duration(1))
+                .with(CHANCE, chance(tactic, draw)))
+        .filter(fault -> fault.get(CHANCE).millionths() > 0 && run.cluster().allows(fault))
+        .map(Steps::begin)
+        .toList();
+  }
+
+  private static Percentage chance(Tactic.Kind tactic, Draw draw) {
+    return switch (tactic) {
+      case SHORT_TERMS -> draw.percentage(100, 100, 50);
+      case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
+      case STALE_LEADERS -> draw.percentage(0, 0, 0, 20, 70);
+      case HELD_VOTES -> draw.percentage(0, 0, 0, 50, 80);
+      case HELD_REPLIES -> draw.percentage(0, 0, 10, 30);
+      case SLOW_SNAPSHOTS -> draw.percentage(0, 70);
+      case VOTER_RESTARTS -> draw.percentage(0, 100);
+      case LEADER_RESTARTS -> draw.percentage(0, 0, 30);
+      case CHOSEN_CANDIDATES -> draw.percentage(0, 20, 80, 80);
+      case REQUESTS -> Percentage.of(100);
+    };
+  }
+}

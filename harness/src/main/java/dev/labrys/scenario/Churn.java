@@ -1,0 +1,53 @@
+package dev.labrys.scenario;
+
+import static dev.labrys.nemesis.FaultKind.DEMOTE;
+import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.MAJORITY_WITH_LEADER;
+import static dev.labrys.nemesis.Target.Role.MINORITY;
+import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.scenario.Steps.inject;
+
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.Target;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Changes the requested membership again before the last change is complete.
+final class Churn {
+  static final Scenario SCENARIO =
+      new Scenario(
+          "churn",
+          "Voters and learners change constantly, down to a single voter",
+          new Scenario.Weight(70, 1, 1),
+          List.of(
+              Need.SIMULATION,
+              Need.nodes(2),
+              Need.tolerance(Tolerance.MEMBERSHIP_CHANGES),
+              Need.fault(REMOVE.on(ONE))),
+          Churn::draw);
+
+  private Churn() {}
+
+  private static Experiment draw(RunBuilder run) {
+    Draw draw = run.draw();
+    double end = draw.any(12, 20);
+    List<Step> steps = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      Fault change = draw.any(REMOVE, DEMOTE).on(ONE);
+      FaultKind kind = run.cluster().allows(change) ? change.kind() : REMOVE;
+      Target target = draw.any(LEADER, LEADER, ONE, ONE, MINORITY, MAJORITY_WITH_LEADER, FOLLOWERS);
+      steps.add(
+          inject(kind.on(target), draw.range(0.3, 6)).until(draw.nanos(end), draw.range(0.2, 2)));
+    }
+    List<Step> adversary = draw.chance(40) ? Adversarial.tactics(run) : List.of();
+    steps.addAll(adversary.isEmpty() ? Bursts.inSituations(run, end) : adversary);
+    run.steps().occasionalSlowDisks().ifPresent(steps::add);
+    return run.intense(steps, run.cluster().profile().warmUp, end);
+  }
+}

@@ -1,0 +1,103 @@
+package dev.labrys.record.node;
+
+import static dev.labrys.record.node.Feature.APPLY;
+import static dev.labrys.record.node.Feature.LOG;
+import static dev.labrys.record.node.Feature.MEMBERS;
+import static dev.labrys.record.node.Feature.MESSAGES;
+import static dev.labrys.record.node.Feature.STATE;
+import static dev.labrys.record.node.Feature.TRANSFER;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/// A state of a cluster in which Raft implementations tend to have bugs. Simulated runs count them,
+/// and plans can wait for them.
+public enum Situation {
+  NEW_LEADER("A leader is elected", "", STATE),
+  SPLIT_VOTE("Two nodes are candidates in the same term", "", STATE),
+  TWO_LEADERS("A leader is elected while another still leads an earlier term", "", STATE),
+  SUPERSEDED_LEADER("A leader commits while its predecessor still leads", "", STATE),
+  READ_AT_DEPOSED_LEADER("A read is pending at a leader that has a successor", "", STATE),
+  READ_AT_NEW_LEADER("A read reaches a leader that has not committed in its term", "", STATE, LOG),
+  STALE_RESPONSE("A leader or candidate gets a response from an earlier term", "", STATE, MESSAGES),
+  INHERITED_ENTRIES("A new leader has uncommitted entries of an earlier term", "", STATE, LOG),
+  OLD_TERM_ON_MAJORITY(
+      "An uncommitted entry of an earlier term reaches a majority (Figure 8)", "", STATE, LOG),
+  DIVERGENT_TAIL("Two logs come to have different entries at the same index", "", LOG),
+  TRUNCATION("A follower removes conflicting entries", "", LOG),
+  LOST_TAIL(
+      "A node restarts without entries that it had",
+      "reports entries before they are synced",
+      STATE,
+      LOG),
+  MESSAGE_DURING_SYNC(
+      "A node handles a message from a later term during a sync",
+      "uses 'sync' instead of 'fsync'",
+      STATE,
+      MESSAGES),
+  ELECTION_BEFORE_APPLY(
+      "A node campaigns before it has applied what it has committed",
+      "applies entries in a later step",
+      STATE,
+      APPLY),
+  SNAPSHOT_SENT("A leader sends a snapshot", "compacts its log", MESSAGES),
+  SNAPSHOT_INSTALLED("A snapshot replaces a follower's whole log", "compacts its log", LOG),
+  SNAPSHOT_MEETS_LONGER_LOG(
+      "A snapshot reaches a node whose log goes beyond it", "compacts its log", LOG, MESSAGES),
+  VOTERS_CHANGED("A leader begins to count other voters", "", STATE, MEMBERS),
+  MIXED_CONFIGURATIONS(
+      "A node campaigns while one of its voters has other voters", "", STATE, MEMBERS),
+  REMOVED_LEADER("A leader ceases to be a voter", "lets a leader remove itself", STATE, MEMBERS),
+  SOLE_VOTER("A node is elected as the only voter of several nodes", "", STATE, MEMBERS),
+  HANDOVER("A leader is asked to transfer leadership", "", STATE, TRANSFER),
+  BROKEN_CONNECTION("A connection of a leader breaks or is refused", "sends with 'via'", STATE);
+
+  private final String description;
+  private final String behavior;
+
+  // Immutable: created by List.of.
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final List<Feature> features;
+
+  /// @param behavior what an adapter must do besides declaring the features; may be empty
+  Situation(String description, String behavior, Feature... features) {
+    this.description = description;
+    this.behavior = behavior;
+    this.features = List.of(features);
+  }
+
+  public String description() {
+    return description;
+  }
+
+  /// Returns the features without which it can't be observed.
+  public List<Feature> features() {
+    return features;
+  }
+
+  /// Says what an adapter with the `declared` features needs in order to reach it.
+  public String need(Set<Feature> declared) {
+    List<String> missing =
+        features.stream()
+            .filter(feature -> !declared.contains(feature))
+            .map(feature -> "'" + word(feature) + "'")
+            .toList();
+    if (!missing.isEmpty()) {
+      return "the adapter must declare " + String.join(" and ", missing);
+    }
+    return behavior.isEmpty()
+        ? "the adapter can show it; it needs more runs, or other scenarios or settings"
+        : "it needs an adapter that %s, and enough runs".formatted(behavior);
+  }
+
+  /// Returns the name in plans and summaries, such as `split-vote`.
+  @Override
+  public String toString() {
+    return word(this);
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

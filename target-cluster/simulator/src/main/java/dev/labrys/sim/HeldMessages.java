@@ -1,0 +1,88 @@
+package dev.labrys.sim;
+
+import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
+import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
+import static dev.labrys.cluster.Tactic.Kind.SLOW_SNAPSHOTS;
+
+import dev.labrys.cluster.Tactic;
+import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Summary;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The messages that the [Adversary] holds back. Times are in election timeouts.
+final class HeldMessages {
+  private final Tactics tactics;
+  private final Set<Held> held = new LinkedHashSet<>();
+
+  /// Whether the votes of each term pass unhindered, so that some elections succeed.
+  private final Map<Long, Boolean> calmTerms = new HashMap<>();
+
+  private record Held(long number, int receiver, Tactic.Kind tactic, Runnable pass) {}
+
+  HeldMessages(Tactics tactics) {
+    this.tactics = tactics;
+  }
+
+  void route(Envelope envelope, Runnable pass, Runnable drop) {
+    Summary message = envelope.message().summary();
+    int receiver = envelope.message().to();
+    boolean isVote =
+        message.kind() == Summary.Kind.VOTE_REQUEST || message.kind() == Summary.Kind.VOTE_RESPONSE;
+    if (isVote
+        && !calmTerms.computeIfAbsent(message.term(), _ -> tactics.chance(25))
+        && tactics.takes(HELD_VOTES)) {
+      holdVote(new Held(envelope.number(), receiver, HELD_VOTES, pass));
+    } else if (message.kind() == Summary.Kind.SNAPSHOT_REQUEST && tactics.takes(SLOW_SNAPSHOTS)) {
+      hold(
+          new Held(envelope.number(), receiver, SLOW_SNAPSHOTS, tactics.chance(25) ? drop : pass),
+          0,
+          2);
+    } else if (tactics.takes(HELD_REPLIES) && (!message.isRequest() || tactics.chance(25))) {
+      hold(
+          new Held(envelope.number(), receiver, HELD_REPLIES, pass),
+          0,
+          message.isRequest() ? 2 : 6);
+    } else {
+      pass.run();
+    }
+  }
+
+  /// A vote message waits for a deadline, or for another one, with which it then races.
+  private void holdVote(Held vote) {
+    hold(vote, 0.05, 1);
+    List<Held> rivals = to(vote.receiver(), HELD_VOTES);
+    if (rivals.size() > 1 && tactics.chance(50)) {
+      double spread = 1.0 / tactics.any(10, 100, 1_000, 10_000);
+      rivals.forEach(each -> tactics.after(0, spread, () -> release(each)));
+    }
+  }
+
+  private void hold(Held message, double min, double max) {
+    held.add(message);
+    tactics.after(min, max, () -> release(message));
+  }
+
+  void releaseReplies(int receiver) {
+    to(receiver, HELD_REPLIES).forEach(this::release);
+  }
+
+  void releaseDisabled() {
+    held.stream().filter(each -> !tactics.has(each.tactic())).toList().forEach(this::release);
+  }
+
+  private List<Held> to(int receiver, Tactic.Kind tactic) {
+    return held.stream()
+        .filter(each -> each.receiver() == receiver && each.tactic() == tactic)
+        .toList();
+  }
+
+  private void release(Held message) {
+    if (held.remove(message)) {
+      message.pass().run();
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dev.labrys.cluster;
+
+/// A rule by which the adversary of a simulated cluster reacts to messages and events.
+///
+/// @param electionNanos the maximum election timeout, by which the adversary scales its times
+/// @param chanceMillionths how often it takes an opportunity
+public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
+  /// The rules. They combine freely.
+  public enum Kind {
+    SHORT_TERMS("soon drops the appends of each leader"),
+    PARTIAL_REPLICATION("lets leaders reach only some followers"),
+    STALE_LEADERS("hides later terms from deposed leaders"),
+    HELD_VOTES("holds and reorders vote messages"),
+    HELD_REPLIES("holds replies across changes of leader"),
+    SLOW_SNAPSHOTS("delays and drops snapshots"),
+    VOTER_RESTARTS("restarts nodes after a contested vote"),
+    LEADER_RESTARTS("restarts the leaders that it deposes"),
+    CHOSEN_CANDIDATES("changes clock rates to choose the next candidate"),
+    REQUESTS("sends its own writes and reads to leaders");
+
+    private final String action;
+
+    Kind(String action) {
+      this.action = action;
+    }
+
+    /// Returns what the adversary does, as the predicate of a sentence.
+    public String action() {
+      return action;
+    }
+
+    public boolean restartsNodes() {
+      return this == VOTER_RESTARTS || this == LEADER_RESTARTS;
+    }
+  }
+}
