@@ -3,6 +3,6 @@
 set -eu
 here=$(dirname "$0")
 export GO111MODULE=on GOWORK=off GOFLAGS= CGO_ENABLED=0
-library=$(sh "$here/../go-module/prepare.sh" "$here" go.etcd.io/raft/v3 "$1" 3.6 3.7)
+library=$(sh "$here/../go-module/prepare.sh" "$here" go.etcd.io/raft/v3 "$1")
 grep -q google.golang.org/protobuf "$library/raftpb/raft.pb.go" && tags='' || tags=gogo
 go -C adapter build -tags="$tags" -trimpath -buildvcs=false -o ../node .

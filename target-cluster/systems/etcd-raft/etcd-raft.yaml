@@ -19,6 +19,18 @@ settings:
   check-quorum: "true"
   max-message-size: 1048576
   max-inflight: 256
+  max-committed-size: 1048576
+  max-uncommitted-size: 1048576
+  step-down-on-removal: "false"
+  # During a sync, the node is blocking; overlapping, which steps the library as raft.Node does; or
+  # async, with AsyncStorageWrites.
+  writes: blocking
+  # With async, the longest time until committed entries are applied.
+  apply-delay-ms: 1
+  # Send on ordered connections, report peers as unreachable, and forward proposals.
+  streams: "false"
+  # Repeat an unanswered ReadIndex with the same context.
+  retry-reads: "false"
   snapshot-entries: 1000
   parallel-write: "true"
   follower-reads: "true"
@@ -30,11 +42,19 @@ vary:
   check-quorum: ["true", "false"]
   max-message-size: [1, 128, 1048576]
   max-inflight: [1, 4, 256]
+  max-committed-size: [1, 128, 1048576]
+  max-uncommitted-size: [256, 1048576]
+  step-down-on-removal: ["true", "false"]
+  writes: [blocking, overlapping, async]
+  apply-delay-ms: [1, 100]
+  streams: ["true", "false", "false"]
+  retry-reads: ["true", "false"]
   snapshot-entries: [5, 50, 1000]
   parallel-write: ["true", "false"]
   follower-reads: ["true", "false"]
   conf-change: [single, joint, auto-leave]
 tolerates:
+  - clock-skew
   - idle-periods
   - partial-partitions: {pre-vote: "true", check-quorum: "true"}
   - membership-changes: {pre-vote: "true"}

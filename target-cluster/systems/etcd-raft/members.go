@@ -1,29 +1,27 @@
 package main
 
 import (
-	"log"
+	"slices"
 
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// OnMembers takes one step towards the given voters. It replies when an entry behind that step is
+// Without StepDownOnRemoval, a removed leader keeps leading. The adapter then makes it hand over.
+const removedLeaderTicks = 10 * heartbeatTicks
+
+// OnMembers takes one step towards a configuration. It replies when an entry behind that step is
 // applied, so a deposed leader cannot confirm an outdated configuration.
-func (n *node) OnMembers(id uint64, voters []uint64) {
-	if !n.requireLeader(id) {
+func (n *node) OnMembers(id uint64, voters, learners []uint64) {
+	if !n.isLeader() {
+		n.env.Redirect(id, n.state.Lead)
 		return
 	}
-	switch change := n.nextChange(voters); {
-	case get(n.config.AutoLeave):
-		// The library takes the next step.
-	case change != nil:
+	if change := n.nextChange(voters, learners); change != nil && !get(n.config.AutoLeave) {
 		// If the change is dropped, the request fails below and is repeated.
 		_ = n.raw.ProposeConfChange(change)
-	case !contains(voters, n.env.ID):
-		// Like etcd, hand over the leadership instead of removing the leader.
-		n.raw.TransferLeader(voters[n.env.Rand.Intn(len(voters))])
 	}
 	n.propose(id, "", func(string) {
-		if n.nextChange(voters) == nil && n.isVoter(n.env.ID) == contains(voters, n.env.ID) {
+		if n.nextChange(voters, learners) == nil {
 			n.env.OK(id, "")
 		} else {
 			n.env.Fail(id, "the configuration change is not complete")
@@ -32,36 +30,40 @@ func (n *node) OnMembers(id uint64, voters []uint64) {
 	n.process()
 }
 
-// nextChange returns the next step towards the given voters that does not remove this node, or nil.
-func (n *node) nextChange(voters []uint64) pb.ConfChangeI {
+// nextChange returns the next step towards a configuration, which adds voters first; or nil.
+func (n *node) nextChange(voters, learners []uint64) pb.ConfChangeI {
 	if len(n.config.VotersOutgoing) > 0 {
 		return held(&pb.ConfChangeV2{}) // leaves the joint configuration
 	}
 	var changes []ConfChangeSingle
-	for _, id := range voters {
-		if !n.isVoter(id) {
-			changes = append(changes, newChange(pb.ConfChangeAddNode, id))
+	for _, id := range n.env.Voters {
+		switch goal := membership(id, voters, learners); goal {
+		case membership(id, n.config.Voters, n.config.Learners):
+		case pb.ConfChangeAddNode:
+			changes = slices.Insert(changes, 0, newChange(goal, id))
+		default:
+			changes = append(changes, newChange(goal, id))
 		}
 	}
-	for _, id := range n.config.Voters {
-		if !contains(voters, id) && id != n.env.ID {
-			changes = append(changes, newChange(pb.ConfChangeRemoveNode, id))
-		}
-	}
-	if len(changes) == 0 {
+	switch {
+	case len(changes) == 0:
 		return nil
-	}
-	switch mode := n.env.Settings["conf-change"]; mode {
-	case "single":
+	case n.confChange == "single":
 		return asV1(changes[0])
-	case "joint":
+	case n.confChange == "joint":
 		return held(&pb.ConfChangeV2{Transition: set(pb.ConfChangeTransitionJointExplicit), Changes: changes})
-	case "auto-leave":
-		return held(&pb.ConfChangeV2{Transition: set(pb.ConfChangeTransitionJointImplicit), Changes: changes})
-	default:
-		log.Fatalf("the setting conf-change must be single, joint or auto-leave, not %q", mode)
-		return nil
 	}
+	return held(&pb.ConfChangeV2{Transition: set(pb.ConfChangeTransitionJointImplicit), Changes: changes})
+}
+
+// membership returns the change that gives a node its place in a configuration.
+func membership(id uint64, voters, learners []uint64) pb.ConfChangeType {
+	if slices.Contains(voters, id) {
+		return pb.ConfChangeAddNode
+	} else if slices.Contains(learners, id) {
+		return pb.ConfChangeAddLearnerNode
+	}
+	return pb.ConfChangeRemoveNode
 }
 
 func (n *node) applyConfChange(entry Entry) {
@@ -72,19 +74,18 @@ func (n *node) applyConfChange(entry Entry) {
 		change = unmarshal[pb.ConfChangeV2](entry.Data)
 	}
 	n.config = held(n.raw.ApplyConfChange(change))
-	n.env.ReportVoters(n.config.Voters, n.config.VotersOutgoing)
-	n.reportState(n.state()) // A smaller quorum may commit more entries.
+	n.reportVoters()
+	n.observe() // A smaller quorum may commit more entries.
+}
+
+func (n *node) handOverIfRemoved() {
+	if !n.isLeader() || n.isVoter(n.env.ID) {
+		n.ticksSinceRemoval = 0
+	} else if n.ticksSinceRemoval++; n.ticksSinceRemoval >= removedLeaderTicks {
+		n.raw.TransferLeader(n.config.Voters[n.env.Rand.Intn(len(n.config.Voters))])
+	}
 }
 
 func (n *node) isVoter(id uint64) bool {
-	return contains(n.config.Voters, id) || contains(n.config.VotersOutgoing, id)
-}
-
-func contains(ids []uint64, id uint64) bool {
-	for _, other := range ids {
-		if other == id {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(n.config.Voters, id) || slices.Contains(n.config.VotersOutgoing, id)
 }

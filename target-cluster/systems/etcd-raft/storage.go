@@ -16,9 +16,10 @@ const logFile = "log"
 // all. A snapshot starts a new log.
 type storage struct {
 	*raft.MemoryStorage
-	env       *labrys.Env
-	hardState HardState
-	current   func() Snapshot
+	env         *labrys.Env
+	durableTerm uint64
+	hardState   HardState
+	current     func() Snapshot
 }
 
 // openStorage recovers a node's log. The function current returns a snapshot of its state machine.
@@ -30,6 +31,10 @@ func openStorage(env *labrys.Env, current func() Snapshot) *storage {
 	for _, record := range env.RecoverRecords(logFile) {
 		s.update(decodeRecord(record))
 	}
+	// An entry may be applied and compacted before the commit index that covers it is saved.
+	s.hardState.Commit = set(max(get(s.hardState.Commit), s.snapshotIndex()))
+	check(s.SetHardState(s.hardState))
+	s.durableTerm = get(s.hardState.Term)
 	return s
 }
 
@@ -48,8 +53,8 @@ func (s *storage) update(snapshot Snapshot, hardState HardState, entries []Entry
 	check(s.Append(entries))
 }
 
-// save writes a Ready, and syncs it if the library requires that.
-func (s *storage) save(ready raft.Ready) {
+// save writes a Ready, and returns whether the library requires a sync.
+func (s *storage) save(ready raft.Ready) bool {
 	s.update(ready.Snapshot, ready.HardState, ready.Entries)
 	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
 	if hasSnapshot {
@@ -57,12 +62,15 @@ func (s *storage) save(ready raft.Ready) {
 	} else if len(ready.Entries) > 0 || !raft.IsEmptyHardState(ready.HardState) {
 		s.env.Append(logFile, encodeRecord(held(&pb.Snapshot{}), s.hardState, ready.Entries))
 	}
-	if ready.MustSync || hasSnapshot {
-		s.env.Fsync()
-		term, err := s.Term(s.lastIndex())
-		check(err)
-		s.env.ReportDurable(s.lastIndex(), term)
-	}
+	return ready.MustSync || hasSnapshot
+}
+
+// synced reports that everything that was saved is durable.
+func (s *storage) synced() {
+	term, err := s.Term(s.lastIndex())
+	check(err)
+	s.durableTerm = get(s.hardState.Term)
+	s.env.ReportDurable(s.lastIndex(), term)
 }
 
 // compact replaces the entries that a snapshot covers. It needs no sync: the old log is valid too.

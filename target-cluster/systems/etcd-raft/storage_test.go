@@ -2,7 +2,7 @@ package main
 
 import (
 	"fmt"
-	"strings"
+
 	"testing"
 
 	"go.etcd.io/raft/v3"
@@ -58,9 +58,9 @@ func TestCompactionKeepsTheVoteAndLaterEntries(t *testing.T) {
 func TestInstalledSnapshotKeepsTheVoteAndIsSynced(t *testing.T) {
 	s, recorder := openLog(nil)
 	saveEntries(s, 3, 2, 5)
-	s.save(raft.Ready{Snapshot: held(&pb.Snapshot{Metadata: held(&pb.SnapshotMetadata{Index: set[uint64](9), Term: set[uint64](3)})})})
+	mustSync := s.save(raft.Ready{Snapshot: held(&pb.Snapshot{Metadata: held(&pb.SnapshotMetadata{Index: set[uint64](9), Term: set[uint64](3)})})})
 	expectLog(t, recorder.File(logFile), "term 3, vote 2, snapshot 9:")
-	if outputs := recorder.Outputs(); !strings.HasSuffix(outputs, "fsync\ndurable 9 3") {
-		t.Errorf("the snapshot was not synced before it was reported as durable:\n%s", outputs)
+	if !mustSync {
+		t.Error("the snapshot would not be synced")
 	}
 }

@@ -2,9 +2,9 @@
 # Copies an adapter's module to ./adapter, makes it use a version or a working tree of its library,
 # and prints the directory of that library.
 #
-#   prepare.sh ADAPTER MODULE LIBRARY PREVIOUS_MINOR CURRENT_MINOR
+#   prepare.sh ADAPTER MODULE LIBRARY
 set -eu
-adapter=$1 module=$2 library=$3 previous=$4 current=$5
+adapter=$1 module=$2 library=$3
 
 fail() {
   echo "$1" >&2
@@ -21,14 +21,13 @@ cp "$adapter"/*.go "$adapter/go.mod" "$adapter/go.sum" adapter
 client=$(cd "$(dirname "$0")/../../simulator/sdk/go/labrys" && pwd)
 cd adapter
 go mod edit "-replace=labrys=$client"
-case ${library#v} in
-"$previous".[0-9]* | "$current".[0-9]*) go mod edit "-require=$module@v${library#v}" ;;
-*)
+if [ -d "$library" ]; then
   grep -qsx "module $module" "$library/go.mod" ||
-    fail "library=$library: expected a version $previous.x or $current.x, or a directory with the go.mod of $module"
+    fail "library=$library: this directory has no go.mod of $module"
   go mod edit "-replace=$module=$library"
-  ;;
-esac
+else
+  go mod edit "-require=$module@v${library#v}"
+fi
 go list -mod=mod -deps . >/dev/null ||
   fail "library=$library or a dependency could not be loaded; check the version, the network and GOPROXY"
 go list -mod=mod -f '{{.Dir}}' "$module"

@@ -3,5 +3,5 @@
 set -eu
 here=$(dirname "$0")
 export GO111MODULE=on GOWORK=off GOFLAGS= CGO_ENABLED=0
-sh "$here/../go-module/prepare.sh" "$here" github.com/hashicorp/raft "$1" 1.6 1.7 >/dev/null
+sh "$here/../go-module/prepare.sh" "$here" github.com/hashicorp/raft "$1" >/dev/null
 go -C adapter build -trimpath -buildvcs=false -o ../node .

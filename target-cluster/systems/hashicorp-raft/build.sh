@@ -3,6 +3,6 @@
 set -eu
 here=$(dirname "$0")
 export GO111MODULE=on GOWORK=off GOFLAGS= CGO_ENABLED=0
-library=$(sh "$here/../go-module/prepare.sh" "$here" github.com/hashicorp/raft "$1" 1.6 1.7)
+library=$(sh "$here/../go-module/prepare.sh" "$here" github.com/hashicorp/raft "$1")
 grep -q RequestPreVoteRequest "$library/commands.go" || rm adapter/prevote.go
 exec sh "$here/../../simulator/goroutines/build.sh" adapter "$PWD/adapter" github.com/hashicorp/raft

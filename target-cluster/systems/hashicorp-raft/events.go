@@ -108,11 +108,28 @@ func (n *node) reportState(term uint64, role raft.RaftState) {
 	}
 }
 
-func (n *node) latestVoters() (voters []uint64) {
+func (n *node) latestVoters() []uint64 { return n.latestServers(raft.Voter) }
+
+func (n *node) latestServers(suffrage raft.ServerSuffrage) (nodes []uint64) {
 	for i := 0; i < n.servers.Len(); i++ {
-		voters = append(voters, parseNumber(n.servers.Index(i).FieldByName("ID").String()))
+		if server := n.servers.Index(i); server.FieldByName("Suffrage").Int() == int64(suffrage) {
+			nodes = append(nodes, parseNumber(server.FieldByName("ID").String()))
+		}
 	}
-	return voters
+	return nodes
+}
+
+func (n *node) reportEntry(entry *raft.Log) {
+	n.ReportEntry(entry.Index, entry.Term, hashOf(entry))
+	if entry.Type == raft.LogConfiguration {
+		var voters []uint64
+		for _, server := range raft.DecodeConfiguration(entry.Data).Servers {
+			if server.Suffrage == raft.Voter {
+				voters = append(voters, parseNumber(string(server.ID)))
+			}
+		}
+		n.ReportConfig(entry.Index, voters, nil)
+	}
 }
 
 func (n *node) reportVoters(voters []uint64) {

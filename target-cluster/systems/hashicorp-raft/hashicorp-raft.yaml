@@ -4,8 +4,8 @@ description: HashiCorp's Raft library, behind Consul, Nomad and Vault, in simula
 library:
   name: github.com/hashicorp/raft
   versions: ["1.6", "1.7"]
-  # The exceptions only raise errors of the library.
-  adapter-functions: 'main\.(?!check\()'
+  # The exception only raises errors of the library.
+  adapter-functions: 'main\.(?!fatal\()'
 needs:
   go: "install Go 1.20 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}"]
@@ -27,7 +27,13 @@ settings:
   snapshot-threshold: 8192
   trailing-logs: 10240
   transfer-attempts: 1
+  # Whether a call whose request is lost has timed-out, or is refused early.
+  failed-calls: timed-out
+  # Whether the sync of new entries blocks the node, or only its goroutine.
+  append-blocks: goroutine
 vary:
+  failed-calls: [timed-out, refused, refused]
+  append-blocks: [node, goroutine, goroutine]
   goroutine-delays: [none, short, long]
   heartbeat-fast-path: ["true", "false"]
   pipeline: ["true", "false"]
@@ -37,6 +43,6 @@ vary:
   trailing-logs: [0, 0, 4, 10240]
   transfer-attempts: [1, 3]
   pre-vote: ["true", "true", "false"]
-tolerates: [idle-periods, membership-changes]
+tolerates: [idle-periods, membership-changes, clock-skew]
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]

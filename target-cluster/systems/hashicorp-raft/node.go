@@ -36,10 +36,13 @@ type node struct {
 	changingMembers sync.Mutex
 }
 
-func main() { goroutines.Serve("state log apply messages members transfer snapshot", start) }
+func main() {
+	goroutines.Serve("state log apply messages members learners config-at-append transfer snapshot", start)
+}
 
 func start(p *goroutines.Process) goroutines.Service {
 	n := &node{Process: p, calls: make(chan raft.RPC)}
+	p.UsesConnections = p.Settings["failed-calls"] == "refused"
 	config := raft.DefaultConfig()
 	config.LocalID = serverID(p.ID)
 	config.LogOutput, config.LogLevel = logWriter{p}, "INFO"
@@ -56,7 +59,10 @@ func start(p *goroutines.Process) goroutines.Service {
 		voter.configurePreVote(config)
 	}
 	n.recoverDisk(config)
-	library := must(raft.NewRaft(config, n, n, n, n, n))
+	library, err := raft.NewRaft(config, n, n, n, n, n)
+	if err != nil {
+		fatal(err)
+	}
 	n.Do(func() { n.watch(library) })
 	// A filter runs synchronously, so no change of role is missed.
 	library.RegisterObserver(raft.NewObserver(nil, false, func(*raft.Observation) bool {
@@ -69,7 +75,10 @@ func start(p *goroutines.Process) goroutines.Service {
 func (n *node) OnRequest(id uint64, command string) {
 	if labrys.IsRead(command) && n.Settings["reads"] == "verify-leader" {
 		err := n.verifyLeader()
-		n.reply(id, err, func() string { return n.store.Apply(command) })
+		n.reply(id, err, func() string {
+			n.ReportRead(id)
+			return n.store.Apply(command)
+		})
 		return
 	}
 	future := n.raft.Apply([]byte(fmt.Sprint(id, " ", command)), enqueueTimeout)
@@ -91,9 +100,9 @@ func (n *node) verifyLeader() error {
 	return raft.ErrNotLeader
 }
 
-// OnMembers adds and removes one voter at a time. The barriers keep a deposed leader from acting on
+// OnMembers changes one server at a time. The barriers keep a deposed leader from acting on
 // an outdated configuration.
-func (n *node) OnMembers(id uint64, voters []uint64) {
+func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 	// Otherwise, an earlier request could undo this one.
 	if !n.changingMembers.TryLock() {
 		n.Do(func() { n.Fail(id, "another change is in progress") })
@@ -102,10 +111,15 @@ func (n *node) OnMembers(id uint64, voters []uint64) {
 	defer n.changingMembers.Unlock()
 	err := n.raft.Barrier(enqueueTimeout).Error()
 	for err == nil {
-		current := n.latestVoters()
+		current, nonvoters := n.latestVoters(), n.latestServers(raft.Nonvoter)
+		all := append(nonvoters, current...)
 		if added := firstMissing(voters, current); added != 0 {
 			err = n.raft.AddVoter(serverID(added), address(added), 0, enqueueTimeout).Error()
-		} else if removed := firstMissing(current, voters); removed != 0 {
+		} else if added := firstMissing(learners, all); added != 0 {
+			err = n.raft.AddNonvoter(serverID(added), address(added), 0, enqueueTimeout).Error()
+		} else if demoted := firstMissing(learners, nonvoters); demoted != 0 {
+			err = n.raft.DemoteVoter(serverID(demoted), 0, enqueueTimeout).Error()
+		} else if removed := firstMissing(all, append(learners, voters...)); removed != 0 {
 			err = n.raft.RemoveServer(serverID(removed), 0, enqueueTimeout).Error()
 		} else if err = n.raft.Barrier(enqueueTimeout).Error(); equal(current, n.latestVoters()) {
 			break
@@ -233,3 +247,6 @@ func check(err error) {
 		panic(err)
 	}
 }
+
+// fatal raises an error of the library, which is a finding. Any other panic here is the adapter's.
+func fatal(err error) { panic(err) }

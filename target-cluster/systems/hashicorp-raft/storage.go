@@ -67,7 +67,7 @@ func (n *node) recoverDisk(config *raft.Config) {
 // reportLog reports all entries that follow the latest snapshot.
 func (n *node) reportLog() {
 	for index := n.snapshotIndex() + 1; n.entries[index] != nil; index++ {
-		n.ReportEntry(index, n.entries[index].Term, hashOf(n.entries[index]))
+		n.reportEntry(n.entries[index])
 	}
 }
 
@@ -95,9 +95,13 @@ func (n *node) save(w write) error {
 		n.report()
 		n.reportWrite(w)
 		n.Append(journalFile, labrys.AppendRecord(nil, must(json.Marshal(w))))
-		n.Fsync()
 	}
 	n.perform(w)
+	if n.isRecovered && len(w.Entries) > 0 && n.Settings["append-blocks"] == "goroutine" {
+		n.AwaitSync()
+	} else if n.isRecovered {
+		n.Fsync()
+	}
 	return nil
 }
 
@@ -115,7 +119,7 @@ func (n *node) reportWrite(w write) {
 	}
 	for _, entry := range w.Entries {
 		if entry.Index >= first {
-			n.ReportEntry(entry.Index, entry.Term, hashOf(entry))
+			n.reportEntry(entry)
 		}
 	}
 	if w.Snapshot != nil && w.Snapshot.Meta.Index >= first {

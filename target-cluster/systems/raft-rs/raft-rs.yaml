@@ -22,6 +22,8 @@ settings:
   max-message-size: 1048576
   max-inflight: 256
   max-committed-size: 1048576
+  # Send on ordered connections, and report peers as unreachable.
+  streams: "false"
   # Use advance_append_async, and keep running during a sync.
   async-writes: "false"
   # Collect inputs for up to this long before taking a Ready.
@@ -46,6 +48,7 @@ vary:
   max-message-size: [0, 128, 1048576]
   max-inflight: [1, 4, 256]
   max-committed-size: [1, 1048576]
+  streams: ["true", "false", "false"]
   async-writes: ["true", "false"]
   batch-ms: [0, 0, 2]
   apply-delay-ms: [0, 0, 5, 50]
@@ -55,6 +58,7 @@ vary:
   conf-change: [single, joint, auto-leave]
   removed-leader-ms: [0, 500]
 tolerates:
+  - clock-skew
   - idle-periods: {skip-bcast-commit: "false"}
   - partial-partitions: {pre-vote: "true", check-quorum: "true"}
   - membership-changes: {pre-vote: "true"}

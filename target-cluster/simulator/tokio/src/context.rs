@@ -1,4 +1,5 @@
 use std::collections::BTreeMap;
+use std::io;
 use std::ops::Deref;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -11,7 +12,7 @@ use tokio::sync::oneshot;
 pub struct Context {
     pub(crate) env: Arc<Env>,
     /// The calls and syncs in progress.
-    pending: Mutex<BTreeMap<u64, oneshot::Sender<Vec<u8>>>>,
+    pending: Mutex<BTreeMap<u64, oneshot::Sender<Option<Vec<u8>>>>>,
 }
 
 /// The request or the response of a call.
@@ -35,10 +36,14 @@ impl Context {
         Context { env, pending: Mutex::default() }
     }
 
-    /// Calls [`Service::call`](crate::Service::call) on another node. If a message is lost, this
-    /// never completes.
-    pub async fn call(&self, to: u64, request: Message) -> Vec<u8> {
-        self.wait(|id| self.transmit(to, Kind::Call, id, &request)).await
+    /// Calls [`Service::call`](crate::Service::call) on another node. The call has its own
+    /// connection, and fails if that is refused or breaks. If the response is lost, it never completes.
+    pub async fn call(&self, to: u64, request: Message) -> io::Result<Vec<u8>> {
+        let response = self.wait(|id| {
+            self.via(id);
+            self.transmit(to, Kind::Call, id, &request)
+        });
+        response.await.ok_or(io::ErrorKind::ConnectionReset.into())
     }
 
     /// Sends a message without waiting for a response.
@@ -70,7 +75,7 @@ impl Context {
         self.env.send(to, &Frame { kind, id, body: &message.data }.encode(), message.summary);
     }
 
-    async fn wait(&self, begin: impl FnOnce(u64)) -> Vec<u8> {
+    async fn wait(&self, begin: impl FnOnce(u64)) -> Option<Vec<u8>> {
         // A counter would match a late response with a call after a restart.
         let id = 1 + self.random(1 << 62);
         let (sender, receiver) = oneshot::channel();
@@ -83,7 +88,7 @@ impl Context {
         receiver.await.expect("the sender is kept while the receiver waits")
     }
 
-    pub(crate) fn complete(&self, id: u64, result: Vec<u8>) {
+    pub(crate) fn complete(&self, id: u64, result: Option<Vec<u8>>) {
         if let Some(sender) = self.pending.lock().unwrap().remove(&id) {
             let _ = sender.send(result); // The caller may have timed out.
         }

@@ -88,10 +88,12 @@ impl<S: Service> labrys::Node for Driver<S> {
         self.received += u64::from(is_counted);
         match input {
             Input::Timer(_) => self.deadline = None,
-            Input::Synced(id) => self.context.complete(id, Vec::new()),
+            Input::Synced(id) | Input::Closed { connection: id, .. } => {
+                self.context.complete(id, None)
+            }
             Input::Message { data, .. } if Frame::parse(&data).kind == Kind::Response => {
                 let frame = Frame::parse(&data);
-                self.context.complete(frame.id, frame.body.to_vec());
+                self.context.complete(frame.id, Some(frame.body.to_vec()));
             }
             // This fails only after a panic, which has been reported.
             _ => drop(self.inputs.send((input, if is_counted { self.received } else { 0 }))),
@@ -144,7 +146,8 @@ async fn respond<S: Service>(service: Arc<S>, context: Arc<Context>, input: Inpu
         Input::Request { id, .. }
         | Input::Members { id, .. }
         | Input::Transfer { id, .. }
-        | Input::Snapshot { id } => context.reply(id, service.request(input).await),
+        | Input::Snapshot { id }
+        | Input::Campaign { id } => context.reply(id, service.request(input).await),
         _ => labrys::abort(&format!("unexpected input {input:?}")),
     }
 }

@@ -61,6 +61,7 @@ struct Node {
     log: Log,
     machine: Machine,
     uses_read_index: bool,
+    changing_members: tokio::sync::Mutex<()>,
 }
 
 fn main() -> std::io::Result<()> {
@@ -68,7 +69,7 @@ fn main() -> std::io::Result<()> {
 }
 
 impl Service for Node {
-    const FEATURES: &str = "state log apply durable messages members snapshot";
+    const FEATURES: &str = "state log apply durable messages members learners campaign snapshot";
 
     async fn start(context: Arc<Context>) -> Node {
         let shared = Arc::new(Shared {
@@ -93,7 +94,7 @@ impl Service for Node {
         // All nodes may initialize with the same voters. This fails if the node has any state.
         let _ = raft.initialize(BTreeSet::from_iter(context.voters.clone())).await;
         let uses_read_index = context.choice("reads", &[("index", true), ("log", false)]);
-        Node { context, raft, log, machine, uses_read_index }
+        Node { context, raft, log, machine, uses_read_index, changing_members: Default::default() }
     }
 
     async fn call(&self, _: u64, data: &[u8]) -> Option<Message> {
@@ -107,9 +108,19 @@ impl Service for Node {
                 self.read(id, &command).await
             }
             Input::Request { id, command } => self.write(id, command).await,
-            Input::Members { voters, .. } => {
-                self.change_members(voters).await.map_or_else(refuse, done)
+            Input::Members { voters, learners, .. } => {
+                // Otherwise, an earlier request could undo this one.
+                let Ok(_guard) = self.changing_members.try_lock() else {
+                    return Reply::Fail("another change is in progress".into());
+                };
+                self.change_members(voters, learners).await.map_or_else(refuse, done)
             }
+            Input::Campaign { .. } => self
+                .raft
+                .trigger()
+                .elect()
+                .await
+                .map_or_else(|error| Reply::Fail(error.to_string()), done),
             Input::Snapshot { .. } => {
                 self.compact().await.map_or_else(|error| Reply::Unknown(error.to_string()), done)
             }
@@ -139,12 +150,15 @@ impl Node {
     async fn change_members(
         &self,
         voters: Vec<u64>,
+        learners: Vec<u64>,
     ) -> Result<(), RaftError<u64, ClientWriteError<u64, EmptyNode>>> {
         let current = self.raft.metrics().borrow().membership_config.clone();
-        for id in voters.iter().filter(|id| current.membership().get_node(id).is_none()) {
+        for id in
+            voters.iter().chain(&learners).filter(|id| current.membership().get_node(id).is_none())
+        {
             self.raft.add_learner(*id, EmptyNode {}, false).await?;
         }
-        self.raft.change_membership(voters, false).await.map(drop)
+        self.raft.change_membership(voters, !learners.is_empty()).await.map(drop)
     }
 
     async fn compact(&self) -> Result<(), Box<dyn Error + Send + Sync>> {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use labrys::Summary;
 use labrys_tokio::Message;
-use openraft::error::{InstallSnapshotError, RPCError, RaftError, RemoteError};
+use openraft::error::{InstallSnapshotError, RPCError, RaftError, RemoteError, Unreachable};
 use openraft::network::RPCOption;
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, InstallSnapshotRequest, InstallSnapshotResponse,
@@ -115,6 +115,7 @@ impl Client {
         request: Request,
     ) -> RpcResult<T, E> {
         let response = self.shared.context.call(self.target, request.to_message()).await;
+        let response = response.map_err(|error| Unreachable::new(&error))?;
         self.shared.jitter().await;
         decode::<Result<T, E>>(&response)
             .map_err(|error| RemoteError::new(self.target, error).into())

@@ -49,6 +49,12 @@ impl Reporter {
         let at = position(entry.log_id);
         self.context.report(Event::Entry { at, hash: hash(entry) });
         if let EntryPayload::Membership(members) = &entry.payload {
+            let [voters, outgoing] = lists(members.get_joint_config());
+            self.context.report(Event::Config {
+                index: at.index,
+                voters: &voters,
+                outgoing: &outgoing,
+            });
             self.configs.insert(at.index, members.get_joint_config().clone());
             self.voters();
         }
@@ -101,8 +107,7 @@ impl Reporter {
 
     fn voters(&self) {
         if let Some(latest) = self.configs.values().next_back() {
-            let mut sets = latest.iter().rev().map(|set| Vec::from_iter(set.iter().copied()));
-            let (voters, outgoing) = (sets.next().unwrap(), sets.next().unwrap_or_default());
+            let [voters, outgoing] = lists(latest);
             self.context.report(Event::Voters { voters: &voters, outgoing: &outgoing });
         }
     }
@@ -126,4 +131,10 @@ impl Reporter {
             commit: Some(self.commit),
         });
     }
+}
+
+/// Returns the new and the outgoing voters.
+fn lists(voters: &Voters) -> [Vec<u64>; 2] {
+    let mut sets = voters.iter().rev();
+    std::array::from_fn(|_| sets.next().into_iter().flatten().copied().collect())
 }

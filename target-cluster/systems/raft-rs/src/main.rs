@@ -5,6 +5,7 @@ mod ready;
 mod report;
 mod settings;
 mod storage;
+mod transport;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -19,6 +20,7 @@ use ready::Write;
 use report::Reporter;
 use settings::{ELECTION_TICKS, Settings, TICK};
 use storage::Log;
+use transport::Connections;
 
 /// The library drops some reads silently, so a node forgets them after this time.
 const READ_TIMEOUT: Duration = Duration::from_secs(1);
@@ -33,6 +35,7 @@ struct Node {
     raw: RawNode<Log>,
     settings: Settings,
     reporter: Reporter,
+    connections: Connections,
     /// The seeded replacement for the library's election timeout.
     election_ticks: usize,
     scheduled: BTreeSet<u32>,
@@ -59,7 +62,7 @@ fn main() -> std::io::Result<()> {
 }
 
 impl labrys::Node for Node {
-    const FEATURES: &str = "state log apply durable messages members transfer snapshot";
+    const FEATURES: &str = "state log apply durable messages members learners config-at-apply campaign transfer snapshot";
 
     fn start(env: Arc<Env>) -> Node {
         let log = Log::open(env.clone());
@@ -71,6 +74,7 @@ impl labrys::Node for Node {
             settings: Settings::new(&env),
             env,
             election_ticks: ELECTION_TICKS,
+            connections: Connections::default(),
             scheduled: BTreeSet::new(),
             writes: VecDeque::new(),
             unapplied: VecDeque::new(),
@@ -106,6 +110,19 @@ impl Node {
                     Err(error) => self.env.crash(&format!("step failed: {error}")),
                 }
             }
+            Input::Closed { connection, is_complete } => self.on_closed(connection, is_complete),
+            Input::Campaign { id } => {
+                // The library leaves it to the application to check that the node may lead.
+                let has_started = self.raw.raft.promotable() && self.raw.campaign().is_ok();
+                self.env.reply(
+                    id,
+                    if has_started {
+                        Reply::Ok(String::new())
+                    } else {
+                        Reply::Fail("not a voter".into())
+                    },
+                );
+            }
             Input::Snapshot { id } => {
                 self.compact();
                 self.env.reply(id, Reply::Ok(String::new()));
@@ -119,7 +136,9 @@ impl Node {
                 self.env.reply(id, Reply::Redirect(self.leader()))
             }
             Input::Request { id, command } => self.propose(id, command, Proposal::Command),
-            Input::Members { id, voters } => self.change_members(id, (voters, []).into()),
+            Input::Members { id, voters, learners } => {
+                self.change_members(id, (voters, learners).into())
+            }
             Input::Transfer { id, target } => {
                 self.raw.transfer_leader(target);
                 self.env.reply(id, Reply::Ok(String::new()));

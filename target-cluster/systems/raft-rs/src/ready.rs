@@ -50,16 +50,6 @@ impl Node {
         }
     }
 
-    fn send(&mut self, messages: Vec<Message>) {
-        for message in messages {
-            report::send(&self.env, &message);
-            if message.msg_type == MessageType::MsgSnapshot {
-                // The network reports no failures. If the snapshot is lost, the next probe fails.
-                self.raw.report_snapshot(message.to, SnapshotStatus::Finish);
-            }
-        }
-    }
-
     fn await_write(&mut self, mut ready: Ready) {
         if ready.must_sync() {
             self.env.fsync();

@@ -78,6 +78,9 @@ impl Reporter {
                 self.terms.split_off(&index);
                 self.terms.insert(index, term);
                 self.env.report(Event::Entry { at: Position { index, term }, hash: hash(entry) });
+                if entry.entry_type != EntryType::EntryNormal {
+                    self.env.report(Event::Config { index, voters: &[], outgoing: &[] });
+                }
             }
         }
     }

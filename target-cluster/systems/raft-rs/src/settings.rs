@@ -27,6 +27,7 @@ pub fn config(env: &Env) -> Config {
 
 /// How the adapter drives the library.
 pub struct Settings {
+    pub streams: bool,
     pub async_writes: bool,
     pub batch: Duration,
     pub apply_delay: Duration,
@@ -47,6 +48,7 @@ impl Settings {
             ("auto-leave", Some(ConfChangeTransition::Implicit)),
         ];
         Settings {
+            streams: env.setting("streams"),
             async_writes: env.setting("async-writes"),
             batch: Duration::from_millis(env.setting("batch-ms")),
             apply_delay: Duration::from_millis(env.setting("apply-delay-ms")),

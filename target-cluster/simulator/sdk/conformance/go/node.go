@@ -36,7 +36,7 @@ func (n *node) OnSynced(id uint64)                 { n.Sync(id) }
 func (n *node) OnTransfer(id, target uint64)       { n.Redirect(id, target) }
 func (n *node) OnSnapshot(id uint64)               { n.OK(id, "") }
 
-func (n *node) OnMembers(id uint64, voters []uint64) {
+func (n *node) OnMembers(id uint64, voters, _ []uint64) {
 	n.ReportVoters(voters, nil)
 	n.OK(id, "")
 }

@@ -104,7 +104,11 @@ func dispatch(node Node, kind string, in *wire.Input) {
 	case "synced":
 		node.(SyncHandler).OnSynced(id)
 	case "members":
-		node.(MembersHandler).OnMembers(id, in.List())
+		node.(MembersHandler).OnMembers(id, in.List(), in.List())
+	case "campaign":
+		node.(CampaignHandler).OnCampaign(id)
+	case "closed":
+		node.(ConnectionHandler).OnClosed(id, in.Number() != 0)
 	case "transfer":
 		node.(TransferHandler).OnTransfer(id, in.Number())
 	case "snapshot":

@@ -27,9 +27,19 @@ type Node interface {
 type SyncHandler interface{ OnSynced(id uint64) }
 
 // MembersHandler is implemented by a node with the feature "members". The node replies OK once
-// exactly these voters are committed. The request is repeated until then.
+// exactly these voters are committed. The request is repeated until then. There are learners only
+// with the feature "learners".
 type MembersHandler interface {
-	OnMembers(id uint64, voters []uint64)
+	OnMembers(id uint64, voters, learners []uint64)
+}
+
+// CampaignHandler is implemented by a node with the feature "campaign". The node starts an election.
+type CampaignHandler interface{ OnCampaign(id uint64) }
+
+// ConnectionHandler is implemented by a node that calls Env.Via. A connection is complete if the node
+// has closed it and all its messages have arrived. Otherwise it was refused, or has broken.
+type ConnectionHandler interface {
+	OnClosed(connection uint64, isComplete bool)
 }
 
 // TransferHandler is implemented by a node with the feature "transfer".
@@ -79,6 +89,13 @@ func (e *Env) Send(to uint64, data []byte, summary Summary) {
 		e.out.Text(summary.Kind).Number(summary.Term).Signed(int64(summary.Index)).Number(summary.LogTerm, ok)
 	}
 }
+
+// Via puts the next message on a connection, whose messages arrive in order and at most once. After
+// one is lost, no other arrives; see ConnectionHandler.
+func (e *Env) Via(connection uint64) { e.out.Begin("via").Number(connection) }
+
+// CloseConnection asks for a call of OnClosed when all messages of a connection have arrived.
+func (e *Env) CloseConnection(connection uint64) { e.out.Begin("close").Number(connection) }
 
 // OK replies that a request succeeded. The result may be empty; see Store.Apply.
 func (e *Env) OK(id uint64, result string) { e.out.Begin("ok").Number(id).Text(result) }
@@ -172,6 +189,12 @@ func (e *Env) ReportRestore(index uint64) { e.out.Begin("restore").Number(index)
 // empty except during joint consensus.
 func (e *Env) ReportVoters(voters, outgoing []uint64) {
 	e.out.Begin("voters").List(voters).List(outgoing)
+}
+
+// ReportConfig reports that the entry just reported changes the configuration (features
+// "config-at-..."). The lists are empty if it holds only the difference.
+func (e *Env) ReportConfig(index uint64, voters, outgoing []uint64) {
+	e.out.Begin("config").Number(index).List(voters).List(outgoing)
 }
 
 // ReportDigest reports the hash of the state machine after an entry.

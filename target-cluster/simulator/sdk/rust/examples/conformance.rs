@@ -35,7 +35,7 @@ impl labrys::Node for Node {
             Input::Timer(id) => env.set_timer(id, env.now()),
             Input::Synced(id) => env.sync(id),
             Input::Request { id, command } => request(env, &mut self.store, id, &command),
-            Input::Members { id, voters } => {
+            Input::Members { id, voters, .. } => {
                 env.report(Event::Voters { voters: &voters, outgoing: &[] });
                 env.reply(id, Reply::Ok(String::new()));
             }

@@ -64,6 +64,10 @@ type Process struct {
 	sync.Mutex
 	*labrys.Env
 
+	// UsesConnections gives each call its own connection, so that it is delivered at most once, and
+	// fails early if the connection is refused or breaks.
+	UsesConnections bool
+
 	service Service
 	started chan struct{}
 	// origin is the time at which the simulator's clock for this node was zero.
@@ -186,20 +190,35 @@ func (p *Process) Call(to uint64, request []byte, before func() labrys.Summary) 
 		return nil, false
 	}
 	// A random ID keeps a response to an earlier process from matching.
-	id, response := p.Rand.Uint64(), make(chan Call, 1)
+	id, response := uint64(p.Rand.Int63()), make(chan Call, 1)
 	p.pending[id] = response
-	p.Send(to, withHeader(requestTag, id, request), before())
+	summary := before()
+	if p.UsesConnections {
+		p.Via(id)
+	}
+	p.Send(to, withHeader(requestTag, id, request), summary)
 	timeout := time.NewTimer(p.between(minCallTimeout, maxCallTimeout))
 	p.Unlock()
 	defer timeout.Stop()
 	select {
-	case message := <-response:
+	case message, isAnswered := <-response:
 		p.Do(func() { p.Attribute(message.Number) })
-		return message.Data, true
+		return message.Data, isAnswered
 	case <-timeout.C:
 		p.Do(func() { delete(p.pending, id) })
 		return nil, false
 	}
+}
+
+// AwaitSync syncs all earlier writes. Unlike Fsync, it blocks only the calling goroutine, which must
+// hold the lock. The lock is released meanwhile.
+func (p *Process) AwaitSync() {
+	id, done := uint64(p.Rand.Int63()), make(chan Call)
+	p.pending[id] = done
+	p.Sync(id)
+	p.Unlock()
+	<-done
+	p.Lock()
 }
 
 // Attribute reports that the following changes are caused by an input, or by none if number is 0. The
@@ -271,8 +290,8 @@ func (n processNode) OnRequest(id uint64, command string) {
 	})
 }
 
-func (n processNode) OnMembers(id uint64, voters []uint64) {
-	n.spawn(func() { n.service.(labrys.MembersHandler).OnMembers(id, voters) })
+func (n processNode) OnMembers(id uint64, voters, learners []uint64) {
+	n.spawn(func() { n.service.(labrys.MembersHandler).OnMembers(id, voters, learners) })
 }
 
 func (n processNode) OnTransfer(id, target uint64) {
@@ -281,4 +300,21 @@ func (n processNode) OnTransfer(id, target uint64) {
 
 func (n processNode) OnSnapshot(id uint64) {
 	n.spawn(func() { n.service.(labrys.SnapshotHandler).OnSnapshot(id) })
+}
+
+func (n processNode) OnCampaign(id uint64) {
+	n.spawn(func() { n.service.(labrys.CampaignHandler).OnCampaign(id) })
+}
+
+func (n processNode) OnSynced(id uint64) { n.wake(id) }
+
+func (n processNode) OnClosed(id uint64, _ bool) { n.wake(id) }
+
+// wake ends a wait without a response.
+func (n processNode) wake(id uint64) {
+	n.catchUp()
+	if waiter, isPending := n.pending[id]; isPending {
+		delete(n.pending, id)
+		close(waiter)
+	}
 }

@@ -82,6 +82,17 @@ impl Env {
         emit_send(to, data, summary);
     }
 
+    /// Puts the next message on a connection, whose messages arrive in order and at most once. After
+    /// one is lost, no other arrives, and the node gets [`Input::Closed`](crate::Input::Closed).
+    pub fn via(&self, connection: u64) {
+        emit!("via {connection}");
+    }
+
+    /// Asks for [`Input::Closed`](crate::Input::Closed) when all messages of a connection have arrived.
+    pub fn close(&self, connection: u64) {
+        emit!("close {connection}");
+    }
+
     pub fn reply(&self, id: u64, reply: Reply) {
         match reply {
             Reply::Ok(result) => emit!("ok {id}{}", Text(&result)),

@@ -16,8 +16,13 @@ pub enum Input {
     /// ID is unique in the run.
     Request { id: u64, command: String },
     /// Reply `Ok` once exactly these voters are committed. The request is repeated until then
-    /// (feature `members`).
-    Members { id: u64, voters: Vec<u64> },
+    /// (feature `members`). There are learners only with the feature `learners`.
+    Members { id: u64, voters: Vec<u64>, learners: Vec<u64> },
+    /// Start an election (feature `campaign`).
+    Campaign { id: u64 },
+    /// A [connection](crate::Env::via) has ended: complete if the node has closed it and all its
+    /// messages have arrived, and otherwise refused or broken.
+    Closed { connection: u64, is_complete: bool },
     /// Transfer leadership (feature `transfer`).
     Transfer { id: u64, target: u64 },
     /// Take a snapshot and compact the log (feature `snapshot`).
@@ -32,7 +37,9 @@ impl Input {
             "timer" => Input::Timer(id as u32),
             "synced" => Input::Synced(id),
             "request" => Input::Request { id, command: words.0.into() },
-            "members" => Input::Members { id, voters: words.list() },
+            "members" => Input::Members { id, voters: words.list(), learners: words.list() },
+            "campaign" => Input::Campaign { id },
+            "closed" => Input::Closed { connection: id, is_complete: words.number() != 0 },
             "transfer" => Input::Transfer { id, target: words.number() },
             "snapshot" => Input::Snapshot { id },
             _ => abort(&format!("unknown input {kind}")),

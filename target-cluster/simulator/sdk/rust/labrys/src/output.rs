@@ -79,6 +79,9 @@ pub enum Event<'a> {
     State { term: u64, vote: Vote, role: Role, commit: Option<u64> },
     /// A new entry, durable or not, replaces all entries from its index on (feature `log`).
     Entry { at: Position, hash: u64 },
+    /// The entry just reported changes the configuration (features `config-at-…`). The lists are
+    /// empty if it holds only the difference.
+    Config { index: u64, voters: &'a [u64], outgoing: &'a [u64] },
     /// The entries from this index on were removed (feature `log`).
     Truncate(u64),
     /// A snapshot replaced the log up to this entry (feature `log`).
@@ -144,6 +147,9 @@ impl Event<'_> {
                 emit!("state {term} {} {role} {}", or_unknown(vote), or_unknown(commit))
             }
             Event::Entry { at, hash } => emit!("entry {} {} {hash}", at.index, at.term),
+            Event::Config { index, voters, outgoing } => {
+                emit!("config {index} {} {}", List(voters), List(outgoing))
+            }
             Event::Truncate(index) => emit!("truncate {index}"),
             Event::Snapshot(Position { index, term }) => emit!("snapshot {index} {term}"),
             Event::Durable(Position { index, term }) => emit!("durable {index} {term}"),

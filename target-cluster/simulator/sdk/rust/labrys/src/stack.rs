@@ -6,35 +6,43 @@ use std::panic::Location;
 const MAX_FRAMES: usize = 8;
 
 /// The prefixes of functions that are neither the library nor its adapter.
-const HIDDEN: [&str; 7] =
-    ["std::", "core::", "alloc::", "tokio::", "tracing::", "labrys::", "labrys_tokio::"];
+const HIDDEN: [&str; 8] = [
+    "__rustc::",
+    "std::",
+    "core::",
+    "alloc::",
+    "tokio::",
+    "tracing::",
+    "labrys::",
+    "labrys_tokio::",
+];
 
-/// Returns a message and the innermost frames, separated by tabs. Without debug information, the
-/// only frame is `location`.
+/// Returns a message and the innermost frames, separated by tabs.
 pub(crate) fn describe(message: &str, location: Option<&Location>) -> String {
-    let mut frames = frames(&Backtrace::force_capture().to_string());
-    if frames.is_empty() {
-        frames.extend(
-            location.map(|at| format!("\tat {0}({0}:{1})", file_name(at.file()), at.line())),
-        );
-    }
+    let origin = location.map(|at| format!("{}:{}", file_name(at.file()), at.line()));
+    let frames = frames(&Backtrace::force_capture().to_string(), origin);
     message.trim().replace('\n', "\t") + &frames.concat()
 }
 
 /// Parses the text of a backtrace. Stable Rust has no other access to its frames.
-fn frames(backtrace: &str) -> Vec<String> {
-    let pairs = backtrace.lines().zip(backtrace.lines().skip(1));
-    pairs.filter_map(|(symbol, source)| frame(symbol, source)).take(MAX_FRAMES).collect()
-}
-
-fn frame(symbol: &str, source: &str) -> Option<String> {
-    let function = function_name(symbol.split_once(": ")?.1);
-    let path =
-        source.trim_start().strip_prefix("at ").filter(|path| !path.starts_with("/rustc/"))?;
-    let mut parts = file_name(path).split(':');
-    let (file, line) = (parts.next()?, parts.next()?);
-    let is_shown = function.contains("::") && !HIDDEN.iter().any(|name| function.starts_with(name));
-    is_shown.then(|| format!("\tat {function}({file}:{line})"))
+///
+/// The optimizer often merges the panics of a function, which loses their lines. `origin` then
+/// stands in for the position of the innermost frame.
+fn frames(backtrace: &str, mut origin: Option<String>) -> Vec<String> {
+    let frame = |(symbol, next): (&str, &str)| {
+        let function = function_name(symbol.split_once(": ")?.1);
+        let path = next.trim_start().strip_prefix("at ");
+        if !function.contains("::")
+            || HIDDEN.iter().any(|prefix| function.starts_with(prefix))
+            || path.is_some_and(|path| path.starts_with("/rustc/"))
+        {
+            return None;
+        }
+        let position =
+            path.map(|path| Vec::from_iter(file_name(path).split(':').take(2)).join(":"));
+        Some(format!("\tat {function}({})", position.or(origin.take())?))
+    };
+    backtrace.lines().zip(backtrace.lines().skip(1)).filter_map(frame).take(MAX_FRAMES).collect()
 }
 
 /// Removes type arguments, traits and closures from a symbol.
@@ -65,14 +73,13 @@ mod tests {
         let backtrace = "   0: core::option::Option<T>::unwrap
              at /rustc/5980/library/core/src/option.rs:1016:21
    1: raft::raft::Raft<T>::maybe_commit::{{closure}}
-             at /src/raft-0.7.0/src/raft.rs:898:18
    2: <node::Node<A, B> as labrys::Node<C>>::handle
-             at ./src/main.rs:7
+             at ./src/main.rs:7:18
    3: labrys::Host<N>::step
              at ./labrys/src/lib.rs:1:1
    4: main";
         assert_eq!(
-            super::frames(backtrace),
+            super::frames(backtrace, Some("raft.rs:898".into())),
             [
                 "\tat raft::raft::Raft::maybe_commit(raft.rs:898)",
                 "\tat node::Node::handle(main.rs:7)"

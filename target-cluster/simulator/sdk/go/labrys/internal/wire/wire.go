@@ -60,7 +60,7 @@ func (in *Input) Word() (word string) {
 func (in *Input) Number() uint64 { return parseNumber(in.Word()) }
 
 func (in *Input) List() (numbers []uint64) {
-	if word := in.Word(); word != "-" {
+	if word := in.Word(); word != "-" && word != "" {
 		for _, item := range strings.Split(word, ",") {
 			numbers = append(numbers, parseNumber(item))
 		}
