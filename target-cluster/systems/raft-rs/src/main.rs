@@ -81,7 +81,8 @@ impl labrys::Node for Node {
             proposals: BTreeMap::new(),
             reads: BTreeMap::new(),
         };
-        node.schedule(TICK_TIMER, TICK);
+        node.env
+            .set_timer(TICK_TIMER, Duration::from_nanos(node.env.random(TICK.as_nanos() as u64)));
         node.observe();
         node.process();
         node
@@ -150,7 +151,8 @@ impl Node {
     /// Starts a timer with a random delay, unless it is running.
     fn schedule(&mut self, timer: u32, max_delay: Duration) {
         if self.scheduled.insert(timer) {
-            let nanos = 1 + self.env.random(max_delay.as_nanos() as u64);
+            // Most delays are far shorter. Otherwise, a node could not keep up with its clients.
+            let nanos = 1 + (self.env.random(max_delay.as_nanos() as u64) >> self.env.random(6));
             self.env.set_timer(timer, Duration::from_nanos(nanos));
         }
     }

@@ -85,14 +85,17 @@ final class SimulatedRun {
               recorder.events(),
               simulation.features(),
               finding ->
-                  finding.violation().filter(each -> continuePast(each, recorder)).isEmpty());
+                  finding
+                      .violation()
+                      .filter(each -> continuePast(each, simulation, recorder))
+                      .isEmpty());
       setup.accept(simulation);
       // The check comes last, so that the event that violates an invariant is recorded.
       simulation.observe(recorder.nodeEvents(simulation.features()));
       simulation.observe(new RoleObserver(recorder));
       simulation.observe(new SnapshotObserver(recorder));
       simulation.observe(raft);
-      simulation.onCrash((node, reason) -> onCrash(recorder, node, reason));
+      simulation.onCrash((node, reason) -> onCrash(simulation, recorder, node, reason));
       try {
         run(simulation, recorder);
       } catch (ViolationException _) {
@@ -111,20 +114,21 @@ final class SimulatedRun {
     }
   }
 
-  private void onCrash(RunRecorder recorder, int node, String reason) {
+  private void onCrash(Simulation simulation, RunRecorder recorder, int node, String reason) {
     String name = NodeId.numbered(node).name();
     recorder.record(new Entry.Panicked(name, reason));
     Violation crash = Crashes.violation(recorder.events().all(Entry.Panicked.class).getLast());
     if (new Excuses(recorder.events())
             .forCrash(name, crash.timeNanos(), crash.timeNanos())
             .isEmpty()
-        && !continuePast(crash, recorder)) {
+        && !continuePast(crash, simulation, recorder)) {
       throw new ViolationException(Violation.NO_CRASH, List.of(node), reason);
     }
   }
 
   /// Records that the run continues past a violation, and returns false if it can't.
-  private boolean continuePast(Violation violation, RunRecorder recorder) {
+  private boolean continuePast(Violation violation, Simulation simulation, RunRecorder recorder) {
+    recorder.record(new Entry.Reached(simulation.reached()));
     boolean continues =
         Continuation.after(violation.property()).isPresent()
             && experiment.huntContext().match(violation, recorder.events()).isPresent();

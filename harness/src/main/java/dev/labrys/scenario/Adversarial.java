@@ -33,7 +33,7 @@ final class Adversarial {
     Draw draw = run.draw();
     double start = draw.chance(85) ? run.cluster().profile().warmUp : 0;
     double end = start + draw.any(10, 15, 25);
-    List<Step> steps = new ArrayList<>(tactics(run));
+    List<Step> steps = new ArrayList<>(tactics(run, Tactic.Kind.values()));
     // Without clients, the adversary alone decides which leaders get entries.
     if (run.cluster().hasKeyValueClients() && draw.chance(50)) {
       steps.add(begin(CUT_CLIENTS.on(ALL)));
@@ -42,10 +42,10 @@ final class Adversarial {
     return run.intense(steps, start, end);
   }
 
-  /// Draws the steps that start an adversary; none if the cluster allows none.
-  static List<Step> tactics(RunBuilder run) {
+  /// Draws the steps that start some of these tactics; none if the cluster allows none.
+  static List<Step> tactics(RunBuilder run, Tactic.Kind... kinds) {
     Draw draw = run.draw();
-    return Stream.of(Tactic.Kind.values())
+    return Stream.of(kinds)
         .map(tactic ->
             ADVERSARY
                 .on(ALL)
@@ -61,9 +61,10 @@ final class Adversarial {
     return switch (tactic) {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
-      case STALE_LEADERS -> draw.percentage(0, 0, 0, 20, 70);
+      case STALE_LEADERS -> draw.percentage(0, 0, 20, 70);
       case HELD_VOTES -> draw.percentage(0, 0, 0, 50, 80);
       case HELD_REPLIES -> draw.percentage(0, 0, 10, 30);
+      case REPLAYS -> draw.percentage(0, 0, 30, 80);
       case SLOW_SNAPSHOTS -> draw.percentage(0, 70);
       case VOTER_RESTARTS -> draw.percentage(0, 100);
       case LEADER_RESTARTS -> draw.percentage(0, 0, 30);

@@ -18,6 +18,7 @@ import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.nemesis.Target.Role.PEER;
 import static dev.labrys.scenario.Steps.batch;
 
+import dev.labrys.cluster.Tactic;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
@@ -65,7 +66,8 @@ final class Bursts {
   /// Draws steps that wait for situations until `end`, and failovers that bring those about.
   static List<Step> inSituations(RunBuilder run, double end) {
     Draw draw = run.draw();
-    List<Step> steps = new ArrayList<>();
+    List<Step> steps =
+        new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.REQUESTS, Tactic.Kind.SLOW_SNAPSHOTS));
     steps.add(run.steps().failover().until(draw.nanos(end), draw.range(1, 4)));
     for (Situation situation : Situation.values()) {
       if (draw.chance(percent(situation))) {
@@ -78,28 +80,32 @@ final class Bursts {
   /// Returns the percentage of runs that wait for a situation. The rarer it is, the more do.
   private static int percent(Situation situation) {
     return switch (situation) {
-      case BROKEN_CONNECTION, READ_AT_DEPOSED_LEADER, SNAPSHOT_SENT, VOTERS_CHANGED -> 10;
-      case NEW_LEADER,
-          TWO_LEADERS,
-          SUPERSEDED_LEADER,
-          SPLIT_VOTE,
+      case BROKEN_CONNECTION,
+          NEW_LEADER,
           STALE_RESPONSE,
-          READ_AT_NEW_LEADER,
           DIVERGENT_TAIL,
-          TRUNCATION,
-          SNAPSHOT_INSTALLED ->
+          READ_AT_NEW_LEADER,
+          SPLIT_VOTE ->
+          10;
+      case TRUNCATION,
+          INHERITED_ENTRIES,
+          TWO_LEADERS,
+          READ_AT_DEPOSED_LEADER,
+          OLD_TERM_ON_MAJORITY ->
           20;
-      case INHERITED_ENTRIES,
-          MESSAGE_DURING_SYNC,
-          MIXED_CONFIGURATIONS,
-          SNAPSHOT_MEETS_LONGER_LOG ->
-          35;
-      case OLD_TERM_ON_MAJORITY,
-          LOST_TAIL,
-          ELECTION_BEFORE_APPLY,
+      case MESSAGE_DURING_SYNC,
+          SNAPSHOT_SENT,
+          VOTERS_CHANGED,
+          SNAPSHOT_INSTALLED,
+          SUPERSEDED_LEADER,
+          MIXED_CONFIGURATIONS ->
+          30;
+      case HANDOVER,
           REMOVED_LEADER,
+          LOST_TAIL,
           SOLE_VOTER,
-          HANDOVER ->
+          SNAPSHOT_MEETS_LONGER_LOG,
+          ELECTION_BEFORE_APPLY ->
           60;
     };
   }

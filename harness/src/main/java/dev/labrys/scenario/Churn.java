@@ -9,6 +9,7 @@ import static dev.labrys.nemesis.Target.Role.MINORITY;
 import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.scenario.Steps.inject;
 
+import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
@@ -45,7 +46,8 @@ final class Churn {
       steps.add(
           inject(kind.on(target), draw.range(0.3, 6)).until(draw.nanos(end), draw.range(0.2, 2)));
     }
-    List<Step> adversary = draw.chance(40) ? Adversarial.tactics(run) : List.of();
+    List<Step> adversary =
+        draw.chance(40) ? Adversarial.tactics(run, Tactic.Kind.values()) : List.of();
     steps.addAll(adversary.isEmpty() ? Bursts.inSituations(run, end) : adversary);
     run.steps().occasionalSlowDisks().ifPresent(steps::add);
     return run.intense(steps, run.cluster().profile().warmUp, end);

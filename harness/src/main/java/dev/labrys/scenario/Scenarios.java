@@ -28,6 +28,7 @@ public final class Scenarios {
           Adversarial.SCENARIO,
           Storm.SCENARIO,
           Churn.SCENARIO,
+          FewVoters.SCENARIO,
           Bursts.AT_STEPS,
           Bursts.IN_SITUATIONS);
 

@@ -89,10 +89,9 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
   ///
   /// @throws InvalidInputException if `text` is not a valid condition
   static Condition parse(String text) {
-    for (Situation situation : Situation.values()) {
-      if (situation.toString().equals(text)) {
-        return of(situation);
-      }
+    Optional<Situation> situation = Situation.named(text);
+    if (situation.isPresent()) {
+      return of(situation.get());
     }
     Matcher matcher = SYNTAX.matcher(text);
     if (matcher.matches()) {

@@ -283,7 +283,7 @@ public enum FaultKind {
           .effects(FaultEffect.CHANGES_MEMBERSHIP)
           .resolvedBy(TargetResolver::notAllNodes)
           .state((fault, state) -> state.remove(fault.nodes()))
-          .phrases("%s is removed from the cluster", "%s rejoins")
+          .phrases("%s is removed from the cluster", "the harness ends the removal of %s")
           .unconfirmedPhrases(
               "the harness tries to remove %s", "the harness cancels the removal of %s")),
   DEMOTE(
@@ -314,17 +314,14 @@ public enum FaultKind {
           .effectIf(
               fault -> fault.get(TACTIC) == Tactic.Kind.SHORT_TERMS, FaultEffect.MAY_DEPOSE_LEADER)
           .hazardIf(fault -> fault.get(TACTIC) == Tactic.Kind.CHOSEN_CANDIDATES, Hazard.CLOCK)
+          .hazardIf(fault -> fault.get(TACTIC) == Tactic.Kind.REPLAYS, Hazard.DUPLICATES)
           .resolvedBy(TargetResolver::allNodes)
           .state((fault, state) ->
               state.use(
                   new Tactic(
                       fault.get(TACTIC),
                       fault.get(ELECTION_TIMEOUT).toNanos(),
-                      millionths(fault, CHANCE))))
-          .phrases(fault ->
-              new Phrases(
-                  "an adversary now " + fault.get(TACTIC).action(),
-                  "the adversary no longer " + fault.get(TACTIC).action())));
+                      millionths(fault, CHANCE)))));
 
   // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")

@@ -45,6 +45,7 @@ final class Reconciler {
   private final List<Consumer<Optional<Exception>>> waiting = new ArrayList<>();
 
   private DesiredState desired;
+  private List<Fault> membershipFaults = List.of();
   private boolean isNetworkDirty;
   private boolean isMembershipDirty;
   private boolean isChangingMembers;
@@ -112,7 +113,11 @@ final class Reconciler {
     } else if (isNetworkDirty) {
       setNetwork(_ -> {});
     }
-    if (!desired.hasSameMembership(before)) {
+    List<Fault> earlier = membershipFaults;
+    membershipFaults = inForce.stream().filter(Fault::changesMembers).toList();
+    // A fault that repeats a pending change is in force only when that is confirmed.
+    if (!desired.hasSameMembership(before)
+        || (isMembershipDirty && !membershipFaults.equals(earlier))) {
       setMembers(tally.expect(MEMBERS));
     } else if (isMembershipDirty && !isChangingMembers) {
       setMembers(_ -> {});

@@ -7,16 +7,17 @@ package dev.labrys.cluster;
 public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
   /// The rules. They combine freely.
   public enum Kind {
-    SHORT_TERMS("soon drops the appends of each leader"),
+    SHORT_TERMS("deposes leaders by dropping their appends"),
     PARTIAL_REPLICATION("lets leaders reach only some followers"),
     STALE_LEADERS("hides later terms from deposed leaders"),
     HELD_VOTES("holds and reorders vote messages"),
     HELD_REPLIES("holds replies across changes of leader"),
+    REPLAYS("delivers messages again after a change of leader"),
     SLOW_SNAPSHOTS("delays and drops snapshots"),
     VOTER_RESTARTS("restarts nodes after a contested vote"),
     LEADER_RESTARTS("restarts the leaders that it deposes"),
     CHOSEN_CANDIDATES("changes clock rates to choose the next candidate"),
-    REQUESTS("sends its own writes and reads to leaders");
+    REQUESTS("sends its own writes and reads");
 
     private final String action;
 

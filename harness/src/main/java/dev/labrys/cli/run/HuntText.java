@@ -140,6 +140,7 @@ final class HuntText {
   /// Lists the drawn settings and the faults that all runs of a frequent finding share.
   private static Optional<String> common(Hunt.Found found) {
     List<String> shared = new ArrayList<>(found.circumstances().faults());
+    shared.removeIf(name -> Situation.named(name).isPresent());
     found
         .circumstances()
         .settings()

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 ///
 /// @param version the version of the system; empty if it is unknown
 /// @param settings the values of all settings
-/// @param faults the kinds of the faults that were injected before it
+/// @param faults the kinds of the faults that were injected before it, and the situations that its
+///   run has reached
 public record Circumstances(
     String version, SortedMap<String, String> settings, SortedSet<String> faults) {
   public static final Circumstances UNKNOWN =
@@ -31,6 +32,10 @@ public record Circumstances(
             .filter(fault -> fault.wasStarted() && fault.startNanos() <= violation.timeNanos())
             .map(fault -> fault.fault().kind())
             .collect(Collectors.toCollection(TreeSet::new));
+    events.all(Entry.Reached.class).stream()
+        .filter(reached -> reached.nanos() >= violation.timeNanos())
+        .findFirst()
+        .ifPresent(reached -> faults.addAll(reached.entry().situations().keySet()));
     return events.entries(Entry.Configured.class).stream()
         .findFirst()
         .map(system -> new Circumstances(system.version(), system.settings(), faults))

@@ -4,6 +4,7 @@ import dev.labrys.checker.finding.Violation;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.record.node.Situation;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 /// @param finding the [name][#name] of a violation, or its [ID][#id]
 /// @param at a part of the [place][Violation#place] of a crash
 /// @param set the values that settings must have
-/// @param faults the kinds of faults, all of which must precede the violation
+/// @param faults the kinds of faults, which must precede the violation, and situations that the run
+///   must have reached
 /// @param issue the issue that tracks it
 /// @param until the last day on which it applies, as YYYY-MM-DD
 public record KnownFinding(
@@ -70,10 +72,14 @@ public record KnownFinding(
   }
 
   private static String faultKind(Yaml yaml) {
+    if (Situation.named(YamlFields.text(yaml)).isPresent()) {
+      return YamlFields.text(yaml);
+    }
     return Stream.of(FaultKind.values())
         .filter(kind -> kind.toString().equals(YamlFields.text(yaml)))
         .findFirst()
-        .orElseThrow(() -> yaml.error("expected one of " + List.of(FaultKind.values())))
+        .orElseThrow(
+            () -> yaml.error("expected one of " + List.of(FaultKind.values()) + ", or a situation"))
         .recordedAs()
         .toString();
   }

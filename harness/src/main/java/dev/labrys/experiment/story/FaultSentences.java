@@ -1,6 +1,8 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.cluster.Tactic;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultOption;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.report.RunReport;
@@ -9,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Describes the injection and healing of faults.
 final class FaultSentences {
@@ -18,17 +22,7 @@ final class FaultSentences {
 
   /// The plural forms of the verbs that follow `%s`.
   private static final Map<String, String> PLURALS =
-      Map.of(
-          "is",
-          "are",
-          "restarts",
-          "restart",
-          "resumes",
-          "resume",
-          "loses",
-          "lose",
-          "rejoins",
-          "rejoin");
+      Map.of("is", "are", "restarts", "restart", "resumes", "resume", "loses", "lose");
 
   private final int size;
   private final List<Sentence> sentences = new ArrayList<>();
@@ -59,15 +53,44 @@ final class FaultSentences {
     this.size = size;
   }
 
-  /// Describes all faults except triggered crashes, which happen later than their injection.
+  /// Describes all faults except the [#adversary] and triggered crashes, which happen later than
+  /// their injection.
   ///
   /// @param size the number of nodes
   static List<Sentence> of(List<RecordedFault> faults, int size) {
     FaultSentences all = new FaultSentences(size);
-    faults.stream().filter(fault -> !isTriggered(fault)).forEach(all::add);
+    faults.stream()
+        .filter(fault -> !isTriggered(fault) && tactic(fault).isEmpty())
+        .forEach(all::add);
     return all.sentences.stream()
         .map(sentence -> isMasked(sentence, faults) ? sentence.literal() : sentence)
         .toList();
+  }
+
+  /// Describes all tactics that began before `nanos` in one sentence, which leaves the steps to the
+  /// nodes.
+  static Optional<String> adversary(List<RecordedFault> faults, long nanos) {
+    List<RecordedFault> used =
+        faults.stream()
+            .filter(fault -> fault.overlaps(0, nanos) && tactic(fault).isPresent())
+            .toList();
+    long endNanos = used.stream().mapToLong(RecordedFault::healingNanos).max().orElse(0);
+    return used.stream()
+        .findFirst()
+        .map(first ->
+            "Between %s and %s, an adversary may act. It %s."
+                .formatted(
+                    Seconds.format(first.startNanos(), 3),
+                    Seconds.format(Math.min(nanos, endNanos), 3),
+                    used.stream()
+                        .flatMap(fault -> tactic(fault).stream())
+                        .distinct()
+                        .map(Tactic.Kind::action)
+                        .collect(Collectors.joining("; "))));
+  }
+
+  private static Optional<Tactic.Kind> tactic(RecordedFault fault) {
+    return Fault.parse(fault.fault().text()).find(FaultOption.TACTIC);
   }
 
   /// Returns whether another fault makes a sentence untrue: a node that is down is not killed,

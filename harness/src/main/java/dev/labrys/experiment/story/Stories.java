@@ -141,6 +141,7 @@ public final class Stories {
     if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
       addLeaders();
     }
+    FaultSentences.adversary(events.faults(), violation.timeNanos()).ifPresent(notes::add);
     notes.addAll(estimates.notes());
     notes.addAll(settings());
     List<Line> steps =

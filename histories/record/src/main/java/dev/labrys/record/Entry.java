@@ -80,7 +80,7 @@ public sealed interface Entry {
   /// A node's events show that it has taken or installed a snapshot.
   record SnapshotSeen(String node, long index) implements Entry {}
 
-  /// How often a simulation has reached each situation, by its name.
+  /// How often a simulation has reached each situation so far, by its name.
   record Reached(SortedMap<String, Long> situations) implements Entry {}
 
   /// A simulation has continued past a violation of `property` that the user already knows.

@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
 /// Decides the fate of each message, and when leaders change, by the [Tactic]s that faults have
 /// enabled. It knows nodes only by their summaries and events. Times are in election timeouts.
 ///
-/// It does only what Raft must tolerate: it drops, delays and reorders messages, restarts nodes,
-/// sends requests for a key of its own, and changes the rates of clocks.
+/// It does only what Raft must tolerate: it drops, delays, repeats and reorders messages, restarts
+/// nodes, sends requests for a key of its own, and changes the rates of clocks.
 final class Adversary {
   private static final String KEY = "adversary";
 
@@ -188,6 +188,7 @@ final class Adversary {
     for (int count = tactics.any(0, 0, 0, 0, 1, 1, 1, 2, 4, 8); count > 0; count--) {
       tactics.after(0, length / 3, () -> write(reign.leader));
     }
+    tactics.after(0, length / 2, () -> read(1 + tactics.below(nodes.size())));
     tactics.after(length / 10, length, () -> depose(reign));
   }
 

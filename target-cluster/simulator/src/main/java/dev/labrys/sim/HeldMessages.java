@@ -2,6 +2,7 @@ package dev.labrys.sim;
 
 import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
 import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
+import static dev.labrys.cluster.Tactic.Kind.REPLAYS;
 import static dev.labrys.cluster.Tactic.Kind.SLOW_SNAPSHOTS;
 
 import dev.labrys.cluster.Tactic;
@@ -15,6 +16,8 @@ import java.util.Set;
 
 /// The messages that the [Adversary] holds back. Times are in election timeouts.
 final class HeldMessages {
+  private static final double SPACING = 0.002;
+
   private final Tactics tactics;
   private final Set<Held> held = new LinkedHashSet<>();
 
@@ -48,6 +51,11 @@ final class HeldMessages {
           message.isRequest() ? 2 : 6);
     } else {
       pass.run();
+      if (!message.isRequest() && tactics.takes(REPLAYS)) {
+        Held copy = new Held(envelope.number(), receiver, REPLAYS, pass);
+        held.add(copy);
+        tactics.after(1, 4, () -> held.remove(copy));
+      }
     }
   }
 
@@ -66,8 +74,18 @@ final class HeldMessages {
     tactics.after(min, max, () -> release(message));
   }
 
+  /// Delivers the replies and copies for a node, in roughly their original order.
   void releaseReplies(int receiver) {
-    to(receiver, HELD_REPLIES).forEach(this::release);
+    List<Held> replies =
+        held.stream()
+            .filter(each ->
+                each.receiver() == receiver
+                    && (each.tactic() == HELD_REPLIES || each.tactic() == REPLAYS))
+            .toList();
+    for (int i = 0; i < replies.size(); i++) {
+      Held reply = replies.get(i);
+      tactics.after(i * SPACING, i * SPACING, () -> release(reply));
+    }
   }
 
   void releaseDisabled() {

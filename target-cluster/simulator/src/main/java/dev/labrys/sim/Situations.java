@@ -258,8 +258,7 @@ final class Situations implements Observer {
         INHERITED_ENTRIES,
         leader);
     countIf(
-        replicas.size() > 1
-            && replicas.stream().filter(each -> leader.now.hasVoter(each.number)).count() == 1,
+        replicas.stream().filter(each -> leader.now.hasVoter(each.number)).count() == 1,
         SOLE_VOTER,
         leader);
     countFirst(TWO_LEADERS, leader, other -> precedes(other, leader));

@@ -9,7 +9,9 @@ import static dev.labrys.record.node.Feature.TRANSFER;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A state of a cluster in which Raft implementations tend to have bugs. Simulated runs count them,
 /// and plans can wait for them.
@@ -49,7 +51,7 @@ public enum Situation {
   MIXED_CONFIGURATIONS(
       "A node campaigns while one of its voters has other voters", "", STATE, MEMBERS),
   REMOVED_LEADER("A leader ceases to be a voter", "lets a leader remove itself", STATE, MEMBERS),
-  SOLE_VOTER("A node is elected as the only voter of several nodes", "", STATE, MEMBERS),
+  SOLE_VOTER("A node is elected as the only voter", "supports a single voter", STATE),
   HANDOVER("A leader is asked to transfer leadership", "", STATE, TRANSFER),
   BROKEN_CONNECTION("A connection of a leader breaks or is refused", "sends with 'via'", STATE);
 
@@ -65,6 +67,10 @@ public enum Situation {
     this.description = description;
     this.behavior = behavior;
     this.features = List.of(features);
+  }
+
+  public static Optional<Situation> named(String name) {
+    return Stream.of(values()).filter(each -> each.toString().equals(name)).findFirst();
   }
 
   public String description() {

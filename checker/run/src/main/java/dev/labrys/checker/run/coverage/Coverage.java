@@ -44,7 +44,7 @@ public record Coverage(
             .collect(
                 Collectors.groupingBy(
                     fault -> fault.fault().kind(), TreeMap::new, Collectors.counting())),
-        events.entries(Entry.Reached.class).stream()
+        events.entries(Entry.Reached.class).reversed().stream()
             .<Map<String, Long>>map(Entry.Reached::situations)
             .findFirst()
             .orElse(Map.of()));

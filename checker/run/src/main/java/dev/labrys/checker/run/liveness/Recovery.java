@@ -135,12 +135,15 @@ record Recovery(
     List<String> permanent =
         events.faults().stream()
             .filter(fault -> fault.overlaps(quietStart + 1, quietStart))
+            // Every membership is a healthy one, even if the cluster could not be asked to change
+            // it back.
+            .filter(fault -> !(fault.isFailed() && fault.has(FaultEffect.CHANGES_MEMBERSHIP)))
             .map(fault -> fault.fault().text())
             .toList();
     if (!permanent.isEmpty()) {
       return "after only %s remained".formatted(String.join(" and ", permanent));
     }
-    return events.faults().isEmpty()
+    return events.faults().isEmpty() || events.faults().stream().anyMatch(RecordedFault::isFailed)
         ? "after " + Timed.seconds(quietStart)
         : "after the last fault was healed";
   }

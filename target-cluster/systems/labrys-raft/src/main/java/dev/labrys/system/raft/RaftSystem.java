@@ -163,6 +163,9 @@ public final class RaftSystem implements SystemUnderTest {
     if (claimed.hasPreVote() || claimed.hasCheckQuorum()) {
       tolerances.add(Tolerance.MEMBERSHIP_CHANGES);
     }
+    if (setup(settings).options().reads() != RaftOptions.Reads.LEASE) {
+      tolerances.add(Tolerance.CLOCK_SKEW);
+    }
     if (claimed.hasNoop()) {
       tolerances.add(Tolerance.IDLE_PERIODS);
     }
