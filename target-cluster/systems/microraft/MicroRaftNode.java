@@ -21,8 +21,6 @@ import io.microraft.transport.Transport;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -64,11 +62,6 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
   private record Endpoint(Integer getId) implements RaftEndpoint, Serializable {}
 
   public static void main(String[] args) throws IOException {
-    Path library = Path.of(args[0], "io/microraft/RaftNode.class");
-    if (!args[0].equals("none") && !(library.isAbsolute() && Files.exists(library))) {
-      throw new IllegalArgumentException(
-          "'library' must be the absolute path of MicroRaft's classes, not " + args[0]);
-    }
     // MicroRaft catches and logs the exceptions of its tasks. Put its warnings into the trace.
     ROOT_LOGGER.setLevel(Level.WARNING);
     ROOT_LOGGER.getHandlers()[0].setFilter(log -> {

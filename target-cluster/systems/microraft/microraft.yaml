@@ -1,36 +1,34 @@
 # See docs/guide/other-systems.md.
 name: microraft
 description: MicroRaft, a Raft library in Java (simulated)
+library: {name: "io.microraft:microraft", versions: ["0.7", "0.9"]}
 maven:
-  - io.microraft:microraft:{version}
+  - io.microraft:microraft:{library-version}
   - org.slf4j:slf4j-jdk14:2.0.17
   - org.slf4j:slf4j-api:2.0.17
+  # The library's sources need these annotations to compile.
+  - com.google.code.findbugs:annotations:3.0.1
 build:
-  - "{java-home}/bin/javac"
-  - -d
-  - "{build}"
-  - -cp
-  - "{library}:{classpath}:{labrys-classpath}"
-  - "{here}/Codec.java"
-  - "{here}/Journal.java"
-  - "{here}/KeyValueMachine.java"
-  - "{here}/MicroRaftNode.java"
-  - "{here}/Reporter.java"
+  - sh
+  - "{here}/../java-library/build.sh"
+  - "{java-home}"
+  - "{here}"
+  - "{classpath}:{labrys-classpath}"
+  - "{library}"
+  - microraft
+  - io/microraft/RaftNode.java
 simulate:
   - "{java-home}/bin/java"
   - -Xmx256m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
-  - "{build}:{library}:{classpath}:{labrys-classpath}"
+  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"
   - MicroRaftNode
-  - "{library}"
 election-timeout: 200ms
 status: true
 settings:
-  version: "0.9"
-  # The absolute path of a working copy's classes, which take precedence over the release.
-  library: none
+  library: "0.9"
   # log, or a QueryPolicy. Only log and linearizable are meant to be linearizable.
   reads: linearizable
   snapshot-threshold: "100"

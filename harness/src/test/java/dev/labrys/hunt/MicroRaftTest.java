@@ -22,7 +22,7 @@ final class MicroRaftTest {
   private static Experiment draw(long seed, String reads) throws IOException {
     Experiment.ClusterPlan cluster =
         new Experiment.ClusterPlan(
-            "microraft", Deployment.SIMULATION, 3, List.of("version=0.9", "reads=" + reads));
+            "microraft", Deployment.SIMULATION, 3, List.of("library=0.9", "reads=" + reads));
     return new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster))
         .draw(Scenarios.named("mixed"), seed);
   }

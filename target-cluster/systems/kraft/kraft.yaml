@@ -1,0 +1,48 @@
+# See docs/guide/other-systems.md.
+name: kraft
+description: KRaft, the Raft library of Apache Kafka (simulated)
+library: {name: "org.apache.kafka:kafka-raft", versions: ["4.4"]}
+maven:
+  - org.apache.kafka:kafka-raft:{library-version}
+build:
+  - sh
+  - "{here}/../java-library/build.sh"
+  - "{java-home}"
+  - "{here}"
+  - "{classpath}:{labrys-classpath}"
+  - "{library}"
+  - raft
+  - org/apache/kafka/raft/KafkaRaftClient.java
+simulate:
+  - "{java-home}/bin/java"
+  - -Xmx256m
+  - -XX:+UseSerialGC
+  - -XX:TieredStopAtLevel=1
+  - --sun-misc-unsafe-memory-access=allow
+  - -cp
+  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"
+  - KRaftNode
+# The fetch timeout, and then up to twice the election timeout.
+election-timeout: 400ms
+status: true
+settings:
+  library: 4.4.0
+  dynamic-quorum: "true"
+  linger-ms: 2
+  fetch-bytes: 1048576
+  snapshot-entries: 10000
+  # A planted bug in the adapter: the log ignores requests to flush it.
+  skip-flush: "false"
+vary:
+  dynamic-quorum: ["true", "true", "false"]
+  linger-ms: [0, 2, 10]
+  fetch-bytes: [200, 4096, 1048576]
+  snapshot-entries: [50, 10000]
+tolerates:
+  - idle-periods
+  - partial-partitions
+  - membership-changes: {dynamic-quorum: "true"}
+verify:
+  - expect: valid
+  - set: skip-flush=true
+    expect: invalid
