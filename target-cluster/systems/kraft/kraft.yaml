@@ -1,7 +1,11 @@
 # See docs/guide/other-systems.md.
 name: kraft
 description: KRaft, the Raft library of Apache Kafka (simulated)
-library: {name: "org.apache.kafka:kafka-raft", versions: ["4.4"]}
+library:
+  name: org.apache.kafka:kafka-raft
+  versions: ["4.4"]
+  # The unnamed package, except for the functions that reject invalid calls of the library.
+  adapter-functions: '(?!Journal\.(appendAsFollower|read|truncateTo)\()[A-Z]'
 maven:
   - org.apache.kafka:kafka-raft:{library-version}
 build:
@@ -17,7 +21,6 @@ simulate:
   - "{java-home}/bin/java"
   - -Xmx256m
   - -XX:+UseSerialGC
-  - -XX:TieredStopAtLevel=1
   - --sun-misc-unsafe-memory-access=allow
   - -cp
   - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"

@@ -30,6 +30,10 @@ final class Channel implements NetworkChannel {
   static final ListenerName LISTENER = ListenerName.normalised("CONTROLLER");
   static final int TIMEOUT_MS = 200;
 
+  /// A node without a leader fetches from random bootstrap servers, including itself, without
+  /// backing off. A short delay would make that loop dominate a run.
+  private static final int LOOPBACK_DELAY_MS = 10;
+
   private final Map<Integer, Queue<Call>> connections = new TreeMap<>();
   private final int self;
   private final EventLoop loop;
@@ -150,8 +154,7 @@ final class Channel implements NetworkChannel {
   private void transmit(int to, Packet packet, Summary summary) {
     byte[] bytes = packet.encode();
     if (to == self) {
-      // A node that looks for the leader is among its own bootstrap servers.
-      loop.schedule(1, () -> receive(self, bytes));
+      loop.schedule(LOOPBACK_DELAY_MS, () -> receive(self, bytes));
     } else {
       out.accept(new Output.Fields(Messages.describe(packet.body())));
       out.accept(new Output.Send(to, bytes, summary));

@@ -28,7 +28,7 @@ final class Messages {
         FetchRequestData.FetchPartition fetch = partition(data);
         // Only the leader knows whether the logs match, unless the last entry is from its epoch.
         int epoch = fetch.currentLeaderEpoch();
-        yield fetch.lastFetchedEpoch() == epoch
+        yield epoch > 0 && fetch.lastFetchedEpoch() == epoch
             ? new Summary(Kind.APPEND_RESPONSE, epoch, fetch.fetchOffset(), 0, true)
             : Summary.NONE;
       }

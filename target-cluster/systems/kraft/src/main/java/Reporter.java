@@ -20,6 +20,7 @@ final class Reporter implements Consumer<Output> {
   private Journal log;
   private VoterSet voters;
   private Event.State state;
+  private long durableIndex;
 
   /// Reports the state that a node has recovered, and from then on its changes.
   void watch(KafkaRaftClient<?> raft, Journal log) {
@@ -32,6 +33,9 @@ final class Reporter implements Consumer<Output> {
   @Override
   public void accept(Output output) {
     poll();
+    if (output instanceof Event.Durable durable) {
+      durableIndex = durable.index();
+    }
     outputs.accept(output);
   }
 
@@ -48,6 +52,7 @@ final class Reporter implements Consumer<Output> {
         new Event.State(quorum.epoch(), vote(), role(), log.highWatermark().offset());
     if (!next.equals(state)) {
       state = next;
+      checkSoleVoter();
       outputs.accept(next);
     }
   }
@@ -69,6 +74,16 @@ final class Reporter implements Consumer<Output> {
       return Event.Role.CANDIDATE;
     }
     return quorum.isProspective() ? Event.Role.PRECANDIDATE : Event.Role.FOLLOWER;
+  }
+
+  /// Names one case of the invariant Commitment, so that known.yaml need not cover all of them.
+  private void checkSoleVoter() {
+    if (quorum.isLeader() && quorum.isOnlyVoter() && state.commitIndex() > durableIndex) {
+      String text =
+          "n%d commits entry %d, but has flushed only up to %d"
+              .formatted(quorum.localIdOrThrow(), state.commitIndex(), durableIndex);
+      outputs.accept(new Event.Violation("Sole Voter Durability", text));
+    }
   }
 
   /// Checks that the node uses the last voters in its log (Raft paper, §6). The simulator can't,
