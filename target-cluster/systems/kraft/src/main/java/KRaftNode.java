@@ -85,7 +85,7 @@ final class KRaftNode implements Node {
       case Input.Message(int from, byte[] data) -> channel.receive(from, data);
       case Input.Timer _ -> timerDueMs = 0;
       case Input.Request(long id, byte[] data) -> asLeader(id, () -> propose(id, Utils.utf8(data)));
-      case Input.SetMembers(long id, List<Integer> voters) ->
+      case Input.SetMembers(long id, List<Integer> voters, _) ->
           asLeader(id, () -> setMembers(id, voters));
       case Input.Transfer(long id, int _) -> asLeader(id, () -> resign(id));
       case Input.TakeSnapshot(long id) -> {
