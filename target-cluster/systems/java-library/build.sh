@@ -13,10 +13,12 @@ fail() {
   exit 1
 }
 
+# Arguments: a directory of sources, and options for javac.
 compile() {
   find "$1/" -name '*.java' ! -name module-info.java | sed 's/[\\"]/\\&/g; s/.*/"&"/' >sources
+  shift
   "$javac" -J-XX:TieredStopAtLevel=1 -g -nowarn -proc:none -XDignore.symbol.file -d classes \
-    -cp "classes:modules:jars/*:$classpath" @sources
+    -cp "classes:modules:jars/*:$classpath" "$@" @sources
 }
 
 # Copies the output of the tree's own build, so that a later build does not disturb a hunt.
@@ -35,7 +37,7 @@ if [ -d "$library" ]; then
   [ -f "$library/$module/src/main/java/$marker" ] ||
     fail "expected the root of a working tree, with $module/src/main/java/$marker"
   copy_built_files
-  compile "$library/$module/src/main/java" ||
+  compile "$library/$module/src/main/java" -source 17 ||
     fail "$module does not compile. If it needs newer modules, build them; put new dependencies in $module/build/dependencies"
 fi
 compile "$adapter" || fail "the adapter does not compile with this version of the library"

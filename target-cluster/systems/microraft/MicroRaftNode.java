@@ -71,7 +71,16 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
     });
     ProtocolServer.serve(
         MicroRaftNode::new,
-        EnumSet.complementOf(EnumSet.of(Feature.CHECKSUMS, Feature.UNORDERED, Feature.INEXACT)));
+        EnumSet.of(
+            Feature.STATE,
+            Feature.LOG,
+            Feature.APPLY,
+            Feature.DURABLE,
+            Feature.MESSAGES,
+            Feature.MEMBERS,
+            Feature.TRANSFER,
+            Feature.SNAPSHOT,
+            Feature.FLEXIBLE));
   }
 
   @Override

@@ -92,6 +92,8 @@ final class KRaftNode implements Node {
         snapshotAfter(1);
         out.accept(Reply.ok(id, ""));
       }
+      case Input.Campaign _, Input.Closed _ ->
+          throw new IllegalStateException("unexpected " + input);
       case Input.Synced _, Input.Stop _ -> {
         return;
       }

@@ -86,8 +86,8 @@ final class Reporter implements Consumer<Output> {
     }
   }
 
-  /// Checks that the node uses the last voters in its log (Raft paper, §6). The simulator can't,
-  /// because it sees only the hashes of entries.
+  /// Checks that the node uses the last voters in its log (Raft paper, §6). Empty voters have a
+  /// name of their own, because they have another cause.
   void checkVoters() {
     VoterSet logged = log.lastVoters().orElse(voters);
     if (!logged.voterIds().equals(voters.voterIds())) {
