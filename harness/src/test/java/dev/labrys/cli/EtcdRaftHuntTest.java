@@ -41,7 +41,19 @@ final class EtcdRaftHuntTest {
   void namesTheSupportedVersions() {
     CommandLineResult hunt = hunt("--set library=3.5.21");
 
-    assertThat(hunt.exitCode()).isEqualTo(69);
+    assertThat(hunt.exitCode()).isEqualTo(64);
     assertThat(hunt.err()).contains("expected a version 3.6.x or 3.7.x");
+  }
+
+  @Test
+  void labelsAReportedBugWithoutPassing() {
+    String options =
+        "--scenario churn --set step-down-on-removal=false --set writes=blocking --no-shrink"
+            + " --fail-fast";
+    CommandLineResult hunt = hunt(options);
+
+    assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isEqualTo(1);
+    assertThat(hunt.out())
+        .contains("matches the symptoms of docs/findings/etcd-raft-", "--ignore reported");
   }
 }

@@ -9,6 +9,7 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.DesiredState.ProcessState;
 import dev.labrys.record.FaultEffect;
@@ -52,6 +53,7 @@ final class FaultEffectsTest {
     faults = vary(faults, FaultOption.LAYOUT, SplitLayout.values());
     faults = vary(faults, FaultOption.AFTER, CrashTrigger.After.values());
     faults = vary(faults, FaultOption.LOSS, CrashTrigger.Loss.values());
+    faults = vary(faults, FaultOption.TACTIC, Tactic.Kind.values());
     faults = vary(faults, FaultOption.FILE, NodeFiles.Part.values());
     return vary(faults, FaultOption.DAMAGE_TYPE, NodeFiles.DamageType.values()).toList();
   }
@@ -78,6 +80,13 @@ final class FaultEffectsTest {
             effects.add(isOfClients ? FaultEffect.CUTS_OFF_CLIENTS : FaultEffect.MAY_DEPOSE_LEADER);
           }
         });
+    for (Tactic tactic : state.tactics()) {
+      switch (tactic.kind()) {
+        case SHORT_TERMS -> effects.add(FaultEffect.MAY_DEPOSE_LEADER);
+        case VOTER_RESTARTS, LEADER_RESTARTS -> effects.add(FaultEffect.MAY_RESTART_PROCESS);
+        default -> {}
+      }
+    }
     if (!state.members().equals(Set.copyOf(NODES))) {
       effects.add(FaultEffect.CHANGES_MEMBERSHIP);
     }

@@ -55,7 +55,10 @@ final class FaultTest {
           "wipe:target=minority",
           "roll-back:target=n1",
           "transfer:target=one",
-          "remove:target=minority");
+          "remove:target=minority",
+          "demote:target=leader",
+          "campaign:target=one",
+          "adversary:target=all,tactic=held-votes,election-timeout=1s,chance=50%");
 
   @Test
   void roundTripsEveryFault() {

@@ -11,6 +11,7 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -98,5 +99,61 @@ final class SimNetworkTest {
   @Test
   void messageToAnUnknownNodeIsAnAdapterError() {
     assertThatThrownBy(() -> system.emit(1, send(4, ""))).isInstanceOf(AdapterException.class);
+  }
+
+  private void sendVia(long connection, String text) {
+    system.emit(1, new Output.Via(connection), send(2, text));
+  }
+
+  private List<Input> closed() {
+    return system.received(Input.Closed.class).stream()
+        .map(ScriptedSystem.Received::input)
+        .toList();
+  }
+
+  @Test
+  void connectionHidesReorderingAndDuplicates() {
+    setLink(new LinkState.Unreliable(new LinkState.Chances(0, 500_000, 500_000), 0, 0));
+    TEXTS.forEach(text -> sendVia(7, text));
+    system.emit(1, new Output.Close(7));
+    system.run(SECOND);
+
+    assertThat(system.messages()).isEqualTo(TEXTS);
+    assertThat(closed()).containsExactly(new Input.Closed(7, true));
+  }
+
+  @Test
+  void connectionBreaksAtTheFirstLostMessage() {
+    setLink(new LinkState.Unreliable(new LinkState.Chances(30_000, 0, 500_000), 0, 0));
+    TEXTS.forEach(text -> sendVia(7, text));
+    system.emit(1, new Output.Close(7));
+    system.run(SECOND);
+
+    assertThat(system.messages())
+        .hasSizeBetween(1, 199)
+        .isEqualTo(TEXTS.subList(0, system.messages().size()));
+    assertThat(closed()).containsExactly(new Input.Closed(7, false));
+  }
+
+  @Test
+  void connectionDoesNotOutliveItsReceiver() {
+    sendVia(7, "first");
+    system.run(SECOND);
+    system.node(2).restart();
+    sendVia(7, "old");
+    sendVia(8, "new");
+    system.run(SECOND);
+
+    assertThat(system.messages()).containsExactly("first", "new");
+    assertThat(closed()).containsExactly(new Input.Closed(7, false));
+  }
+
+  @Test
+  void stoppedNodeRefusesConnectionsAtOnce() {
+    system.node(2).kill();
+    sendVia(7, "refused");
+    system.run(3 * MILLI);
+
+    assertThat(closed()).containsExactly(new Input.Closed(7, false));
   }
 }

@@ -10,14 +10,20 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
-/// Folders that outlive a command. Any number of processes may share them, but each must make its
-/// calls one at a time, because file locks belong to a process.
+/// Folders that outlive a command. Any number of threads and processes may share them.
 record BuildCache(Path root) {
   private static final Duration MAX_UNUSED = Duration.ofDays(14);
   private static final String LOCK = ".lock";
   private static final String COMPLETE = ".complete";
+
+  /// A file lock belongs to the whole process, so threads need their own.
+  private static final Map<Path, Lock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
   /// Works in a folder that no other process is changing.
   @FunctionalInterface
@@ -46,6 +52,8 @@ record BuildCache(Path root) {
     Path folder =
         root.resolve(name + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
     Files.createDirectories(root);
+    Lock threads = threadLock(folder);
+    threads.lock();
     try (FileChannel lock = openLock(folder)) {
       if (lock.tryLock() == null) {
         System.err.println("labrys: waiting for another command that is building in " + folder);
@@ -54,6 +62,8 @@ record BuildCache(Path root) {
       Files.createDirectories(folder);
       Files.setLastModifiedTime(folder, FileTime.from(Instant.now()));
       task.run(folder);
+    } finally {
+      threads.unlock();
     }
     return folder;
   }
@@ -61,15 +71,22 @@ record BuildCache(Path root) {
   private void deleteUnused() throws IOException {
     for (String name : FileTrees.names(root)) {
       Path folder = root.resolve(name);
-      if (isUnused(folder)) {
+      Lock threads = threadLock(folder);
+      if (isUnused(folder) && threads.tryLock()) {
         try (FileChannel lock = openLock(folder)) {
           if (lock.tryLock() != null && isUnused(folder)) {
             Files.deleteIfExists(folder.resolve(COMPLETE));
             FileTrees.delete(folder);
           }
+        } finally {
+          threads.unlock();
         }
       }
     }
+  }
+
+  private static Lock threadLock(Path folder) {
+    return THREAD_LOCKS.computeIfAbsent(folder, _ -> new ReentrantLock());
   }
 
   private static boolean isUnused(Path folder) {

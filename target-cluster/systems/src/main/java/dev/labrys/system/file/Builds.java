@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
 /// A ready-made system with a released library is built only once for all commands. Anything else
 /// may have been edited, so its build runs again, and is as incremental as its tool.
 final class Builds {
-  private static final Map<Key, Map<String, List<String>>> RESULTS = new HashMap<>();
+  private static final Map<Key, Map<String, List<String>>> RESULTS = new ConcurrentHashMap<>();
+  private static final Map<Key, Object> LOCKS = new ConcurrentHashMap<>();
 
   private record Key(Path file, Preparation preparation, Map<String, List<String>> settings) {}
 
@@ -28,15 +30,17 @@ final class Builds {
   /// Returns the values of the cluster-wide placeholders.
   ///
   /// @param settings only the settings that the preparation uses
-  static synchronized Map<String, List<String>> get(
-      SystemFile system, Map<String, List<String>> settings) throws IOException {
+  static Map<String, List<String>> get(SystemFile system, Map<String, List<String>> settings)
+      throws IOException {
     Key key = new Key(system.file(), system.preparation(), settings);
-    Map<String, List<String>> result = RESULTS.get(key);
-    if (result == null) {
-      result = build(system, settings);
-      RESULTS.put(key, result);
+    synchronized (LOCKS.computeIfAbsent(key, _ -> new Object())) {
+      Map<String, List<String>> result = RESULTS.get(key);
+      if (result == null) {
+        result = build(system, settings);
+        RESULTS.put(key, result);
+      }
+      return result;
     }
-    return result;
   }
 
   private static Map<String, List<String>> build(
@@ -80,9 +84,7 @@ final class Builds {
         .ifPresent(library -> values.put(Library.VERSION, List.of(library.version(settings))));
     List<String> coordinates = system.preparation().coordinates(values);
     if (!coordinates.isEmpty()) {
-      values.put(
-          "classpath",
-          List.of(new MavenLibraries(coordinates, cache.root()).classPath(temporaryFolder())));
+      values.put("classpath", List.of(new MavenLibraries(coordinates, cache.root()).classPath()));
     }
     return values;
   }

@@ -53,9 +53,8 @@ record MavenLibraries(List<String> coordinates, Path cache) {
   /// Returns the class path of the libraries and their dependencies, downloading any that are
   /// missing.
   ///
-  /// @param folder a directory for temporary files
   /// @throws SystemMissingException if a library can't be resolved
-  String classPath(Path folder) throws IOException {
+  String classPath() throws IOException {
     String key = String.join(" ", coordinates);
     UUID id = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
     Path cached = cache.resolve("libraries-" + id);
@@ -66,9 +65,10 @@ record MavenLibraries(List<String> coordinates, Path cache) {
       }
     }
     String path = resolve(ContextOverrides.create());
-    Path written = Files.writeString(folder.resolve("classpath"), path);
-    Files.createDirectories(cache);
-    Files.move(written, cached, StandardCopyOption.REPLACE_EXISTING);
+    Path written =
+        Files.writeString(
+            Files.createTempFile(Files.createDirectories(cache), "classpath", ""), path);
+    Files.move(written, cached, StandardCopyOption.ATOMIC_MOVE);
 
     return path;
   }

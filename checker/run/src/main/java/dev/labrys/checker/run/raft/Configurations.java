@@ -63,6 +63,11 @@ final class Configurations {
             requireVoters(node, latest(node, Math.max(index, node.log.snapshot().index()))));
   }
 
+  /// Returns whether the adapter says when a configuration takes effect.
+  boolean declaresPoint(NodeView node) {
+    return effectiveIndex(node).isPresent();
+  }
+
   private OptionalLong effectiveIndex(NodeView node) {
     if (features.contains(Feature.CONFIG_AT_APPEND)) {
       return OptionalLong.of(node.log.lastIndex());

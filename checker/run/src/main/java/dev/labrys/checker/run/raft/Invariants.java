@@ -130,6 +130,9 @@ public final class Invariants implements Observer {
       }
       case Event.Config config -> {
         seen.add("config");
+        if (configurations.declaresPoint(node)) {
+          seen.add("config-at-*");
+        }
         configurations.append(node, config);
       }
       case Event.Truncate(long index) -> logs.truncate(node, index);

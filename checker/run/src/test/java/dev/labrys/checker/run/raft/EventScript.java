@@ -94,6 +94,10 @@ final class EventScript {
       case "voters" -> new Event.Members(Arrays.stream(args).boxed().toList(), List.of());
       case "joint-voters" ->
           new Event.Members(Arrays.stream(args).boxed().toList(), List.of(1, 2, 3));
+      // INDEX VOTER...
+      case "config" ->
+          new Event.Config(
+              args[0], new Event.Members(Arrays.stream(args).skip(1).boxed().toList(), List.of()));
       case "entry" -> new Event.Entry(args[0], args[1], args[2]);
       case "truncate" -> new Event.Truncate(args[0]);
       case "snapshot" -> new Event.Snapshot(args[0], args[1]);

@@ -42,6 +42,40 @@ final class InvariantsTest {
   /// @param evidence a part of the expected evidence
   record Violation(Invariant invariant, String evidence, String script) {}
 
+  static List<Violation> membershipViolations() {
+    return List.of(
+        new Violation(
+            Invariant.CURRENT_VOTERS,
+            "has the voters [1, 2]",
+            APPENDED + "1: config 1 1 2\n1: candidate 2 1 0"),
+        new Violation(
+            Invariant.CURRENT_VOTERS,
+            "the initial configuration",
+            REPLACED
+                + "1: config 1 1 2; voters 1 2\n"
+                + "1: follower 2 0 0; entry 1 2 8\n"
+                + "1: candidate 3 1 0"),
+        new Violation(
+            Invariant.CURRENT_VOTERS,
+            "has the voters [1, 2]",
+            REPLICATED + "1: config 1; voters 1 2\n1: candidate 2 1 0\n2: candidate 2 2 0"),
+        new Violation(
+            Invariant.MEMBERSHIP_OVERLAP,
+            "need not overlap",
+            APPENDED + "1: config 1 1 2\n1: entry 2 1 8; config 2 1"),
+        new Violation(
+            Invariant.MEMBERSHIP_OVERLAP,
+            "was committed",
+            APPENDED + "1: config 1\n1: entry 2 1 8; config 2"),
+        new Violation(
+            Invariant.LOG_DURABILITY,
+            "removed it",
+            COMMITTED
+                + "1: entry 2 1 8\n"
+                + "2: entry 2 1 8; durable 2 1; ack 1 1 2\n"
+                + "2: snapshot-offered 1 1 1 1; snapshot 1 1; truncate 2"));
+  }
+
   static List<Violation> clusterViolations() {
     return List.of(
         new Violation(Invariant.ELECTION_SAFETY, "both led term 1", ELECTED + "3: leader 1 3 0"),
@@ -207,7 +241,7 @@ final class InvariantsTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"clusterViolations", "nodeAndClientViolations"})
+  @MethodSource({"clusterViolations", "membershipViolations", "nodeAndClientViolations"})
   void detectsViolationInStepThatCausesIt(Violation violation) {
     int lastLine = violation.script().lastIndexOf('\n') + 1;
     EventScript events = new EventScript();
@@ -267,7 +301,9 @@ final class InvariantsTest {
 
   @Test
   void everyInvariantHasAViolation() {
-    assertThat(Stream.concat(clusterViolations().stream(), nodeAndClientViolations().stream()))
+    assertThat(
+            Stream.of(clusterViolations(), membershipViolations(), nodeAndClientViolations())
+                .flatMap(List::stream))
         .extracting(Violation::invariant)
         .contains(Invariant.values());
   }
@@ -276,5 +312,15 @@ final class InvariantsTest {
   @MethodSource({"legalReplication", "legalRecoveryAndElections"})
   void legalBehaviorIsNotFlagged(String script) {
     assertThatCode(() -> new EventScript().play(script)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void allowsAChangeInTheStepThatCommitsThePreviousOne() {
+    assertThatCode(() ->
+            new EventScript()
+                .play(
+                    REPLICATED
+                        + "1: config 1 1 2; voters 1 2\n1: entry 2 1 8; config 2 1; leader 1 1 1"))
+        .doesNotThrowAnyException();
   }
 }

@@ -1,0 +1,85 @@
+package dev.labrys.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cli.terminal.CommandLineResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs `cargo fmt`, `clippy` and the tests of the Rust code, and checks that the Rust systems
+/// replay exactly.
+@Tag("full")
+@Timeout(900)
+final class RustCodeTest {
+  private static final Path CLUSTER = Path.of("../target-cluster");
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "simulator/sdk/rust/labrys, true",
+    "simulator/sdk/rust, false",
+    "simulator/tokio, true",
+    "systems/raft-rs, false",
+    "systems/openraft, false"
+  })
+  void checksCrate(String directory, boolean hasTests) throws Exception {
+    cargo(directory, "fmt --check");
+    cargo(directory, "clippy --locked --all-targets -- -D warnings");
+    if (hasTests) {
+      cargo(directory, "test --locked");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft-rs", "openraft"})
+  void repeatsItsRuns(String system) {
+    CommandLineResult check = CommandLineResult.in(folder, "systems", "check", system);
+
+    assertThat(check.exitCode()).as(check.out() + check.err()).isZero();
+  }
+
+  @Test
+  void templatePassesAHunt() {
+    assertThat(
+            CommandLineResult.in(folder, "systems new mine --simulated --language rust".split(" "))
+                .exitCode())
+        .isZero();
+
+    CommandLineResult hunt =
+        CommandLineResult.in(folder, "hunt mine/mine.yaml --seed 1 --runs 10".split(" "));
+
+    assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isZero();
+  }
+
+  private void cargo(String directory, String arguments) throws Exception {
+    Path log = folder.resolve("output");
+    ProcessBuilder builder = new ProcessBuilder(("cargo " + arguments).split(" ", -1));
+    builder
+        .environment()
+        .put("CARGO_TARGET_DIR", Path.of("target/cargo").toAbsolutePath().toString());
+    // With the same profile, the crates share their compiled dependencies.
+    builder.environment().put("CARGO_PROFILE_DEV_OPT_LEVEL", "0");
+    builder.environment().put("CARGO_PROFILE_DEV_DEBUG", "limited");
+    Process process =
+        builder
+            .directory(CLUSTER.resolve(directory).toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      int exitCode = process.waitFor();
+      assertThat(exitCode).as("%s%n%s", builder.command(), Files.readString(log)).isZero();
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.labrys.sim;
+
+import static dev.labrys.sim.ScriptedSystem.MILLI;
+import static dev.labrys.sim.ScriptedSystem.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Tactic;
+import dev.labrys.record.node.Event;
+import dev.labrys.record.node.Input;
+import dev.labrys.record.node.Output;
+import dev.labrys.record.node.Summary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class AdversaryTest {
+  private final ScriptedSystem system = new ScriptedSystem(1);
+
+  private void use(Tactic.Kind... kinds) {
+    system.cluster.setTactics(
+        Stream.of(kinds).map(kind -> new Tactic(kind, SECOND, 1_000_000)).toList());
+  }
+
+  private void send(int from, int to, Summary.Kind kind, long term, String text) {
+    system.emit(
+        from, new Output.Send(to, ScriptedSystem.bytes(text), new Summary(kind, term, 0, 0, true)));
+    system.run(2 * MILLI);
+  }
+
+  @Test
+  void dropsTheAppendsOfADeposedLeaderUntilItIsHealed() {
+    use(Tactic.Kind.SHORT_TERMS);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "early");
+    system.run(2 * SECOND);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "deposed");
+    send(3, 2, Summary.Kind.APPEND_REQUEST, 2, "successor");
+    use();
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "healed");
+
+    assertThat(system.messages()).containsExactly("early", "successor", "healed");
+  }
+
+  @Test
+  void holdsAReplyUntilItsReceiverIsElected() {
+    use(Tactic.Kind.HELD_REPLIES);
+    send(2, 1, Summary.Kind.APPEND_RESPONSE, 1, "ack");
+    assertThat(system.messages()).isEmpty();
+
+    system.emit(1, new Event.State(3, 1, Event.Role.LEADER, 0));
+    system.run(2 * MILLI);
+
+    assertThat(system.messages()).containsExactly("ack");
+  }
+
+  @Test
+  void restartsAVoterOnlyInAContestedTerm() {
+    List<NodeId> restarted = new ArrayList<>();
+    system.cluster.onTriggeredCrash(restarted::add);
+    use(Tactic.Kind.VOTER_RESTARTS);
+    send(1, 2, Summary.Kind.VOTE_REQUEST, 1, "");
+    send(2, 1, Summary.Kind.VOTE_RESPONSE, 1, "");
+    assertThat(restarted).isEmpty();
+
+    send(3, 2, Summary.Kind.VOTE_REQUEST, 1, "");
+    send(2, 1, Summary.Kind.VOTE_RESPONSE, 1, "");
+
+    assertThat(restarted).containsExactly(NodeId.numbered(2));
+    assertThat(system.received(Input.Start.class)).hasSize(4);
+  }
+
+  @Test
+  void healingRestoresClocksAndDeliversWhatWasHeld() {
+    use(Tactic.Kind.CHOSEN_CANDIDATES);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "append");
+    assertThat(secondOnTheLeadersClock()).isGreaterThan(SECOND);
+    use(Tactic.Kind.CHOSEN_CANDIDATES, Tactic.Kind.HELD_REPLIES);
+    send(2, 1, Summary.Kind.APPEND_RESPONSE, 1, "ack");
+
+    use();
+    system.run(2 * MILLI);
+
+    assertThat(system.messages()).containsExactly("append", "ack");
+    assertThat(secondOnTheLeadersClock()).isEqualTo(SECOND);
+  }
+
+  private long secondOnTheLeadersClock() {
+    long before = system.node(1).clock().nowNanos();
+    system.run(SECOND);
+    return system.node(1).clock().nowNanos() - before;
+  }
+}
