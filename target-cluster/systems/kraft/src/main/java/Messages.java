@@ -4,6 +4,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 /// Translates KRaft's messages into those of the Raft paper. Followers pull: a Fetch response is
 /// the leader's AppendEntries, and the next Fetch request is the acknowledgment.
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -56,6 +57,18 @@ final class Messages {
             fetch.fetchOffset(),
             fetch.lastFetchedEpoch(),
             false);
+      }
+      case FetchSnapshotResponseData data when !data.topics().isEmpty() -> {
+        FetchSnapshotResponseData.PartitionSnapshot chunk =
+            data.topics().getFirst().partitions().getFirst();
+        yield chunk.errorCode() == Errors.NONE.code()
+            ? new Summary(
+                Kind.SNAPSHOT_REQUEST,
+                chunk.currentLeader().leaderEpoch(),
+                chunk.snapshotId().endOffset(),
+                chunk.snapshotId().epoch(),
+                false)
+            : Summary.NONE;
       }
       default -> Summary.NONE;
     };
