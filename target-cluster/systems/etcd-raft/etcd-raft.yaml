@@ -63,3 +63,18 @@ verify:
   - expect: valid
   - set: send-before-sync=true
     expect: invalid
+known:
+  - finding: linearizable-reads
+    set: {step-down-on-removal: "false"}
+    faults: [removed-leader, sole-voter, superseded-leader]
+    issue: docs/findings/etcd-raft-removed-leader.md
+  - finding: linearizable-reads
+    faults: [sole-voter, read-at-new-leader]
+    issue: docs/findings/etcd-raft-sole-voter.md
+  - finding: vote-durability
+    set: {writes: async, send-before-sync: "false"}
+    faults: [lost-tail]
+    issue: docs/findings/etcd-raft-async-term.md
+  - finding: no-recovery
+    faults: [removed-leader]
+    issue: docs/findings/etcd-raft-two-voters.md

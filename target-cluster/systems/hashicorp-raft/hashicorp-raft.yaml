@@ -46,3 +46,30 @@ vary:
 tolerates: [idle-periods, membership-changes, clock-skew]
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]
+known:
+  - finding: linearizable-reads
+    set: {reads: verify-leader}
+    faults: [demote, superseded-leader]
+    issue: docs/findings/hashicorp-raft-nonvoter-reads.md
+  - finding: linearizable-reads
+    set: {reads: verify-leader}
+    faults: [superseded-leader]
+    issue: docs/findings/hashicorp-raft-earlier-heartbeat.md
+  - finding: state-machine-safety
+    faults: [divergent-tail]
+    issue: docs/findings/hashicorp-raft-uncommitted-entry.md
+  - finding: no-recovery
+    faults: [transfer]
+    issue: docs/findings/hashicorp-raft.md#a-leader-rejects-all-commands-after-an-earlier-transfer
+  - finding: log-matching
+    faults: [snapshot-meets-longer-log]
+    issue: docs/findings/hashicorp-raft.md#a-snapshot-keeps-conflicting-entries
+  - finding: apply-order
+    faults: [snapshot-sent]
+    issue: docs/findings/hashicorp-raft.md#a-follower-rejects-the-entries-after-its-own-snapshot
+  - finding: stuck-replica
+    faults: [snapshot-meets-longer-log]
+    issue: docs/findings/hashicorp-raft.md#a-follower-rejects-the-entries-after-its-own-snapshot
+  - finding: monotone-term
+    set: {heartbeat-fast-path: "true"}
+    issue: docs/findings/hashicorp-raft.md#a-heartbeat-races-with-the-main-loop

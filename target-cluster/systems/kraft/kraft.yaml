@@ -49,3 +49,33 @@ verify:
   - expect: valid
   - set: skip-flush=true
     expect: invalid
+known:
+  # The report names a second bug with the same symptom.
+  - finding: latest-voters
+    set: {dynamic-quorum: "true"}
+    issue: docs/findings/kraft-stale-voters.md
+  - finding: nonempty-voters
+    set: {dynamic-quorum: "true"}
+    issue: docs/findings/kraft-empty-voters.md
+  - finding: sole-voter-durability
+    set: {skip-flush: "false"}
+    issue: docs/findings/kraft-sole-voter.md
+  - finding: crash
+    at: "addAcknowledgementFrom: IllegalArgumentException Unexpected acknowledgement"
+    set: {dynamic-quorum: "true"}
+    issue: docs/findings/kraft-late-acknowledgment.md
+  - finding: crash
+    at: "handleVoteResponse: IllegalStateException Received unexpected invalid request"
+    issue: docs/findings/kraft-restarted-candidate.md
+  - finding: crash
+    at: "QuorumState.initialize: IllegalArgumentException Local replica"
+    set: {dynamic-quorum: "true"}
+    issue: docs/findings/kraft-restarted-candidate.md
+  - finding: no-recovery
+    set: {dynamic-quorum: "true"}
+    faults: [removed-leader]
+    issue: docs/findings/kraft-two-voters.md
+  - finding: failed-admin-operation
+    set: {dynamic-quorum: "true"}
+    faults: [removed-leader]
+    issue: docs/findings/kraft-removed-leader.md

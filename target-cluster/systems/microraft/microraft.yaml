@@ -47,3 +47,7 @@ vary:
   snapshots-from-followers: ["true", "false"]
 # Not membership-changes: a removed node terminates, and can't rejoin under the same identity.
 tolerates: [idle-periods, partial-partitions]
+known:
+  - finding: no-recovery
+    faults: [snapshot]
+    issue: docs/findings/microraft-log-head.md

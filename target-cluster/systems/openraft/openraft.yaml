@@ -44,3 +44,17 @@ verify:
   - expect: valid
   - set: skip-sync=true
     expect: invalid
+known:
+  - finding: linearizable-reads
+    set: {reads: index}
+    issue: docs/findings/openraft-restarted-leader.md
+  - finding: crash
+    at: "Only leader is allowed to call update_effective_membership"
+    faults: [removed-leader]
+    issue: docs/findings/openraft-removed-leader-panic.md
+  - finding: crash
+    at: "assertion failed get_log_id index prev_log_id next_index"
+    issue: docs/findings/openraft-purge-race.md
+  - finding: no-recovery
+    faults: [removed-leader]
+    issue: docs/findings/openraft-no-election.md

@@ -67,3 +67,28 @@ verify:
   - expect: valid
   - set: send-before-sync=true
     expect: invalid
+known:
+  - finding: crash
+    at: "called Option unwrap on None value"
+    set: {removed-leader-ms: 500}
+    faults: [removed-leader]
+    issue: docs/findings/raft-rs-removed-leader-panic.md
+  - finding: crash
+    at: "unexpected error getting unapplied entries"
+    set: {async-writes: "true"}
+    faults: [snapshot-installed]
+    issue: docs/findings/raft-rs-snapshot-timer.md
+  - finding: linearizable-reads
+    set: {removed-leader-ms: 500}
+    faults: [removed-leader, sole-voter]
+    issue: docs/findings/raft-rs-removed-leader-reads.md
+  - finding: linearizable-reads
+    faults: [adversary, superseded-leader]
+    issue: docs/findings/raft-rs-repeated-read.md
+  - finding: monotone-term
+    set: {send-before-sync: "false"}
+    faults: [sole-voter]
+    issue: docs/findings/raft-rs-sole-voter-term.md
+  - finding: log-durability
+    set: {batch-append: "true", send-before-sync: "false"}
+    issue: docs/findings/raft-rs-batch-append.md
