@@ -76,7 +76,7 @@ final class Reporter implements Consumer<Output> {
     return quorum.isProspective() ? Event.Role.PRECANDIDATE : Event.Role.FOLLOWER;
   }
 
-  /// Names one case of the invariant Commitment, so that known.yaml need not cover all of them.
+  /// Names one case of the invariant Commitment, so that kraft.yaml need not cover all of them.
   private void checkSoleVoter() {
     if (quorum.isLeader() && quorum.isOnlyVoter() && state.commitIndex() > durableIndex) {
       String text =

@@ -59,7 +59,7 @@ final class Bursts {
     run.steps()
         .singleFailover(run.draw().between(2, run.end() - Steps.MAX_FAILOVER))
         .ifPresent(steps::add);
-    return run.healed(
+    return run.withRandomEnding(
         List.of(batch(steps).at(run.draw().nanos(run.cluster().profile().warmUp))), run.end());
   }
 

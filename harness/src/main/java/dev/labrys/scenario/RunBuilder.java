@@ -72,7 +72,7 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   /// Returns a run of parallel steps from `start` to `end`. Its load is usually light, because its
   /// time is better spent on elections.
   Experiment intense(List<Step> steps, double start, double end) {
-    Experiment run = healed(List.of(batch(steps).at(draw.nanos(start))), end);
+    Experiment run = withRandomEnding(List.of(batch(steps).at(draw.nanos(start))), end);
     Experiment.Load load = run.load();
     int clients = Math.min(load.clients(), (int) draw.any(2, 3, 3, 10));
     return run.toBuilder()
