@@ -35,14 +35,19 @@ func newStorage(voters ...uint64) *raft.MemoryStorage {
 	return storage
 }
 
-func start(id uint64, storage *raft.MemoryStorage, stepDownOnRemoval bool) *node {
-	raw, err := raft.NewRawNode(&raft.Config{
+func newConfig(id uint64, storage *raft.MemoryStorage) *raft.Config {
+	return &raft.Config{
 		ID: id, Storage: storage, ElectionTick: 10, HeartbeatTick: 1,
 		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,
 		CheckQuorum: true, PreVote: true, ReadOnlyOption: raft.ReadOnlySafe,
-		StepDownOnRemoval: stepDownOnRemoval,
-		Logger:            &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
-	})
+		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
+	}
+}
+
+func start(id uint64, storage *raft.MemoryStorage, stepDownOnRemoval bool) *node {
+	config := newConfig(id, storage)
+	config.StepDownOnRemoval = stepDownOnRemoval
+	raw, err := raft.NewRawNode(config)
 	check(err)
 	return &node{RawNode: raw, storage: storage, applied: 1}
 }

@@ -1,4 +1,4 @@
-//! Three nodes with the default configuration, on a network that loses nothing.
+//! Three nodes with the default configuration, on a network that can lose appends.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -10,14 +10,16 @@ use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, InstallSnapshotRequest, InstallSnapshotResponse,
     VoteRequest, VoteResponse,
 };
-use openraft::{EmptyNode, Raft, RaftNetwork, RaftNetworkFactory};
+use openraft::{AnyError, EmptyNode, Raft, RaftNetwork, RaftNetworkFactory};
 use tokio::time::sleep;
 
 use crate::storage::{Log, Register, SaveCommitted};
 use crate::Types;
 
 const LATENCY: Duration = Duration::from_millis(2);
+const SNAPSHOT_TRANSFER: Duration = Duration::from_millis(150);
 
+type Filter = Box<dyn Fn(u64, &AppendEntriesRequest<Types>) -> bool + Send>;
 type RpcResult<T, E = RaftError<u64>> = Result<T, RPCError<u64, EmptyNode, E>>;
 
 #[derive(Clone)]
@@ -35,7 +37,10 @@ impl Node {
 }
 
 #[derive(Clone, Default)]
-pub struct Cluster(Arc<Mutex<BTreeMap<u64, Node>>>);
+pub struct Cluster {
+    nodes: Arc<Mutex<BTreeMap<u64, Node>>>,
+    is_lost: Arc<Mutex<Option<Filter>>>,
+}
 
 impl Cluster {
     pub async fn led_by_1() -> Cluster {
@@ -51,7 +56,16 @@ impl Cluster {
     }
 
     pub fn node(&self, id: u64) -> Node {
-        self.0.lock().unwrap()[&id].clone()
+        self.nodes.lock().unwrap()[&id].clone()
+    }
+
+    /// Loses the appends that the filter selects by their target and contents.
+    pub fn lose_appends(&self, filter: Filter) {
+        *self.is_lost.lock().unwrap() = Some(filter);
+    }
+
+    pub fn heal(&self) {
+        *self.is_lost.lock().unwrap() = None;
     }
 
     /// Restarts a node with its log and an empty state machine.
@@ -67,7 +81,7 @@ impl Cluster {
         let raft = Raft::new(id, Arc::default(), self.clone(), log.clone(), register.clone())
             .await
             .unwrap();
-        self.0.lock().unwrap().insert(id, Node { raft, log, register });
+        self.nodes.lock().unwrap().insert(id, Node { raft, log, register });
     }
 }
 
@@ -97,7 +111,11 @@ impl RaftNetwork<Types> for Connection {
         request: AppendEntriesRequest<Types>,
         _: RPCOption,
     ) -> RpcResult<AppendEntriesResponse<u64>> {
-        self.peer().await.append_entries(request).await.map_err(|e| NetworkError::new(&e).into())
+        let peer = self.peer().await;
+        if self.cluster.is_lost.lock().unwrap().as_ref().is_some_and(|f| f(self.target, &request)) {
+            return Err(NetworkError::new(&AnyError::error("lost")).into());
+        }
+        peer.append_entries(request).await.map_err(|e| NetworkError::new(&e).into())
     }
 
     async fn vote(
@@ -110,9 +128,10 @@ impl RaftNetwork<Types> for Connection {
 
     async fn install_snapshot(
         &mut self,
-        _: InstallSnapshotRequest<Types>,
+        request: InstallSnapshotRequest<Types>,
         _: RPCOption,
     ) -> RpcResult<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
-        unreachable!("the tests take no snapshots")
+        sleep(SNAPSHOT_TRANSFER).await;
+        self.peer().await.install_snapshot(request).await.map_err(|e| NetworkError::new(&e).into())
     }
 }

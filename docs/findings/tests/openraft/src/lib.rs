@@ -104,3 +104,96 @@ mod removed_leader_panic {
         run(true).await;
     }
 }
+
+/// A replication task outlives a membership change, and sends what a purge has left of its entries.
+mod purge_race {
+    use super::*;
+
+    const PAUSE: Duration = Duration::from_millis(10);
+
+    async fn run(changes_membership: bool) {
+        let cluster = Cluster::led_by_1().await;
+        let (leader, follower) = (cluster.node(1), cluster.node(3));
+        sleep(PAUSE).await;
+
+        // Node 3 gets the first write, but not its commit. The snapshot ends at the second.
+        let first = Some(leader.raft.client_write(1).await.unwrap().log_id);
+        cluster.lose_appends(Box::new(move |to, append| to == 3 && append.leader_commit >= first));
+        let second = leader.raft.client_write(2).await.unwrap().log_id;
+        leader.raft.trigger().snapshot().await.unwrap();
+        leader.raft.wait(None).snapshot(second, "snapshot").await.unwrap();
+        leader.raft.client_write(3).await.unwrap();
+        sleep(PAUSE).await;
+
+        // Only the task that retries the append to node 3 reads the log now.
+        leader.log.delay_next_read(10 * PAUSE);
+        sleep(PAUSE).await;
+        if changes_membership {
+            leader.raft.change_membership([1, 2, 3], false).await.unwrap();
+        }
+        leader.raft.trigger().purge_log(second.index).await.unwrap();
+        sleep(PAUSE).await;
+        cluster.heal();
+
+        sleep(Duration::from_secs(5)).await;
+        if let Err(error) = follower.raft.is_initialized().await {
+            panic!("BUG: the follower has stopped: {error}");
+        }
+        let writes = follower.register.writes();
+        assert!(writes == [1, 2, 3], "BUG: the follower has applied {writes:?}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn bug() {
+        run(true).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn control() {
+        run(false).await;
+    }
+}
+
+/// A deposed leader whose removal is only in its own log neither campaigns nor grants its vote.
+mod no_election {
+    use super::*;
+    use openraft::LogIdOptionExt;
+    use tokio::time::timeout;
+
+    async fn run(voters: &[u64], stays_learner: bool) {
+        let cluster = Cluster::led_by_1().await;
+        let leader = cluster.node(1).raft;
+        let last = leader.change_membership(voters.to_vec(), true).await.unwrap().log_id;
+
+        // Appends are lost for two seconds, from the commit of the joint configuration on.
+        let joint = Some(last.index + 1);
+        cluster.lose_appends(Box::new(move |_, append| append.leader_commit.index() >= joint));
+        let removal = leader.change_membership(voters[1..].to_vec(), stays_learner);
+        let _ = timeout(Duration::from_secs(2), removal).await;
+        cluster.heal();
+
+        sleep(Duration::from_secs(60)).await;
+        for &id in voters {
+            if cluster.node(id).raft.client_write(1).await.is_ok() {
+                return;
+            }
+            assert!(cluster.node(id).raft.is_initialized().await.unwrap());
+        }
+        panic!("BUG: no node accepts a write a minute after the network has healed");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn bug_when_removed() {
+        run(&[1, 2], false).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn bug_when_demoted() {
+        run(&[1, 2], true).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn control_with_three_voters() {
+        run(&[1, 2, 3], false).await;
+    }
+}

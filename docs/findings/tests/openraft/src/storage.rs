@@ -34,7 +34,9 @@ struct Disk {
     vote: Option<Vote<u64>>,
     committed: Option<LogId<u64>>,
     entries: Vec<Entry<Types>>,
+    purged: Option<LogId<u64>>,
     save_committed: SaveCommitted,
+    read_delay: Option<Duration>,
 }
 
 #[derive(Clone, Default)]
@@ -43,6 +45,10 @@ pub struct Log(Arc<Mutex<Disk>>);
 impl Log {
     pub fn set_save_committed(&self, behavior: SaveCommitted) {
         self.disk().save_committed = behavior;
+    }
+
+    pub fn delay_next_read(&self, delay: Duration) {
+        self.disk().read_delay = Some(delay);
     }
 
     fn disk(&self) -> MutexGuard<'_, Disk> {
@@ -55,6 +61,10 @@ impl RaftLogReader<Types> for Log {
     where
         R: RangeBounds<u64> + Send,
     {
+        let delay = self.disk().read_delay.take();
+        if let Some(delay) = delay {
+            sleep(delay).await;
+        }
         let disk = self.disk();
         Ok(disk.entries.iter().filter(|e| range.contains(&e.log_id.index)).cloned().collect())
     }
@@ -64,8 +74,9 @@ impl RaftLogStorage<Types> for Log {
     type LogReader = Log;
 
     async fn get_log_state(&mut self) -> Result<LogState<Types>> {
-        let last_log_id = self.disk().entries.last().map(|entry| entry.log_id);
-        Ok(LogState { last_purged_log_id: None, last_log_id })
+        let disk = self.disk();
+        let last_log_id = disk.entries.last().map(|entry| entry.log_id).or(disk.purged);
+        Ok(LogState { last_purged_log_id: disk.purged, last_log_id })
     }
 
     async fn get_log_reader(&mut self) -> Log {
@@ -108,12 +119,15 @@ impl RaftLogStorage<Types> for Log {
     }
 
     async fn truncate(&mut self, first: LogId<u64>) -> Result<()> {
-        self.disk().entries.truncate(first.index as usize);
+        self.disk().entries.retain(|entry| entry.log_id.index < first.index);
         Ok(())
     }
 
-    async fn purge(&mut self, _: LogId<u64>) -> Result<()> {
-        unreachable!("the tests take no snapshots")
+    async fn purge(&mut self, last: LogId<u64>) -> Result<()> {
+        let mut disk = self.disk();
+        disk.entries.retain(|entry| entry.log_id.index > last.index);
+        disk.purged = Some(last);
+        Ok(())
     }
 }
 
@@ -121,7 +135,8 @@ impl RaftLogStorage<Types> for Log {
 struct State {
     applied: Option<LogId<u64>>,
     members: Members,
-    value: u64,
+    writes: Vec<u64>,
+    snapshot: Option<Snapshot<Types>>,
 }
 
 #[derive(Clone, Default)]
@@ -129,7 +144,11 @@ pub struct Register(Arc<Mutex<State>>);
 
 impl Register {
     pub fn value(&self) -> u64 {
-        self.0.lock().unwrap().value
+        self.writes().pop().unwrap_or(0)
+    }
+
+    pub fn writes(&self) -> Vec<u64> {
+        self.0.lock().unwrap().writes.clone()
     }
 }
 
@@ -151,7 +170,7 @@ impl RaftStateMachine<Types> for Register {
             state.applied = Some(entry.log_id);
             match entry.payload {
                 EntryPayload::Blank => {}
-                EntryPayload::Normal(value) => state.value = value,
+                EntryPayload::Normal(value) => state.writes.push(value),
                 EntryPayload::Membership(new) => state.members = Members::new(state.applied, new),
             }
             responses.push(());
@@ -160,7 +179,7 @@ impl RaftStateMachine<Types> for Register {
     }
 
     async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot<Types>>> {
-        Ok(None)
+        Ok(self.0.lock().unwrap().snapshot.clone())
     }
 
     async fn get_snapshot_builder(&mut self) -> Register {
@@ -168,20 +187,34 @@ impl RaftStateMachine<Types> for Register {
     }
 
     async fn begin_receiving_snapshot(&mut self) -> Result<SnapshotData> {
-        unreachable!("the tests take no snapshots")
+        Ok(Box::default())
     }
 
     async fn install_snapshot(
         &mut self,
-        _: &SnapshotMeta<u64, EmptyNode>,
-        _: SnapshotData,
+        meta: &SnapshotMeta<u64, EmptyNode>,
+        data: SnapshotData,
     ) -> Result<()> {
-        unreachable!("the tests take no snapshots")
+        let words = data.get_ref().chunks(8);
+        *self.0.lock().unwrap() = State {
+            applied: meta.last_log_id,
+            members: meta.last_membership.clone(),
+            writes: words.map(|word| u64::from_be_bytes(word.try_into().unwrap())).collect(),
+            snapshot: Some(Snapshot { meta: meta.clone(), snapshot: data }),
+        };
+        Ok(())
     }
 }
 
 impl RaftSnapshotBuilder<Types> for Register {
     async fn build_snapshot(&mut self) -> Result<Snapshot<Types>> {
-        unreachable!("the tests take no snapshots")
+        let mut state = self.0.lock().unwrap();
+        let meta = SnapshotMeta {
+            last_log_id: state.applied,
+            last_membership: state.members.clone(),
+            snapshot_id: format!("{:?}", state.applied),
+        };
+        let data = state.writes.iter().flat_map(|value| value.to_be_bytes()).collect();
+        Ok(state.snapshot.insert(Snapshot { meta, snapshot: Box::new(Cursor::new(data)) }).clone())
     }
 }
