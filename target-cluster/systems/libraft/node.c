@@ -516,7 +516,8 @@ static void on_members_committed(struct raft_barrier *request, int status)
     labrys_free(call);
 }
 
-static void on_members(void *self, uint64_t id, const struct labrys_nodes *voters)
+static void on_members(void *self, uint64_t id, const struct labrys_nodes *voters,
+                       const struct labrys_nodes *learners)
 {
     struct node *node = self;
     int error = change_members(node, voters);

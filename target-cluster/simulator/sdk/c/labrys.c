@@ -39,6 +39,7 @@ struct argument {
 };
 
 static const char BASE64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+static const struct labrys_nodes NO_NODES;
 
 static struct host hosts[LABRYS_MAX_NODES + 1];
 static struct host *current;
@@ -184,6 +185,10 @@ void labrys_send(int to, struct labrys_bytes data, const struct labrys_summary *
     fputc('\n', out);
 }
 
+void labrys_via(uint64_t connection) { fprintf(out, "via %" PRIu64 "\n", connection); }
+
+void labrys_close(uint64_t connection) { fprintf(out, "close %" PRIu64 "\n", connection); }
+
 void labrys_ok(uint64_t request, const char *result)
 {
     fprintf(out, "ok %" PRIu64, request);
@@ -250,6 +255,14 @@ void labrys_crash(const char *format, ...)
     va_end(values);
 }
 
+void labrys_abort(const char *format, ...)
+{
+    va_list values;
+    va_start(values, format);
+    write_formatted("abort", format, values);
+    va_end(values);
+}
+
 /* Events */
 
 void labrys_state(uint64_t term, int vote, enum labrys_role role, uint64_t commit_index)
@@ -273,8 +286,7 @@ static bool are_equal(const struct labrys_nodes *a, const struct labrys_nodes *b
 
 void labrys_voters(const struct labrys_nodes *voters, const struct labrys_nodes *outgoing)
 {
-    static const struct labrys_nodes NONE;
-    outgoing = outgoing == NULL ? &NONE : outgoing;
+    outgoing = outgoing == NULL ? &NO_NODES : outgoing;
     if (current->has_voters && are_equal(voters, &current->voters) &&
         are_equal(outgoing, &current->outgoing)) {
         return;
@@ -296,6 +308,15 @@ static void write_pair(const char *event, uint64_t first, uint64_t second)
 void labrys_entry(uint64_t index, uint64_t term, uint64_t hash)
 {
     fprintf(out, "entry %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", index, term, hash);
+}
+
+void labrys_config(uint64_t index, const struct labrys_nodes *voters,
+                   const struct labrys_nodes *outgoing)
+{
+    fprintf(out, "config %" PRIu64, index);
+    write_nodes(voters == NULL ? &NO_NODES : voters);
+    write_nodes(outgoing == NULL ? &NO_NODES : outgoing);
+    fputc('\n', out);
 }
 
 void labrys_truncate(uint64_t index) { fprintf(out, "truncate %" PRIu64 "\n", index); }
@@ -640,12 +661,17 @@ static void dispatch(const struct labrys_handlers *handlers, char *line)
     } else if (strcmp(input, "request") == 0) {
         handlers->request(node, number, line);
     } else if (strcmp(input, "members") == 0 && handlers->members != NULL) {
-        struct labrys_nodes voters = parse_nodes(line);
-        handlers->members(node, number, &voters);
+        struct labrys_nodes voters = parse_nodes(take_word(&line));
+        struct labrys_nodes learners = parse_nodes(line);
+        handlers->members(node, number, &voters, &learners);
     } else if (strcmp(input, "transfer") == 0 && handlers->transfer != NULL) {
         handlers->transfer(node, number, (int)parse_number(&line));
     } else if (strcmp(input, "snapshot") == 0 && handlers->snapshot != NULL) {
         handlers->snapshot(node, number);
+    } else if (strcmp(input, "campaign") == 0 && handlers->campaign != NULL) {
+        handlers->campaign(node, number);
+    } else if (strcmp(input, "closed") == 0 && handlers->closed != NULL) {
+        handlers->closed(node, number, parse_number(&line) != 0);
     } else {
         die("no handler for the input '%s': add one to labrys_handlers", input);
     }

@@ -37,9 +37,14 @@ struct labrys_handlers {
     void (*message)(void *node, int from, struct labrys_bytes data);
     void (*timer)(void *node, int timer);
     void (*synced)(void *node, uint64_t sync);
-    void (*members)(void *node, uint64_t request, const struct labrys_nodes *voters);
+    /* There are learners only with the feature "learners". */
+    void (*members)(void *node, uint64_t request, const struct labrys_nodes *voters,
+                    const struct labrys_nodes *learners);
     void (*transfer)(void *node, uint64_t request, int target);
     void (*snapshot)(void *node, uint64_t request);
+    void (*campaign)(void *node, uint64_t request);
+    /* A connection has ended: after labrys_close() if it is complete, or else refused or broken. */
+    void (*closed)(void *node, uint64_t connection, bool is_complete);
     /* Called when the node crashes or the run ends, to free memory that came from malloc(). */
     void (*stop)(void *node);
 };
@@ -71,6 +76,11 @@ struct labrys_summary {
 
 /* The summary may be NULL. */
 void labrys_send(int to, struct labrys_bytes data, const struct labrys_summary *summary);
+/* Puts the next message on a connection, whose messages arrive in order and at most once. After one
+ * is lost, no other arrives, and the handler `closed` is called. */
+void labrys_via(uint64_t connection);
+/* Asks for a call of `closed` when all messages of a connection have arrived. */
+void labrys_close(uint64_t connection);
 
 /* The result is NULL for a put or an admin request. */
 void labrys_ok(uint64_t request, const char *result);
@@ -96,6 +106,8 @@ void labrys_fsync(void);
 LABRYS_PRINTF void labrys_print(const char *format, ...);
 /* Reports a fatal error of the node, which ends the run. This function returns. */
 LABRYS_PRINTF void labrys_crash(const char *format, ...);
+/* The same for an error of the adapter, such as an invalid setting. It is not a finding. */
+LABRYS_PRINTF void labrys_abort(const char *format, ...);
 
 /* Events. Report an event before any message or reply that depends on it. */
 
@@ -107,6 +119,9 @@ void labrys_state(uint64_t term, int vote, enum labrys_role role, uint64_t commi
 void labrys_voters(const struct labrys_nodes *voters, const struct labrys_nodes *outgoing);
 
 void labrys_entry(uint64_t index, uint64_t term, uint64_t hash);
+/* The entry just reported changes the configuration. NULL is an empty list. */
+void labrys_config(uint64_t index, const struct labrys_nodes *voters,
+                   const struct labrys_nodes *outgoing);
 void labrys_truncate(uint64_t index);
 void labrys_snapshot(uint64_t index, uint64_t term);
 void labrys_durable(uint64_t index, uint64_t term);

@@ -44,9 +44,19 @@ static void transfer(void *node, uint64_t id, int target) { labrys_redirect(id, 
 
 static void snapshot(void *node, uint64_t id) { labrys_ok(id, NULL); }
 
-static void members(void *node, uint64_t id, const struct labrys_nodes *voters)
+static void campaign(void *node, uint64_t id) { labrys_fail(id, "campaign"); }
+
+static void closed(void *node, uint64_t id, bool is_complete)
 {
-    labrys_voters(voters, NULL);
+    labrys_via(id);
+    labrys_send(is_complete ? 3 : 2, bytes(""), NULL);
+    labrys_close(id);
+}
+
+static void members(void *node, uint64_t id, const struct labrys_nodes *voters,
+                    const struct labrys_nodes *learners)
+{
+    labrys_voters(voters, learners);
     labrys_ok(id, NULL);
 }
 
@@ -78,6 +88,8 @@ static void events(uint64_t id)
     labrys_state(INT64_MAX, 1, LABRYS_LEADER, 3);
     labrys_voters(&(struct labrys_nodes){2, {1, 2}}, &(struct labrys_nodes){1, {3}});
     labrys_entry(4, 2, UINT64_MAX);
+    labrys_config(4, &(struct labrys_nodes){2, {1, 2}}, &(struct labrys_nodes){1, {3}});
+    labrys_config(4, NULL, NULL);
     labrys_truncate(4);
     labrys_snapshot(3, 2);
     labrys_durable(3, 2);
@@ -114,6 +126,8 @@ static void request(void *store, uint64_t id, const char *command)
         outputs();
     } else if (begins(command, "crash")) {
         labrys_crash("on purpose");
+    } else if (begins(command, "abort")) {
+        labrys_abort("on purpose");
     } else if (begins(command, "events")) {
         events(id);
     } else if (begins(command, "hash")) {
@@ -145,5 +159,7 @@ int main(void)
         .members = members,
         .transfer = transfer,
         .snapshot = snapshot,
+        .campaign = campaign,
+        .closed = closed,
     });
 }

@@ -6,7 +6,7 @@ import labrys
 class ConformanceNode(labrys.Node):
     def on_start(self):
         self.print(f"node {self.id} starts at {self.now}")
-        self.report_voters(self.members)
+        self.report_voters(self.members, [])
         if self.id == 2:
             self.replace("text", self.settings["text"].encode())
             self.replace("data", self.files["data"])
@@ -20,8 +20,8 @@ class ConformanceNode(labrys.Node):
     def on_synced(self, sync):
         self.sync(sync)
 
-    def on_members(self, request, voters):
-        self.report_voters(voters)
+    def on_members(self, request, voters, learners):
+        self.report_voters(voters, learners)
         self.ok(request)
 
     def on_transfer(self, request, target):
@@ -29,6 +29,14 @@ class ConformanceNode(labrys.Node):
 
     def on_snapshot(self, request):
         self.ok(request)
+
+    def on_campaign(self, request):
+        self.fail(request, "campaign")
+
+    def on_closed(self, connection, is_complete):
+        self.via(connection)
+        self.send(3 if is_complete else 2, b"")
+        self.close(connection)
 
     def on_request(self, request, words):
         command = " ".join(words)
@@ -49,12 +57,14 @@ class ConformanceNode(labrys.Node):
             self.fsync()
         elif command == "crash":
             raise RuntimeError("on purpose")
+        elif command == "abort":
+            self.abort("on purpose")
         else:
             self.print(command)
             self.ok(request, command)
 
-    def report_voters(self, voters):
-        self.emit("voters", ",".join(map(str, voters)) or "-", "-")
+    def report_voters(self, *lists):
+        self.emit("voters", *(",".join(map(str, nodes)) or "-" for nodes in lists))
 
 
 labrys.serve(ConformanceNode, ["state", "members"])

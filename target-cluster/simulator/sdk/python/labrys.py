@@ -44,8 +44,8 @@ class Node:
     def on_request(self, request, words):
         """words is ["get", KEY], ["put", KEY, VALUE] or ["cas", KEY, OLD, NEW]. "-" means absent."""
 
-    def on_members(self, request, voters):
-        """Requires the feature "members"."""
+    def on_members(self, request, voters, learners):
+        """Requires the feature "members". There are learners only with the feature "learners"."""
 
     def on_transfer(self, request, target):
         """Requires the feature "transfer"."""
@@ -53,12 +53,29 @@ class Node:
     def on_snapshot(self, request):
         """Requires the feature "snapshot"."""
 
+    def on_campaign(self, request):
+        """Requires the feature "campaign"."""
+
+    def on_closed(self, connection, is_complete):
+        """A connection has ended: after close() if it is complete, or else refused or broken."""
+
     # Outputs. They are performed in order, and the node may crash between any two.
 
     def send(self, to, data, kind=None, term=0, index=0, log_term=0, ok=False):
         """The optional arguments summarize the message for the feature "messages"."""
         summary = (kind, term, index, log_term, int(ok)) if kind else ()
         self.emit("send", to, _encode(data), *summary)
+
+    def via(self, connection):
+        """Puts the next message on a connection, whose messages arrive in order and at most once.
+
+        After one is lost, no other arrives, and on_closed() is called.
+        """
+        self.emit("via", connection)
+
+    def close(self, connection):
+        """Asks for a call of on_closed() when all messages of a connection have arrived."""
+        self.emit("close", connection)
 
     def ok(self, request, value=""):
         self.emit("ok", request, value)
@@ -102,6 +119,10 @@ class Node:
     def print(self, text):
         """Adds a line to the trace."""
         self.emit("print", text)
+
+    def abort(self, reason):
+        """Ends the run without a verdict, for an error of the adapter. This method returns."""
+        self.emit("abort", reason)
 
     def emit(self, *words):
         """Sends any line of the protocol, such as the event emit("apply", index, hash)."""
@@ -153,11 +174,15 @@ def _dispatch(node, kind, words):
     elif kind == "synced":
         node.on_synced(number)
     elif kind == "members":
-        node.on_members(number, _numbers(words[1]))
+        node.on_members(number, _numbers(words[1]), _numbers(words[2]) if words[2:] else [])
     elif kind == "transfer":
         node.on_transfer(number, int(words[1]))
     elif kind == "snapshot":
         node.on_snapshot(number)
+    elif kind == "campaign":
+        node.on_campaign(number)
+    elif kind == "closed":
+        node.on_closed(number, words[1] != "0")
     elif kind == "start":
         pairs = [word.split("=", 1) for word in words[2:]]
         node.random = random.Random(number)

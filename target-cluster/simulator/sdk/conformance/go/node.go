@@ -35,9 +35,20 @@ func (n *node) OnTimer(id int)                     { n.SetTimer(id, n.Now) }
 func (n *node) OnSynced(id uint64)                 { n.Sync(id) }
 func (n *node) OnTransfer(id, target uint64)       { n.Redirect(id, target) }
 func (n *node) OnSnapshot(id uint64)               { n.OK(id, "") }
+func (n *node) OnCampaign(id uint64)               { n.Fail(id, "campaign") }
 
-func (n *node) OnMembers(id uint64, voters, _ []uint64) {
-	n.ReportVoters(voters, nil)
+func (n *node) OnClosed(connection uint64, isComplete bool) {
+	to := uint64(2)
+	if isComplete {
+		to = 3
+	}
+	n.Via(connection)
+	n.Send(to, nil, labrys.Summary{})
+	n.CloseConnection(connection)
+}
+
+func (n *node) OnMembers(id uint64, voters, learners []uint64) {
+	n.ReportVoters(voters, learners)
 	n.OK(id, "")
 }
 
@@ -54,6 +65,8 @@ func (n *node) OnRequest(id uint64, command string) {
 		n.outputs()
 	case "crash":
 		panic("on purpose")
+	case "abort":
+		n.Abort("on purpose")
 	case "events":
 		n.events(id)
 	case "annotations":
@@ -98,6 +111,8 @@ func (n *node) events(id uint64) {
 	n.ReportState(math.MaxInt64, 1, "leader", 3)
 	n.ReportVoters([]uint64{1, 2}, []uint64{3})
 	n.ReportEntry(4, 2, math.MaxUint64)
+	n.ReportConfig(4, []uint64{1, 2}, []uint64{3})
+	n.ReportConfig(4, nil, nil)
 	n.ReportTruncate(4)
 	n.ReportSnapshot(3, 2)
 	n.ReportDurable(3, 2)

@@ -138,6 +138,10 @@ func (e *Env) Fsync() { e.out.Begin("fsync") }
 // Print adds a line to the trace.
 func (e *Env) Print(text string) { e.out.Begin("print").Text(text) }
 
+// Abort ends the run without a verdict, for an error that is not a bug in the system under test, such
+// as an invalid setting. It returns, and takes effect at the end of the step.
+func (e *Env) Abort(reason string) { e.out.Begin("abort").Text(reason) }
+
 // The following methods report events, which enable invariants. Report an event before any message
 // or reply that depends on it: first log changes, then the state, then applied entries. At a start,
 // first report the recovered snapshot, entries, voters and state.

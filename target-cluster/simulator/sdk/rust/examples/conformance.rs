@@ -35,12 +35,18 @@ impl labrys::Node for Node {
             Input::Timer(id) => env.set_timer(id, env.now()),
             Input::Synced(id) => env.sync(id),
             Input::Request { id, command } => request(env, &mut self.store, id, &command),
-            Input::Members { id, voters, .. } => {
-                env.report(Event::Voters { voters: &voters, outgoing: &[] });
+            Input::Members { id, voters, learners } => {
+                env.report(Event::Voters { voters: &voters, outgoing: &learners });
                 env.reply(id, Reply::Ok(String::new()));
             }
             Input::Transfer { id, target } => env.reply(id, Reply::Redirect(Some(target))),
             Input::Snapshot { id } => env.reply(id, Reply::Ok(String::new())),
+            Input::Campaign { id } => env.reply(id, Reply::Fail("campaign".into())),
+            Input::Closed { connection, is_complete } => {
+                env.via(connection);
+                env.send(if is_complete { 3 } else { 2 }, b"", Summary::Other);
+                env.close(connection);
+            }
             other => panic!("unexpected input {other:?}"),
         }
     }
@@ -58,6 +64,7 @@ fn request(env: &Env, store: &mut Store, id: u64, command: &str) {
         }
         "outputs" => outputs(env),
         "crash" => panic!("on purpose"),
+        "abort" => labrys::abort("on purpose"),
         "events" => events(env, id),
         "annotations" => {
             env.report(Event::Source("vote (raft:7)"));
@@ -112,6 +119,8 @@ fn events(env: &Env, id: u64) {
     state(i64::MAX as u64, Vote::For(1), Role::Leader, Some(3));
     env.report(Event::Voters { voters: &[1, 2], outgoing: &[3] });
     env.report(Event::Entry { at: LAST, hash: u64::MAX });
+    env.report(Event::Config { index: 4, voters: &[1, 2], outgoing: &[3] });
+    env.report(Event::Config { index: 4, voters: &[], outgoing: &[] });
     env.report(Event::Truncate(4));
     env.report(Event::Snapshot(Position { index: 3, term: 2 }));
     env.report(Event::Durable(Position { index: 3, term: 2 }));

@@ -51,6 +51,10 @@ final class CodecTest {
             new Input.Synced(0),
             new Input.Request(10, "cas k - 1".getBytes(StandardCharsets.US_ASCII)),
             new Input.SetMembers(11, List.of()),
+            new Input.SetMembers(12, List.of(1), List.of(2, 3)),
+            new Input.Campaign(13),
+            new Input.Closed(0, false),
+            new Input.Closed(Long.MAX_VALUE, true),
             new Input.Transfer(99, 3),
             new Input.TakeSnapshot(100));
     inputs.forEach(input -> InputCodec.write(input, writer).endLine());
@@ -71,6 +75,8 @@ final class CodecTest {
     List<Output> outputs =
         List.of(
             new Output.Send(1, EMPTY),
+            new Output.Via(Long.MAX_VALUE),
+            new Output.Close(0),
             new Output.Send(2, DATA, new Summary(Summary.Kind.APPEND_RESPONSE, 3, 4, 5, true)),
             Output.Reply.ok(1, ""),
             Output.Reply.fail(2, "no such  key"),
@@ -85,9 +91,11 @@ final class CodecTest {
             new Output.Fsync(),
             new Output.Print("two words"),
             new Output.Crash(""),
+            new Output.Abort("invalid setting"),
             new Event.State(2, Event.State.UNKNOWN_VOTE, Event.Role.PRECANDIDATE, 9),
             new Event.Members(List.of(1, 12), List.of()),
             new Event.Entry(1, 2, -1),
+            new Event.Config(1, new Event.Members(List.of(1, 2), List.of(3))),
             new Event.Truncate(3),
             new Event.Snapshot(4, 5),
             new Event.Durable(6, 7),

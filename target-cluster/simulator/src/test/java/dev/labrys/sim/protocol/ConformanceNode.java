@@ -31,9 +31,15 @@ final class ConformanceNode implements Node {
       case Input.Synced(long id) -> outputs.accept(new Output.Sync(id));
       case Input.Request(long id, byte[] data) ->
           request(id, new String(data, UTF_8)).forEach(outputs);
-      case Input.SetMembers(long id, List<Integer> voters) -> {
-        outputs.accept(new Event.Members(voters, List.of()));
+      case Input.SetMembers(long id, List<Integer> voters, List<Integer> learners) -> {
+        outputs.accept(new Event.Members(voters, learners));
         outputs.accept(Output.Reply.ok(id, ""));
+      }
+      case Input.Campaign(long id) -> outputs.accept(Output.Reply.fail(id, "campaign"));
+      case Input.Closed(long connection, boolean isComplete) -> {
+        outputs.accept(new Output.Via(connection));
+        outputs.accept(new Output.Send(isComplete ? 3 : 2, new byte[0]));
+        outputs.accept(new Output.Close(connection));
       }
       case Input.Transfer(long id, int target) -> outputs.accept(Output.Reply.redirect(id, target));
       case Input.TakeSnapshot(long id) -> outputs.accept(Output.Reply.ok(id, ""));
@@ -55,6 +61,7 @@ final class ConformanceNode implements Node {
       case "texts" -> Stream.concat(texts(id, ""), texts(id, "two\nlines"));
       case "outputs" -> outputs();
       case "crash" -> throw new IllegalStateException("on purpose");
+      case "abort" -> Stream.of(new Output.Abort("on purpose"));
       case "events" -> events(id);
       case "annotations" ->
           Stream.of(
@@ -95,6 +102,8 @@ final class ConformanceNode implements Node {
         new Event.State(Long.MAX_VALUE, 1, Event.Role.LEADER, 3),
         new Event.Members(List.of(1, 2), List.of(3)),
         new Event.Entry(4, 2, -1),
+        new Event.Config(4, new Event.Members(List.of(1, 2), List.of(3))),
+        new Event.Config(4, new Event.Members(List.of(), List.of())),
         new Event.Truncate(4),
         new Event.Snapshot(3, 2),
         new Event.Durable(3, 2),

@@ -63,7 +63,10 @@ final class ConformanceTest {
         try (SocketChannel channel = accept(server, process)) {
           compare(readVectors(client), channel, process);
         }
-        assertThat(process.awaitExit()).as("exit code%s", process.describeOutput()).hasValue(0);
+        // The Rust client exits at the last vector, an abort.
+        assertThat(process.awaitExit())
+            .as("exit code%s", process.describeOutput())
+            .hasValue(client.equals("rust") ? 2 : 0);
       } finally {
         process.kill();
       }
@@ -114,6 +117,9 @@ final class ConformanceTest {
       List<String> outputs = new ArrayList<>();
       for (String line; !(line = readLine(reader, process)).equals("done"); ) {
         outputs.add(line);
+        if (line.startsWith("abort ")) {
+          break;
+        }
       }
       // Without the anchor, compiling a long repetitive literal takes quadratic time.
       String pattern =
