@@ -1,8 +1,10 @@
 #!/bin/sh
-# Builds the node in the current directory. Usage: build.sh LIBRARY
+# Builds the node in the current directory. Usage: build.sh LIBRARY [COVERAGE]
 set -eu
 here=$(dirname "$0")
 export GO111MODULE=on GOWORK=off GOFLAGS= CGO_ENABLED=0
 library=$(sh "$here/../go-module/prepare.sh" "$here" go.etcd.io/raft/v3 "$1")
 grep -q google.golang.org/protobuf "$library/raftpb/raft.pb.go" && tags='' || tags=gogo
+# Go writes counters only if the main package has some too.
+[ "${2:-}" != true ] || GOFLAGS=-coverpkg=.,go.etcd.io/raft/v3/...
 go -C adapter build -tags="$tags" -trimpath -buildvcs=false -o ../node .

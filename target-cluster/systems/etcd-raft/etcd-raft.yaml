@@ -8,8 +8,12 @@ library:
   adapter-functions: 'main\.(?!check\(|quietLogger)'
 needs:
   go: "install Go 1.26 or later; see https://go.dev/dl"
-build: [sh, "{here}/build.sh", "{library}"]
+build: [sh, "{here}/build.sh", "{library}", "{coverage}"]
 simulate: "{build}/node"
+environment:
+  GOCOVERDIR: "{build}"
+coverage:
+  report: [sh, "{here}/../go-module/coverage.sh", go.etcd.io/raft/v3, "{report}"]
 election-timeout: 200ms
 status: true
 workload: cas-register

@@ -8,8 +8,13 @@ library:
   adapter-functions: 'main\.(?!fatal\()'
 needs:
   go: "install Go 1.20 or later; see https://go.dev/dl"
-build: [sh, "{here}/build.sh", "{library}"]
+build: [sh, "{here}/build.sh", "{library}", "{coverage}"]
 simulate: ["{build}/tool", host, "{build}/node"]
+environment:
+  GOCOVERDIR: "{build}"
+  LABRYS_COVERAGE: "{coverage}"
+coverage:
+  report: [sh, "{here}/../go-module/coverage.sh", github.com/hashicorp/raft, "{report}"]
 # The library draws its timeouts from 0.5 to 1 s.
 election-timeout: 1s
 status: true

@@ -2,23 +2,25 @@
 # Compiles an adapter in the current directory. If LIBRARY is a working tree, this also compiles its
 # MODULE, which must have the source file MARKER.
 #
-#   build.sh JAVA_HOME ADAPTER CLASSPATH LIBRARY MODULE MARKER
+#   build.sh JAVA_HOME ADAPTER CLASSPATH LIBRARY MODULE MARKER [COVERAGE]
 #
-# The adapter runs with the class path classes:modules:jars/*:CLASSPATH.
+# The adapter runs with the argument file ./options and the class path classes:modules:jars/*:CLASSPATH.
+# For coverage, CLASSPATH must include JaCoCo's agent and the sources of the release.
 set -eu
-javac=$1/bin/javac adapter=$2 classpath=$3 library=$4 module=$5 marker=$6
+bin=$1/bin adapter=$2 classpath=$3 library=$4 module=$5 marker=$6 coverage=${7:-}
 
 fail() {
   echo "library=$library: $1" >&2
   exit 1
 }
 
-# Arguments: a directory of sources, and options for javac.
+# Arguments: a directory of sources, and options for javac. Setting a source path hides the sources
+# of the release.
 compile() {
   find "$1/" -name '*.java' ! -name module-info.java | sed 's/[\\"]/\\&/g; s/.*/"&"/' >sources
   shift
-  "$javac" -J-XX:TieredStopAtLevel=1 -g -nowarn -proc:none -XDignore.symbol.file -d classes \
-    -cp "classes:modules:jars/*:$classpath" "$@" @sources
+  "$bin/javac" -J-XX:TieredStopAtLevel=1 -g -nowarn -proc:none -XDignore.symbol.file -d classes \
+    -sourcepath classes -cp "classes:modules:jars/*:$classpath" "$@" @sources
 }
 
 # Copies the output of the tree's own build, so that a later build does not disturb a hunt.
@@ -32,7 +34,29 @@ copy_built_files() {
   done
 }
 
+find_jar() {
+  printf '%s\n' "$classpath" | tr : '\n' | grep -e "$1"
+}
+
+# Enables JaCoCo for the package of MARKER, and copies its classes and sources to ./measured.
+prepare_coverage() {
+  package=$(dirname "$marker")
+  agent=$(find_jar 'org\.jacoco\.agent-.*-runtime\.jar$')
+  echo "\"-javaagent:$agent=destfile=$PWD/jacoco.exec,includes=$(echo "$package" | tr / .).*\"" >options
+  mkdir -p "measured/$package"
+  if [ -d "$library" ]; then
+    cp -R "classes/$package/." "measured/$package"
+    cp -R "$library/$module/src/main/java/$package/." "measured/$package"
+  else
+    sources=$(find_jar '-sources\.jar$')
+    for jar in "$sources" "${sources%-sources.jar}.jar"; do
+      (cd measured && "$bin/jar" xf "$jar" "$package/")
+    done
+  fi
+}
+
 mkdir classes modules jars
+touch options
 if [ -d "$library" ]; then
   [ -f "$library/$module/src/main/java/$marker" ] ||
     fail "expected the root of a working tree, with $module/src/main/java/$marker"
@@ -41,3 +65,4 @@ if [ -d "$library" ]; then
     fail "$module does not compile. If it needs newer modules, build them; put new dependencies in $module/build/dependencies"
 fi
 compile "$adapter" || fail "the adapter does not compile with this version of the library"
+[ "$coverage" != true ] || prepare_coverage

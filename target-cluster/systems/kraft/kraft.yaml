@@ -17,14 +17,22 @@ build:
   - "{library}"
   - raft
   - org/apache/kafka/raft/KafkaRaftClient.java
+  - "{coverage}"
 simulate:
   - "{java-home}/bin/java"
+  - "@{build}/options"
   - -Xmx256m
   - -XX:+UseSerialGC
   - --sun-misc-unsafe-memory-access=allow
   - -cp
   - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"
   - KRaftNode
+coverage:
+  maven:
+    - org.apache.kafka:kafka-raft:jar:sources:{library-version}
+    - org.jacoco:org.jacoco.agent:jar:runtime:0.8.14
+    - org.jacoco:org.jacoco.cli:0.8.14
+  report: [sh, "{here}/../java-library/coverage.sh", "{java-home}", "{classpath}", "{report}"]
 # The fetch timeout, and then up to twice the election timeout.
 election-timeout: 400ms
 status: true

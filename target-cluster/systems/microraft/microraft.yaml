@@ -21,14 +21,22 @@ build:
   - "{library}"
   - microraft
   - io/microraft/RaftNode.java
+  - "{coverage}"
 simulate:
   - "{java-home}/bin/java"
+  - "@{build}/options"
   - -Xmx256m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
   - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"
   - MicroRaftNode
+coverage:
+  maven:
+    - io.microraft:microraft:jar:sources:{library-version}
+    - org.jacoco:org.jacoco.agent:jar:runtime:0.8.14
+    - org.jacoco:org.jacoco.cli:0.8.14
+  report: [sh, "{here}/../java-library/coverage.sh", "{java-home}", "{classpath}", "{report}"]
 election-timeout: 200ms
 status: true
 settings:

@@ -7,8 +7,12 @@ library:
   adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
-build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}"]
+build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}"]
 simulate: "{build}/node"
+environment:
+  LLVM_PROFILE_FILE: "{build}/%m.profraw"
+coverage:
+  report: [sh, "{here}/../rust-crate/coverage.sh", openraft, "{report}"]
 # A follower waits for the leader's lease of 300 ms, then for 150 to 300 ms, then for its next tick.
 election-timeout: 675ms
 status: true

@@ -7,8 +7,12 @@ library:
   adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
-build: [sh, "{here}/../rust-crate/build.sh", "{here}", raft, "{library}", "{cache}"]
+build: [sh, "{here}/../rust-crate/build.sh", "{here}", raft, "{library}", "{cache}", "{coverage}"]
 simulate: "{build}/node"
+environment:
+  LLVM_PROFILE_FILE: "{build}/%m.profraw"
+coverage:
+  report: [sh, "{here}/../rust-crate/coverage.sh", raft, "{report}"]
 election-timeout: 200ms
 status: true
 workload: cas-register

@@ -1,9 +1,9 @@
 #!/bin/sh
 # Builds an adapter with a release or a working tree of its library, and copies it to ./node.
 #
-#   build.sh ADAPTER CRATE LIBRARY TARGET_DIRECTORY
+#   build.sh ADAPTER CRATE LIBRARY TARGET_DIRECTORY [COVERAGE]
 set -eu
-adapter=$1 crate=$2 library=$3 target=$4
+adapter=$1 crate=$2 library=$3 target=$4 coverage=${5:-}
 
 fail() {
   echo "$1" >&2
@@ -25,6 +25,18 @@ else
   source="version = \"=${library#v}\""
 fi
 
+output=$target
+if [ "$coverage" = true ]; then
+  llvm=$(rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/\1/p')
+  PATH=$(rustc --print target-libdir)/../bin:$PATH
+  llvm-cov --version 2>&1 | grep -q "version $llvm\." ||
+    fail "coverage needs llvm-cov $llvm; run 'rustup component add llvm-tools', or put it on the PATH"
+  # An explicit target keeps the flag from build scripts, and the output apart from ordinary builds.
+  CARGO_BUILD_TARGET=$(rustc --print host-tuple)
+  export CARGO_BUILD_TARGET RUSTFLAGS="${RUSTFLAGS:-} -Cinstrument-coverage"
+  output=$target/$CARGO_BUILD_TARGET
+fi
+
 escape() {
   printf '%s\n' "$1" | sed 's/[&|\\]/\\&/g'
 }
@@ -36,4 +48,4 @@ cp "$adapter/Cargo.lock" .
 cargo fetch --target host-tuple ||
   fail "library=$library or a dependency could not be loaded; check the version and the network"
 cargo build --offline --message-format short --target-dir "$target"
-cp "$target/debug/node" node
+cp "$output/debug/node" node

@@ -1,9 +1,13 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 )
+
+// measuresCoverage adds counters to the instrumented packages, and lets nodes write them when they stop.
+var measuresCoverage = os.Getenv("LABRYS_COVERAGE") == "true"
 
 // buildAdapter builds the adapter in a directory, and instruments the given packages. Each is an
 // import path, optionally followed by "=" and the directory to use for it.
@@ -29,10 +33,17 @@ func buildAdapter(dir string, packages []string) {
 		}
 	}
 	w.add(nodePackage, dir, false)
+	// Go writes counters only if the main package has some too.
+	covered := nodePackage
 	for importPath := range sources {
+		covered += "," + importPath
 		if w.originals[importPath] == "" {
 			fail("the adapter in %s does not import %s", dir, importPath)
 		}
 	}
-	w.compile("build", "-o", "node", nodePackage)
+	flags := []string{"-o", "node"}
+	if measuresCoverage {
+		flags = append(flags, "-coverpkg="+covered)
+	}
+	w.compile("build", append(flags, nodePackage)...)
 }

@@ -206,11 +206,14 @@ func (p *process) stop() {
 	if p == nil {
 		return
 	}
-	if p.pid != 0 {
+	if p.pid != 0 && !measuresCoverage {
 		check(syscall.Kill(p.pid, syscall.SIGKILL))
+	}
+	// A node exits at the end of its input.
+	check(syscall.Close(int(p.stdin)))
+	if p.pid != 0 {
 		p.wait()
 	}
-	check(syscall.Close(int(p.stdin)))
 	check(syscall.Close(int(p.stdout)))
 	check(os.RemoveAll(p.dir))
 }

@@ -4,6 +4,7 @@ import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,9 @@ import java.util.function.Consumer;
 
 /// A configured system that can run in the simulator.
 public interface SimulatedSystem {
+  /// The setting that is `true` while the coverage of the system's code is measured.
+  String COVERAGE_SETTING = "coverage";
+
   /// Returns the optional parts of the protocol that its nodes implement.
   ///
   /// @throws IOException if the adapter can't be built or started
@@ -28,6 +32,19 @@ public interface SimulatedSystem {
   ///
   /// @throws IOException if the adapter can't be built
   default void stopIdleProcesses() throws IOException {}
+
+  /// Returns whether the system has [#COVERAGE_SETTING].
+  default boolean supportsCoverage() {
+    return false;
+  }
+
+  /// Writes `index.html` to `folder`, with the code that the finished runs have executed. Requires
+  /// [#COVERAGE_SETTING].
+  ///
+  /// @return the total, such as `80.0% of 1500 lines`
+  default String writeCoverage(Path folder) throws IOException {
+    throw new UnsupportedOperationException("this system does not measure coverage");
+  }
 
   /// Returns a client that uses the system's own request format. By default, clients send `get`,
   /// `put` and `cas`.

@@ -54,11 +54,11 @@ public final class NightPage {
     FILE.write(slots, out);
   }
 
-  private static String escape(String text) {
+  static String escape(String text) {
     return Html.escape(DisplayText.text(text, LIMIT));
   }
 
-  private static String bulletList(String kind, List<String> all) {
+  static String bulletList(String kind, List<String> all) {
     return all.isEmpty()
         ? ""
         : all.stream()
@@ -181,7 +181,7 @@ public final class NightPage {
         rows);
   }
 
-  private static String table(String head, String rows) {
+  static String table(String head, String rows) {
     return "<div class=\"scroll\"><table>\n<thead><tr>%s</tr></thead>\n<tbody>\n%s</tbody>\n</table></div>\n"
         .formatted(head, rows);
   }

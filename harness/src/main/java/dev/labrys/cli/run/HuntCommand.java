@@ -1,11 +1,13 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.cli.output.RunText;
+import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.spec.Experiment;
@@ -141,13 +143,18 @@ public final class HuntCommand implements Callable<Integer> {
   @Option(names = "--no-shrink", description = "Spend all the time on the search.")
   private boolean noShrink;
 
+  @Option(
+      names = "--coverage",
+      description = "Report which lines of a simulated library ran, with its language's own tool.")
+  private boolean coverage;
+
   @Mixin private KnownOptions knownOptions = new KnownOptions();
 
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
       defaultValue = "runs",
-      description = "Directory in which to save failing runs. Default: runs.")
+      description = "Directory in which to save failing runs and the summary. Default: runs.")
   private String out = "runs";
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")
@@ -173,7 +180,18 @@ public final class HuntCommand implements Callable<Integer> {
     List<KnownFinding> reported =
         plan.tested().reportedFindings().stream().map(KnownFinding::parse).toList();
     List<KnownFinding> known = knownOptions.read(terminal, reported);
-    return hunt(swarm(plan, known), known, reported);
+    return hunt(swarm(coverage ? withCoverage(plan) : plan, known), known, reported);
+  }
+
+  private static Experiment.ClusterPlan withCoverage(Experiment.ClusterPlan plan) {
+    if (plan.simulated().filter(SimulatedSystem::supportsCoverage).isEmpty()) {
+      throw CommandFailure.usage(
+          "can't measure the coverage of %s: it must be simulated, and have a system file with the field 'coverage'"
+              .formatted(plan.system()));
+    }
+    List<String> settings = new ArrayList<>(plan.settings());
+    settings.add(SimulatedSystem.COVERAGE_SETTING + "=true");
+    return plan.with(plan.nodes(), settings);
   }
 
   private int hunt(Swarm swarm, List<KnownFinding> known, List<KnownFinding> reported)
@@ -224,10 +242,11 @@ public final class HuntCommand implements Callable<Integer> {
       }
       terminal.print(HuntText.inconclusiveGroups(terminal, trials, state));
       terminal.print(HuntText.scenarios(state, swarm.inapplicable()));
-
       if (isSimulated && state.runs() > 0) {
         terminal.print(
             HuntText.situations(state.coverage(), plan.simulated().orElseThrow().features()));
+        new HuntReport(swarm, number, state, findings.folders())
+            .write(terminal, terminal.folder(out), coverage);
       }
       return ExitCode.of(state.verdict()).code();
     }

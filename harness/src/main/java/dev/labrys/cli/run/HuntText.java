@@ -53,7 +53,9 @@ final class HuntText {
   /// @param folders the saved runs of each new finding: the original, and then the shrunk one
   static String summary(
       Hunt.State state, List<KnownFinding> known, Map<Hunt.Key, List<Path>> folders) {
-    List<String> lines = new ArrayList<>(verdict(state));
+    List<String> lines = new ArrayList<>();
+    lines.add(verdict(state) + "  in " + runsByVerdict(state));
+    caveat(state).ifPresent(caveat -> lines.add("  " + caveat));
     for (Hunt.Found found : state.found()) {
       List<Path> saved = folders.getOrDefault(found.key(), List.of());
       lines.add(
@@ -97,7 +99,15 @@ final class HuntText {
         : KnownFinding.of(found.violation()).toString();
   }
 
-  private static List<String> verdict(Hunt.State state) {
+  static String verdict(Hunt.State state) {
+    return switch (state.verdict()) {
+      case INVALID -> "FOUND";
+      case VALID -> state.known().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW";
+      case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT";
+    };
+  }
+
+  static String runsByVerdict(Hunt.State state) {
     List<String> counts = new ArrayList<>();
     state
         .counts()
@@ -106,21 +116,19 @@ final class HuntText {
     if (state.knownRuns() > 0) {
       counts.add("%,d with known findings".formatted(state.knownRuns()));
     }
-    String total =
-        "  in " + runs(state.runs()) + (counts.isEmpty() ? "" : ": " + String.join(", ", counts));
+    return runs(state.runs()) + (counts.isEmpty() ? "" : ": " + String.join(", ", counts));
+  }
+
+  /// Returns what a reader must know to interpret the verdict.
+  static Optional<String> caveat(Hunt.State state) {
     return switch (state.verdict()) {
-      case INVALID -> List.of("FOUND" + total);
-      case VALID ->
-          List.of(
-              (state.known().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW") + total,
-              limits(state.counts().getOrDefault(Status.VALID, 0L)));
+      case INVALID -> Optional.empty();
+      case VALID -> Optional.of(limits(state.counts().getOrDefault(Status.VALID, 0L)));
       case VACUOUS, UNKNOWN, INCONCLUSIVE ->
-          state.problems().isEmpty()
-              ? List.of(
-                  "NO VERDICT" + total,
-                  "  a hunt passes only if at least half of its runs%s are valid"
+          Optional.of(
+                  "a hunt passes only if at least half of its runs%s are valid"
                       .formatted(state.knownRuns() > 0 ? " without known findings" : ""))
-              : List.of("NO VERDICT" + total);
+              .filter(_ -> state.problems().isEmpty());
     };
   }
 
@@ -130,7 +138,7 @@ final class HuntText {
     while (rarity < validRuns) {
       rarity *= 10;
     }
-    return "  this is no proof: %s would miss a bug that shows in 1 run of %,d with a probability of %.0f%%"
+    return "this is no proof: %s would miss a bug that shows in 1 run of %,d with a probability of %.0f%%"
         .formatted(
             Finding.count(validRuns, "valid run"),
             rarity,
@@ -182,14 +190,16 @@ final class HuntText {
         new StringBuilder("\n  %-19s %7s  findings\n".formatted("scenario", "runs"));
     state
         .runsByScenario()
-        .forEach((scenario, runs) -> {
-          long findings =
-              state.found().stream().filter(found -> found.scenarios().contains(scenario)).count();
-          text.append("  %-19s %,7d  %8d\n".formatted(scenario, runs, findings));
-        });
+        .forEach((scenario, runs) ->
+            text.append(
+                "  %-19s %,7d  %8d\n".formatted(scenario, runs, findings(state, scenario))));
     inapplicable.forEach((scenario, reason) ->
         text.append("  %-19s not applicable: %s\n".formatted(scenario, reason)));
     return text.toString();
+  }
+
+  static long findings(Hunt.State state, Scenario scenario) {
+    return state.found().stream().filter(found -> found.scenarios().contains(scenario)).count();
   }
 
   /// Lists how often each situation was reached, and what the adapter needs for the others.

@@ -229,6 +229,13 @@ final class Child implements Nodes {
     return failure;
   }
 
+  /// Closes the socket, and gives the child time to exit before it is killed.
+  void disconnect() {
+    watchdog.close();
+    process.awaitExit();
+    process.kill();
+  }
+
   /// Kills the child.
   @Override
   public void close() {

@@ -79,6 +79,13 @@ public final class ChildPool implements AutoCloseable {
     return Child.start(command, environment, stepTimeout);
   }
 
+  /// Lets the idle children exit by themselves, which is when coverage tools write their counters.
+  public void disconnect() {
+    for (Child child = idle.poll(); child != null; child = idle.poll()) {
+      child.disconnect();
+    }
+  }
+
   /// Kills the idle children. A later run starts a new one.
   @Override
   public void close() {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// Builds each system once per JVM, because a hunt performs many runs.
 ///
 /// A ready-made system with a released library is built only once for all commands. Anything else
-/// may have been edited, so its build runs again, and is as incremental as its tool.
+/// may have been edited, so its build runs again, and is as incremental as its tool. A build for
+/// coverage is not shared either, because its folder collects the counters.
 final class Builds {
   private static final Map<Key, Map<String, List<String>>> RESULTS = new ConcurrentHashMap<>();
   private static final Map<Key, Object> LOCKS = new ConcurrentHashMap<>();
@@ -50,7 +51,8 @@ final class Builds {
     Path folder;
     if (ReadyMadeSystems.contains(system.file())
         && system.library().isPresent()
-        && Library.isRelease(settings)) {
+        && Library.isRelease(settings)
+        && !CoverageTool.isEnabled(settings)) {
       String key =
           system.preparation().build().map(command -> command.text(values)).orElse("")
               + timestamps(system.preparation());

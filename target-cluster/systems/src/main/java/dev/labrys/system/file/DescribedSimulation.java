@@ -7,6 +7,7 @@ import dev.labrys.record.node.Output;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.protocol.ChildPool;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +68,22 @@ record DescribedSimulation(SystemFile file, Map<String, List<String>> values)
 
   @Override
   public void stopIdleProcesses() throws IOException {
-    pool().close();
+    if (CoverageTool.isEnabled(values)) {
+      pool().disconnect();
+    } else {
+      pool().close();
+    }
+  }
+
+  @Override
+  public boolean supportsCoverage() {
+    return file.preparation().coverage().isPresent();
+  }
+
+  @Override
+  public String writeCoverage(Path folder) throws IOException {
+    stopIdleProcesses();
+    return file.preparation().coverage().orElseThrow().writeReport(file.prepare(values), folder);
   }
 
   private ChildPool pool() throws IOException {

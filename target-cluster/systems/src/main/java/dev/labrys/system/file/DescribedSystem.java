@@ -125,6 +125,12 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
   }
 
   @Override
+  public boolean isTrusted(String setting, Deployment deployment) {
+    return setting.equals(SimulatedSystem.COVERAGE_SETTING + "=true")
+        || SystemUnderTest.super.isTrusted(setting, deployment);
+  }
+
+  @Override
   public List<Integer> clusterSizes() {
     return file.hunts().sizes();
   }

@@ -33,10 +33,11 @@ import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 /// Resolves libraries with Maven Resolver and the user's `settings.xml`. Maven itself need not be
 /// installed.
 ///
-/// @param coordinates the libraries, as `GROUP:ARTIFACT:VERSION`
+/// @param coordinates the libraries, as `GROUP:ARTIFACT[:jar:CLASSIFIER]:VERSION`
 /// @param cache the directory in which resolved class paths are cached
 record MavenLibraries(List<String> coordinates, Path cache) {
-  private static final Pattern COORDINATES = Pattern.compile("[\\w.-]+:[\\w.-]+:[\\w.-]+");
+  private static final Pattern COORDINATES =
+      Pattern.compile("[\\w.-]+:[\\w.-]+(:jar:[\\w-]+)?:[\\w.-]+");
 
   /// The maximum time without data from a repository. Resolver's default is 30 minutes.
   private static final int READ_TIMEOUT_MILLIS = 120_000;

@@ -20,8 +20,12 @@ import java.util.stream.Stream;
 /// @param programs the required programs, each with installation instructions
 /// @param libraries the Maven coordinates of the required libraries
 /// @param build the command that builds the nodes
+/// @param coverage the tool that measures their coverage
 record Preparation(
-    Map<String, String> programs, List<Template> libraries, Optional<Template> build) {
+    Map<String, String> programs,
+    List<Template> libraries,
+    Optional<Template> build,
+    Optional<CoverageTool> coverage) {
 
   Preparation {
     programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
@@ -36,7 +40,10 @@ record Preparation(
 
   /// Returns the Maven coordinates of the libraries.
   List<String> coordinates(Map<String, List<String>> values) {
-    return libraries.stream().map(library -> library.text(values)).toList();
+    Stream<Template> tools =
+        coverage.filter(_ -> CoverageTool.isEnabled(values)).stream()
+            .flatMap(tool -> tool.libraries().stream());
+    return Stream.concat(libraries.stream(), tools).map(library -> library.text(values)).toList();
   }
 
   /// Checks that all programs are installed.

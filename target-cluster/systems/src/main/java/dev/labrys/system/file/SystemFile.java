@@ -4,6 +4,7 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Control;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -112,6 +113,7 @@ record SystemFile(
           "build",
           "start",
           "simulate",
+          "coverage",
           "addresses",
           "other",
           "environment",
@@ -204,7 +206,8 @@ record SystemFile(
             fields.map("needs", YamlFields::text),
             fields.items("maven", yaml -> Template.parse(yaml, forMaven)),
             fields.optional(
-                "build", yaml -> Template.parse(yaml, union(forCluster, Set.of("cache"))))),
+                "build", yaml -> Template.parse(yaml, union(forCluster, Set.of("cache")))),
+            fields.optional("coverage", yaml -> CoverageTool.parse(yaml, forMaven, forCluster))),
         library,
         start(fields, forNode),
         fields.optional("simulate", yaml -> Template.parse(yaml, forCluster)),
@@ -236,7 +239,10 @@ record SystemFile(
   }
 
   private static Map<String, String> settings(YamlFields fields) {
-    Map<String, String> settings = fields.map("settings", SystemFile::setting);
+    Map<String, String> settings = new LinkedHashMap<>(fields.map("settings", SystemFile::setting));
+    if (fields.fields().containsKey("coverage")) {
+      settings.put(SimulatedSystem.COVERAGE_SETTING, "false");
+    }
     Set<String> reserved =
         union(
             union(CLUSTER_PLACEHOLDERS, COMMON_ADDRESS_PLACEHOLDERS),
@@ -345,7 +351,7 @@ record SystemFile(
         isValid);
   }
 
-  private static Set<String> union(Set<String> first, Set<String> second) {
+  static Set<String> union(Set<String> first, Set<String> second) {
     return Stream.concat(first.stream(), second.stream()).collect(Collectors.toSet());
   }
 
@@ -391,7 +397,11 @@ record SystemFile(
   /// the system.
   Map<String, List<String>> prepare(Map<String, List<String>> values) throws IOException {
     Map<String, List<String>> used = new HashMap<>(values);
-    used.keySet().removeIf(name -> !preparation.uses(name) && !name.equals(Library.SETTING));
+    used.keySet()
+        .removeIf(name ->
+            !preparation.uses(name)
+                && !name.equals(Library.SETTING)
+                && !name.equals(SimulatedSystem.COVERAGE_SETTING));
     Map<String, List<String>> all = new HashMap<>(Builds.get(this, used));
     String here = Objects.requireNonNull(all.get("here")).getFirst();
     values.forEach(
