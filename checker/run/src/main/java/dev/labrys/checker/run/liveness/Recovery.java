@@ -67,12 +67,13 @@ record Recovery(
 
   private Finding judge(List<Interval> outages, long firstRequest) {
     // Removed nodes keep running in simulation, so any membership must be able to serve.
-Optional<RecordedFault> unhealed =
+    Optional<RecordedFault> unhealed =
         events.faults().stream()
             .filter(RecordedFault::isFailed)
             .filter(fault -> fault.healedNanos() > outages.getFirst().fromNanos())
             .filter(fault ->
-                !fault.has(FaultEffect.CHANGES_MEMBERSHIP) || !(events.setup().isSimulated() || isLeaderless(outages.getFirst())))
+                !fault.has(FaultEffect.CHANGES_MEMBERSHIP)
+                    || !(events.setup().isSimulated() || isLeaderless(outages.getFirst())))
             .findFirst();
     if (unhealed.isPresent()) {
       return inconclusive(
