@@ -5,7 +5,8 @@
 #   build.sh JAVA_HOME ADAPTER CLASSPATH LIBRARY MODULE MARKER [COVERAGE]
 #
 # The adapter runs with the argument file ./options and the class path classes:modules:jars/*:CLASSPATH.
-# For coverage, CLASSPATH must include JaCoCo's agent and the sources of the release.
+# For coverage, CLASSPATH must begin with the release and include JaCoCo's agent. It may also
+# include the sources of the release.
 set -eu
 bin=$1/bin adapter=$2 classpath=$3 library=$4 module=$5 marker=$6 coverage=${7:-}
 
@@ -34,23 +35,19 @@ copy_built_files() {
   done
 }
 
-find_jar() {
-  printf '%s\n' "$classpath" | tr : '\n' | grep -e "$1"
-}
-
 # Enables JaCoCo for the package of MARKER, and copies its classes and sources to ./measured.
 prepare_coverage() {
   package=$(dirname "$marker")
-  agent=$(find_jar 'org\.jacoco\.agent-.*-runtime\.jar$')
+  agent=$(printf '%s\n' "$classpath" | tr : '\n' | grep 'org\.jacoco\.agent-.*-runtime\.jar$')
   echo "\"-javaagent:$agent=destfile=$PWD/jacoco.exec,includes=$(echo "$package" | tr / .).*\"" >options
   mkdir -p "measured/$package"
   if [ -d "$library" ]; then
     cp -R "classes/$package/." "measured/$package"
     cp -R "$library/$module/src/main/java/$package/." "measured/$package"
   else
-    sources=$(find_jar '-sources\.jar$')
-    for jar in "$sources" "${sources%-sources.jar}.jar"; do
-      (cd measured && "$bin/jar" xf "$jar" "$package/")
+    release=${classpath%%:*}
+    for jar in "$release" "${release%.jar}-sources.jar"; do
+      [ ! -f "$jar" ] || (cd measured && "$bin/jar" xf "$jar" "$package/")
     done
   fi
 }

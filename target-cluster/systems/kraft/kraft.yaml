@@ -29,7 +29,6 @@ simulate:
   - KRaftNode
 coverage:
   maven:
-    - org.apache.kafka:kafka-raft:jar:sources:{library-version}
     - org.jacoco:org.jacoco.agent:jar:runtime:0.8.14
     - org.jacoco:org.jacoco.cli:0.8.14
   report: [sh, "{here}/../java-library/coverage.sh", "{java-home}", "{classpath}", "{report}"]
