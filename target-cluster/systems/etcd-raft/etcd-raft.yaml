@@ -77,7 +77,6 @@ known:
     issue: docs/findings/etcd-raft-sole-voter.md
   - finding: vote-durability
     set: {writes: async, send-before-sync: "false"}
-    faults: [lost-tail]
     issue: docs/findings/etcd-raft-async-term.md
   - finding: no-recovery
     faults: [removed-leader]

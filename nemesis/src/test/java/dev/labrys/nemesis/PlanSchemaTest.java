@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.record.node.Situation;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SequencedCollection;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,9 +46,11 @@ final class PlanSchemaTest {
   void listsAllConditions() {
     assertThat(words("condition"))
         .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(Condition.Kind.values())
-                .filter(kind -> kind != Condition.Kind.NOW)
-                .map(Condition.Kind::toString)
+            Stream.concat(
+                    Arrays.stream(Condition.Kind.values())
+                        .filter(kind -> kind != Condition.Kind.NOW),
+                    Arrays.stream(Situation.values()))
+                .map(Object::toString)
                 .toList());
   }
 

@@ -62,6 +62,7 @@ final class RunRecordTest {
           new Entry.Repaired("n1"),
           new Entry.Configured("1.0", new TreeMap<>(Map.of("reads", "log")), List.of("reads=log")),
           new Entry.SnapshotSeen("n1", 10),
+          new Entry.Reached(new TreeMap<>(Map.of("split-vote", 2L))),
           new Entry.Continued("No Crash"),
           new Entry.AdminRequest(
               Entry.AdminOperation.MEMBERSHIP_CHANGE, List.of("n1"), 1, Optional.of("refused")),
