@@ -64,16 +64,19 @@ known:
     faults: [divergent-tail]
     issue: docs/findings/hashicorp-raft-uncommitted-entry.md
   - finding: no-recovery
+    faults: [mixed-configurations]
+    issue: docs/findings/hashicorp-raft-no-election.md
+  - finding: no-recovery
     faults: [transfer]
     issue: docs/findings/hashicorp-raft.md#a-leader-rejects-all-commands-after-an-earlier-transfer
   - finding: log-matching
-    faults: [snapshot-meets-longer-log]
+    faults: [divergent-tail, snapshot-sent]
     issue: docs/findings/hashicorp-raft.md#a-snapshot-keeps-conflicting-entries
   - finding: apply-order
     faults: [snapshot-sent]
     issue: docs/findings/hashicorp-raft.md#a-follower-rejects-the-entries-after-its-own-snapshot
   - finding: stuck-replica
-    faults: [snapshot-meets-longer-log]
+    faults: [divergent-tail]
     issue: docs/findings/hashicorp-raft.md#a-follower-rejects-the-entries-after-its-own-snapshot
   - finding: monotone-term
     set: {heartbeat-fast-path: "true"}

@@ -14,7 +14,7 @@ environment:
 coverage:
   report: [sh, "{here}/../rust-crate/coverage.sh", openraft, "{report}"]
 # A follower waits for the leader's lease of 300 ms, then for 150 to 300 ms, then for its next tick.
-election-timeout: 675ms
+election-timeout: 750ms
 status: true
 workload: cas-register
 settings:

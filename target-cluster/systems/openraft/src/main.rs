@@ -172,6 +172,8 @@ impl Node {
 
 fn config(context: &Context) -> Config {
     let config = Config {
+        // Twice the default, because most steps of a run are heartbeats.
+        heartbeat_interval: 100,
         max_payload_entries: context.setting("max-payload-entries"),
         snapshot_policy: SnapshotPolicy::LogsSinceLast(context.setting("snapshot-entries")),
         snapshot_max_chunk_size: context.setting("snapshot-chunk-size"),

@@ -10,6 +10,7 @@ import static dev.labrys.scenario.Steps.begin;
 
 import dev.labrys.cluster.Tactic;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
@@ -23,9 +24,18 @@ final class Adversarial {
       new Scenario(
           "adversary",
           "An adversary decides about each message, and deposes every leader",
-          new Scenario.Weight(100, 1, 1),
+          new Scenario.Weight(80, 1, 1),
           List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ADVERSARY.on(ALL))),
           Adversarial::draw);
+
+  /// Only the tactics that make logs diverge. Independent draws would rarely leave out all others.
+  static final Scenario DIVERGENCE =
+      new Scenario(
+          "divergent-logs",
+          "Leaders replicate partly, and those who would overwrite them follow",
+          new Scenario.Weight(50, 1, 1),
+          SCENARIO.needs(),
+          Adversarial::drawDivergence);
 
   private Adversarial() {}
 
@@ -38,8 +48,27 @@ final class Adversarial {
     if (run.cluster().hasKeyValueClients() && draw.chance(50)) {
       steps.add(begin(CUT_CLIENTS.on(ALL)));
     }
-    run.steps().occasionalSlowDisks().ifPresent(steps::add);
+    steps.addAll(run.steps().occasionalDelays(end));
     return run.intense(steps, start, end);
+  }
+
+  private static Experiment drawDivergence(RunBuilder run) {
+    Fault adversary = ADVERSARY.on(ALL).with(ELECTION_TIMEOUT, run.draw().duration(1));
+    Fault mostly = adversary.with(CHANCE, Percentage.of(80));
+    List<Fault> faults =
+        new ArrayList<>(
+            List.of(
+                adversary.with(TACTIC, Tactic.Kind.SHORT_TERMS),
+                adversary.with(TACTIC, Tactic.Kind.REQUESTS),
+                mostly.with(TACTIC, Tactic.Kind.PARTIAL_REPLICATION),
+                mostly.with(TACTIC, Tactic.Kind.CHOSEN_CANDIDATES)));
+    if (run.cluster().hasKeyValueClients()) {
+      faults.add(CUT_CLIENTS.on(ALL));
+    }
+    return run.intense(
+        run.cluster().possible(faults).stream().map(Steps::begin).toList(),
+        run.cluster().profile().warmUp,
+        20);
   }
 
   /// Draws the steps that start some of these tactics; none if the cluster allows none.

@@ -35,7 +35,7 @@ final class Bursts {
       new Scenario(
           "step-bursts",
           "Faults hit a node and its peer right after a random step",
-          new Scenario.Weight(30, 1, 1),
+          new Scenario.Weight(40, 1, 1),
           List.of(Need.SIMULATION, Need.nodes(2)),
           run ->
               draw(run, List.of(repeated(run, new Condition(Condition.Kind.STEP, 1), run.end()))));
@@ -44,7 +44,7 @@ final class Bursts {
       new Scenario(
           "situation-bursts",
           "Faults hit the nodes of a rare situation as soon as it occurs",
-          new Scenario.Weight(70, 1, 1),
+          new Scenario.Weight(50, 1, 1),
           List.of(Need.SIMULATION, Need.nodes(2)),
           run -> draw(run, inSituations(run, run.end())));
 
@@ -55,7 +55,7 @@ final class Bursts {
     if (run.draw().chance(50)) {
       steps.addAll(run.mix().repeating(run.draw().nanos(run.end())));
     }
-    run.steps().occasionalSlowDisks().ifPresent(steps::add);
+    steps.addAll(run.steps().occasionalDelays(run.end()));
     run.steps()
         .singleFailover(run.draw().between(2, run.end() - Steps.MAX_FAILOVER))
         .ifPresent(steps::add);

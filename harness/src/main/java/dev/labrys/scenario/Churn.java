@@ -49,7 +49,7 @@ final class Churn {
     List<Step> adversary =
         draw.chance(40) ? Adversarial.tactics(run, Tactic.Kind.values()) : List.of();
     steps.addAll(adversary.isEmpty() ? Bursts.inSituations(run, end) : adversary);
-    run.steps().occasionalSlowDisks().ifPresent(steps::add);
+    steps.addAll(run.steps().occasionalDelays(end));
     return run.intense(steps, run.cluster().profile().warmUp, end);
   }
 }

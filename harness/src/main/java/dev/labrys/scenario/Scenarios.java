@@ -26,6 +26,7 @@ public final class Scenarios {
           Idle.SCENARIO,
           StalledLeader.SCENARIO,
           Adversarial.SCENARIO,
+          Adversarial.DIVERGENCE,
           Storm.SCENARIO,
           Churn.SCENARIO,
           FewVoters.SCENARIO,

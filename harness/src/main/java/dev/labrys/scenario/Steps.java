@@ -151,13 +151,19 @@ record Steps(Draw draw, DrawnCluster cluster) {
     return fault.has(FaultEffect.STOPS_PROCESS);
   }
 
-  /// Sometimes draws a step that slows all syncs, so that other things happen during them.
-  Optional<Step> occasionalSlowDisks() {
+  /// Sometimes draws steps that slow all syncs or all messages, so that other things happen
+  /// meanwhile.
+  List<Step> occasionalDelays(double length) {
     Fault slow =
         DISK_SLOW
             .on(draw.any(ALL, ALL, MAJORITY))
             .with(DELAY, draw.duration(draw.any(0.01, 0.03, 0.1)));
-    return Optional.of(begin(slow)).filter(_ -> draw.chance(30) && cluster.allows(slow));
+    List<Step> steps = new ArrayList<>();
+    if (draw.chance(30) && cluster.allows(slow)) {
+      steps.add(inject(slow, draw.exactly(length)));
+    }
+    slowNetwork(length).filter(_ -> draw.chance(25)).ifPresent(steps::add);
+    return steps;
   }
 
   /// Draws a [#slowNetwork] as often as the profile says.

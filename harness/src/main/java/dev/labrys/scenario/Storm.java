@@ -25,7 +25,7 @@ final class Storm {
       new Scenario(
           "storm",
           "Leaders fail in quick succession, on slow and lossy links",
-          new Scenario.Weight(30, 1, 1),
+          new Scenario.Weight(70, 1, 1),
           List.of(Need.SIMULATION, Need.SPARE_NODE, Need.anyFault(Steps.DEPOSING)),
           Storm::draw);
 
