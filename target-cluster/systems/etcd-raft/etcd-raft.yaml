@@ -77,6 +77,7 @@ known:
     issue: docs/findings/etcd-raft-sole-voter.md
   - finding: vote-durability
     set: {writes: async, send-before-sync: "false"}
+    faults: [elected-during-sync]
     issue: docs/findings/etcd-raft-async-term.md
   - finding: no-recovery
     faults: [removed-leader]

@@ -20,7 +20,7 @@ election-timeout: 1s
 status: true
 workload: cas-register
 # Each node is a process, so large clusters are slow.
-cluster-sizes: [3, 3, 3, 3, 4, 5]
+cluster-sizes: [3, 3, 3, 4, 4, 5]
 settings:
   library: 1.7.3
   pre-vote: "true"
@@ -60,9 +60,6 @@ known:
     set: {reads: verify-leader}
     faults: [superseded-leader]
     issue: docs/findings/hashicorp-raft-earlier-heartbeat.md
-  - finding: state-machine-safety
-    faults: [divergent-tail]
-    issue: docs/findings/hashicorp-raft-uncommitted-entry.md
   - finding: no-recovery
     faults: [mixed-configurations]
     issue: docs/findings/hashicorp-raft-no-election.md

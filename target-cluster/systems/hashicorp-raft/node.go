@@ -76,7 +76,10 @@ func (n *node) OnRequest(id uint64, command string) {
 	if labrys.IsRead(command) && n.Settings["reads"] == "verify-leader" {
 		err := n.verifyLeader()
 		n.reply(id, err, func() string {
-			n.ReportRead(id)
+			// Only the leader replies, so no client can know of an entry that it has yet to apply.
+			if n.applied >= n.state.commit {
+				n.ReportRead(id)
+			}
 			return n.store.Apply(command)
 		})
 		return

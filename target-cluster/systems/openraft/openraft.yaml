@@ -51,6 +51,7 @@ verify:
 known:
   - finding: linearizable-reads
     set: {reads: index}
+    faults: [resumed-leader]
     issue: docs/findings/openraft-restarted-leader.md
   - finding: crash
     at: "Only leader is allowed to call update_effective_membership"

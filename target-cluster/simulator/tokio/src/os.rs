@@ -1,6 +1,7 @@
 //! Replaces functions of the C library while a node runs. At other times they are passed through.
 
 use std::cell::Cell;
+use std::ffi::CStr;
 use std::os::unix::process::ExitStatusExt;
 use std::process::{ExitStatus, exit};
 use std::sync::atomic::{AtomicPtr, Ordering::Relaxed};
@@ -99,6 +100,7 @@ macro_rules! intercept {
     )*};
 }
 
+type Path = *const c_char;
 type Pointer = *mut c_void;
 
 intercept! {
@@ -143,16 +145,32 @@ intercept! {
         refuse("opened a real socket", "implement the library's transport with Context::call")
     }
 
-    fn open64(_, path: *const c_char, flags: c_int, mode: c_uint) -> c_int {
-        refuse_file(std::ffi::CStr::from_ptr(path))
+    fn open64(_, path: Path, flags: c_int, mode: c_uint) -> c_int {
+        refuse_file(CStr::from_ptr(path), flags)
     }
 
-    fn open(_, path: *const c_char, flags: c_int, mode: c_uint) -> c_int {
-        refuse_file(std::ffi::CStr::from_ptr(path))
+    fn open(_, path: Path, flags: c_int, mode: c_uint) -> c_int {
+        refuse_file(CStr::from_ptr(path), flags)
     }
 
-    fn mkdir(_, path: *const c_char, mode: c_uint) -> c_int {
-        refuse_file(std::ffi::CStr::from_ptr(path))
+    fn openat64(_, directory: c_int, path: Path, flags: c_int, mode: c_uint) -> c_int {
+        refuse_file(CStr::from_ptr(path), flags)
+    }
+
+    fn opendir(_, path: Path) -> Pointer {
+        refuse_file(CStr::from_ptr(path), libc::O_RDONLY)
+    }
+
+    fn mkdir(_, path: Path, mode: c_uint) -> c_int {
+        refuse_file(CStr::from_ptr(path), libc::O_WRONLY)
+    }
+
+    fn unlink(_, path: Path) -> c_int {
+        refuse_file(CStr::from_ptr(path), libc::O_WRONLY)
+    }
+
+    fn rename(_, path: Path, target: Path) -> c_int {
+        refuse_file(CStr::from_ptr(path), libc::O_WRONLY)
     }
 
     fn nanosleep(_, time: Pointer, remaining: Pointer) -> c_int {
@@ -164,11 +182,11 @@ intercept! {
     }
 }
 
-fn refuse_file<T>(path: &std::ffi::CStr) -> Option<T> {
+fn refuse_file<T>(path: &CStr, flags: c_int) -> Option<T> {
     // The standard library reads CPU quotas and time zones, and the debug information of a backtrace.
     let path = path.to_string_lossy();
     let is_system = ["/etc/", "/proc/", "/sys/", "/usr/"].iter().any(|root| path.starts_with(root));
-    if is_system || std::thread::panicking() {
+    if flags & libc::O_ACCMODE == libc::O_RDONLY && (is_system || labrys::is_failing()) {
         return None;
     }
     refuse(

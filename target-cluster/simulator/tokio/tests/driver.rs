@@ -34,6 +34,8 @@ impl Service for Probe {
             "thread" => drop(tokio::task::spawn_blocking(|| ())),
             "socket" => drop(std::net::TcpListener::bind("127.0.0.1:0")),
             "file" => drop(std::fs::read("log")),
+            "remove" => drop(std::fs::remove_file("log")),
+            "abort" => labrys::abort("on purpose"),
             "nap" => std::thread::sleep(Duration::from_secs(5)),
             "block" => std::thread::park_timeout(Duration::from_secs(5)),
             _ => unreachable!(),
@@ -87,6 +89,8 @@ fn reports_panics_and_real_resources() {
         ("thread", "abort a node started a thread"),
         ("socket", "abort a node opened a real socket"),
         ("file", "abort a node used the real file log"),
+        ("remove", "abort a node used the real file log"),
+        ("abort", "abort on purpose"),
         ("nap", "abort a node put its only thread to sleep"),
         ("block", "abort a node blocked its only thread"),
     ] {

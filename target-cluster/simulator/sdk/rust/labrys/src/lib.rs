@@ -14,6 +14,7 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::marker::PhantomData;
 use std::os::unix::net::UnixStream;
 use std::panic::{self, AssertUnwindSafe};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, OnceLock};
 
 pub use env::Env;
@@ -24,6 +25,7 @@ pub use store::{Store, hash, join_records, split_records};
 use input::Words;
 use output::{Text, emit};
 
+static IS_ABORTING: AtomicBool = AtomicBool::new(false);
 static SOCKET: OnceLock<UnixStream> = OnceLock::new();
 
 /// A simulated node, from one start to the next crash. A panic crashes the node.
@@ -50,12 +52,18 @@ pub fn serve<N: Node>() -> io::Result<()> {
 /// Ends the program because of an error that is not a bug in the system under test, such as an
 /// invalid setting. Labrys shows the reason and the stack, and the run has no verdict.
 pub fn abort(reason: &str) -> ! {
+    IS_ABORTING.store(true, Relaxed);
     let report = stack::describe(reason, None);
     let is_sent = |mut socket: &UnixStream| writeln!(socket, "abort{}", Text(&report)).is_ok();
     if !SOCKET.get().is_some_and(is_sent) {
         eprintln!("{report}");
     }
     std::process::exit(2)
+}
+
+/// Returns whether a panic or an [`abort`] is being reported, which reads debug information.
+pub fn is_failing() -> bool {
+    std::thread::panicking() || IS_ABORTING.load(Relaxed)
 }
 
 /// The connection to Labrys, for drivers that need more control than [`serve`] gives.

@@ -2,10 +2,12 @@ package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.FaultKind.ADVERSARY;
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
+import static dev.labrys.nemesis.FaultKind.DEMOTE;
 import static dev.labrys.nemesis.FaultOption.CHANCE;
 import static dev.labrys.nemesis.FaultOption.ELECTION_TIMEOUT;
 import static dev.labrys.nemesis.FaultOption.TACTIC;
 import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.scenario.Steps.begin;
 
 import dev.labrys.cluster.Tactic;
@@ -49,6 +51,10 @@ final class Adversarial {
       steps.add(begin(CUT_CLIENTS.on(ALL)));
     }
     steps.addAll(run.steps().occasionalDelays(end));
+    // Three voters must remain, so that a leader can be replaced.
+    if (run.cluster().nodes() > 3 && draw.chance(40) && run.cluster().allows(DEMOTE.on(ONE))) {
+      steps.add(begin(DEMOTE.on(ONE)));
+    }
     return run.intense(steps, start, end);
   }
 

@@ -101,6 +101,8 @@ final class Bursts {
           MIXED_CONFIGURATIONS ->
           30;
       case HANDOVER,
+          RESUMED_LEADER,
+          ELECTED_DURING_SYNC,
           REMOVED_LEADER,
           LOST_TAIL,
           SOLE_VOTER,

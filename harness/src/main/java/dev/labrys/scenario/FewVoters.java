@@ -33,7 +33,7 @@ final class FewVoters {
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
     double end = 15;
-    boolean isSole = draw.chance(50);
+    boolean isSole = run.cluster().nodes() <= 3 || draw.chance(40);
     FaultKind kind = draw.chance(75) && run.cluster().allows(DEMOTE.on(ONE)) ? DEMOTE : REMOVE;
     List<Step> faults =
         new ArrayList<>(isSole ? List.of() : Adversarial.tactics(run, Tactic.Kind.values()));

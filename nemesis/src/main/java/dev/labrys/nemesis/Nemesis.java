@@ -10,7 +10,6 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
-import dev.labrys.record.node.Situation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -23,7 +22,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -169,10 +167,11 @@ public final class Nemesis {
 
     @Override
     public Watch watch(Condition condition) {
+      if (condition.kind() == Condition.Kind.STEP && capabilities().has(Capability.OBSERVE_STEPS)) {
+        return new StepWatcher(condition, cluster, this, recorder);
+      }
       Watch watch =
-          condition.kind() == Condition.Kind.STEP && capabilities().has(Capability.OBSERVE_STEPS)
-              ? watchSteps(condition.situation())
-              : new ConditionWatcher(condition, cluster, nodes, timeline, operations, () -> isOver);
+          new ConditionWatcher(condition, cluster, nodes, timeline, operations, () -> isOver);
       return (deadlineNanos, onResult) ->
           watch.await(
               deadlineNanos,
@@ -182,27 +181,6 @@ public final class Nemesis {
                 }
                 onResult.accept(isMet);
               });
-    }
-
-    private Watch watchSteps(Optional<Situation> situation) {
-      return (deadlineNanos, onResult) -> {
-        AtomicBoolean isDone = new AtomicBoolean();
-        cluster.afterNext(
-            situation,
-            (actor, peer) -> {
-              if (!isOver && !isDone.getAndSet(true)) {
-                targets.involve(actor, peer);
-                onResult.accept(true);
-              }
-            });
-        at(
-            deadlineNanos,
-            () -> {
-              if (!isDone.getAndSet(true)) {
-                onResult.accept(false);
-              }
-            });
-      };
     }
 
     @Override

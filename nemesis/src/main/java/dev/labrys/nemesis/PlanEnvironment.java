@@ -1,6 +1,7 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Capabilities;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /// The clock, fault injector and condition watcher against which a plan runs.
@@ -32,6 +33,12 @@ interface PlanEnvironment {
     /// @param deadlineNanos the time at which to stop waiting
     /// @param onDone receives whether the condition held
     void await(long deadlineNanos, Consumer<Boolean> onDone);
+
+    /// Returns the nodes that `actor` and `peer` stand for since the condition last held, if it
+    /// names any.
+    default Map<Target, Target> bindings() {
+      return Map.of();
+    }
   }
 
   /// Records that a step was skipped.

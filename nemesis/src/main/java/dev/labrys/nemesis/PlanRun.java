@@ -33,15 +33,30 @@ final class PlanRun {
   private boolean isOver;
 
   /// A step at its position in the plan, such as `2.1`, which names its random stream.
-  private record Node(String path, Plan.Step step) {
+  ///
+  /// @param bindings the targets that the nearest enclosing condition has resolved
+  private record Node(String path, Plan.Step step, Map<Target, Target> bindings) {
+    Node with(Map<Target, Target> others) {
+      return others.isEmpty() ? this : new Node(path, step, others);
+    }
+
+    Fault bind(Fault fault) {
+      return fault
+          .find(FaultOption.TARGET)
+          .filter(bindings::containsKey)
+          .map(role -> fault.with(FaultOption.TARGET, bindings.getOrDefault(role, role)))
+          .orElse(fault);
+    }
+
     List<Node> children() {
-      return number(path + ".", Plan.parts(step.task()));
+      return number(path + ".", Plan.parts(step.task()), bindings);
     }
   }
 
-  private static List<Node> number(String prefix, List<Plan.Step> steps) {
+  private static List<Node> number(
+      String prefix, List<Plan.Step> steps, Map<Target, Target> bindings) {
     return IntStream.range(0, steps.size())
-        .mapToObj(i -> new Node(prefix + (i + 1), steps.get(i)))
+        .mapToObj(i -> new Node(prefix + (i + 1), steps.get(i), bindings))
         .toList();
   }
 
@@ -57,7 +72,7 @@ final class PlanRun {
       environment.at(end, this::end);
     }
     sequence(
-        number("", plan.steps()),
+        number("", plan.steps(), Map.of()),
         0,
         time -> {
           if (end == Schedule.NEVER) {
@@ -124,7 +139,7 @@ final class PlanRun {
           }
           long now = Math.max(time, environment.nowNanos());
           if (isMet) {
-            perform(node, watch, done, now, onDone);
+            perform(node.with(watch.bindings()), watch, done, now, onDone);
           } else {
             if (deadline == timeout) {
               environment.skip(
@@ -212,7 +227,7 @@ final class PlanRun {
           node.step(), "the plan reached its limit of %d faults".formatted(Plan.MAX_FAULTS));
       return -1;
     }
-    int number = environment.begin(fault);
+    int number = environment.begin(node.bind(fault));
     if (!fault.isEvent()) {
       open.add(number);
     }
@@ -249,7 +264,7 @@ final class PlanRun {
     for (int i = 0; i < choices.size(); i++) {
       drawn -= choices.get(i).weight();
       if (drawn < 0) {
-        return new Node(node.path() + "." + (i + 1), choices.get(i).step());
+        return new Node(node.path() + "." + (i + 1), choices.get(i).step(), node.bindings());
       }
     }
     throw new IllegalStateException("the drawn number exceeds the total weight");

@@ -23,7 +23,7 @@ public sealed interface Target {
     FOLLOWERS,
     MINORITY_WITH_LEADER,
     MAJORITY_WITH_LEADER,
-    /// The node that the last awaited step or situation concerned.
+    /// The node that the step or situation of an enclosing condition concerns.
     ACTOR,
     /// The other node in that step or situation.
     PEER;

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.random.RandomGenerator;
@@ -17,15 +16,10 @@ import java.util.stream.Stream;
 final class TargetResolver {
   private final List<NodeId> nodes;
   private final RandomGenerator random;
-  private Map<Target.Role, NodeId> involved = Map.of();
 
   TargetResolver(List<NodeId> nodes, RandomGenerator random) {
     this.nodes = List.copyOf(nodes);
     this.random = random;
-  }
-
-  void involve(NodeId actor, NodeId peer) {
-    involved = Map.of(Target.Role.ACTOR, actor, Target.Role.PEER, peer);
   }
 
   /// Returns a random node.
@@ -134,10 +128,7 @@ final class TargetResolver {
       case MINORITY -> shuffled().subList(0, minority(nodes.size()));
       case MAJORITY -> shuffled().subList(0, majority);
       case ACTOR, PEER ->
-          List.of(
-              Optional.ofNullable(involved.get(role))
-                  .orElseThrow(() ->
-                      new MissedException("the plan has not waited for a step or a situation")));
+          throw new MissedException("no enclosing step has waited for a step or a situation");
       case ALL -> nodes;
       case LEADER -> List.of(requireLeader(leader));
       case FOLLOWERS -> withFirst(requireLeader(leader)).subList(1, nodes.size());

@@ -231,6 +231,11 @@ public final class HuntCommand implements Callable<Integer> {
       long maxShrinkingNanos = noShrink || !plan.isDeterministic() ? 0 : time.toNanos() / PARTS;
       Hunt.State state = search(hunt, parallelism, findings, deadlineNanos, maxShrinkingNanos);
       terminal.print(HuntText.summary(state, known, findings.folders()));
+      if (state.known().stream()
+          .anyMatch(found -> found.known().filter(reported::contains).isPresent())) {
+        terminal.print(
+            "  entries match symptoms, so they also hide a new bug that has the same ones\n");
+      }
       swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
       if (isSimulated && !plan.isDeterministic()) {
         terminal.print("  " + Feature.INEXACT_REPLAY + "\n");

@@ -2,6 +2,7 @@ package dev.labrys.sim;
 
 import static dev.labrys.record.node.Situation.BROKEN_CONNECTION;
 import static dev.labrys.record.node.Situation.DIVERGENT_TAIL;
+import static dev.labrys.record.node.Situation.ELECTED_DURING_SYNC;
 import static dev.labrys.record.node.Situation.ELECTION_BEFORE_APPLY;
 import static dev.labrys.record.node.Situation.HANDOVER;
 import static dev.labrys.record.node.Situation.INHERITED_ENTRIES;
@@ -13,6 +14,7 @@ import static dev.labrys.record.node.Situation.OLD_TERM_ON_MAJORITY;
 import static dev.labrys.record.node.Situation.READ_AT_DEPOSED_LEADER;
 import static dev.labrys.record.node.Situation.READ_AT_NEW_LEADER;
 import static dev.labrys.record.node.Situation.REMOVED_LEADER;
+import static dev.labrys.record.node.Situation.RESUMED_LEADER;
 import static dev.labrys.record.node.Situation.SNAPSHOT_INSTALLED;
 import static dev.labrys.record.node.Situation.SNAPSHOT_MEETS_LONGER_LOG;
 import static dev.labrys.record.node.Situation.SNAPSHOT_SENT;
@@ -74,6 +76,7 @@ final class Situations implements Observer {
 
     private boolean isRecovering;
     private int syncs;
+    private boolean wasSyncing;
 
     /// The sender of its last message.
     private int peer;
@@ -163,6 +166,7 @@ final class Situations implements Observer {
     } else if (input instanceof Input.Closed(_, boolean isComplete)) {
       countIf(!isComplete && replica.now.isLeader(), BROKEN_CONNECTION, replica);
     }
+    replica.wasSyncing = replica.syncs > 0;
   }
 
   @Override
@@ -201,6 +205,7 @@ final class Situations implements Observer {
           LOST_TAIL,
           replica);
       if (replica.now.isLeader()) {
+        countIf(replica.before.term() == replica.now.term(), RESUMED_LEADER, replica);
         elected(replica);
       }
     } else if (!replica.now.equals(replica.before)) {
@@ -250,11 +255,10 @@ final class Situations implements Observer {
   private void elected(Replica leader) {
     latestLeaderTerm = Math.max(latestLeaderTerm, leader.now.term());
     leader.pendingReads.clear();
+    countIf(leader.wasSyncing, ELECTED_DURING_SYNC, leader);
     count(NEW_LEADER, leader.number, leader.peer);
     countIf(
-        !leader.isRecovering
-            && leader.before.term() > 1
-            && leader.before.log().lastIndex() > committed,
+        leader.before.term() > 1 && leader.before.log().lastIndex() > committed,
         INHERITED_ENTRIES,
         leader);
     countIf(

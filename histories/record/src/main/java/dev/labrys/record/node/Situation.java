@@ -17,6 +17,12 @@ import java.util.stream.Stream;
 /// and plans can wait for them.
 public enum Situation {
   NEW_LEADER("A leader is elected", "", STATE),
+  ELECTED_DURING_SYNC(
+      "A leader is elected while a sync of an earlier step is pending",
+      "uses 'sync' instead of 'fsync'",
+      STATE),
+  RESUMED_LEADER(
+      "A leader restarts and still leads its term", "wraps a library that resumes terms", STATE),
   SPLIT_VOTE("Two nodes are candidates in the same term", "", STATE),
   TWO_LEADERS("A leader is elected while another still leads an earlier term", "", STATE),
   SUPERSEDED_LEADER("A leader commits while its predecessor still leads", "", STATE),
@@ -92,9 +98,8 @@ public enum Situation {
     if (!missing.isEmpty()) {
       return "the adapter must declare " + String.join(" and ", missing);
     }
-    return behavior.isEmpty()
-        ? "the adapter can show it; it needs more runs, or other scenarios or settings"
-        : "it needs an adapter that %s, and enough runs".formatted(behavior);
+    return "it needs more runs, other scenarios or other settings"
+        + (behavior.isEmpty() ? "" : ", with an adapter that " + behavior);
   }
 
   /// Returns the name in plans and summaries, such as `split-vote`.

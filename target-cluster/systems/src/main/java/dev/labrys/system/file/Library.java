@@ -66,7 +66,10 @@ record Library(
   String version(Map<String, List<String>> values) {
     String selected = selected(values);
     Matcher release = RELEASE.matcher(selected);
-    if (release.matches() && minorVersions.contains(release.group(2))) {
+    // Given only a minor version, a build tool would choose the patch, which must be on record.
+    if (release.matches()
+        && (release.group(3) != null || minorVersions.contains(defaultVersion))
+        && minorVersions.contains(release.group(2))) {
       return release.group(1);
     }
     if (selected.startsWith("/") && Files.isDirectory(Path.of(selected))) {
@@ -87,6 +90,11 @@ record Library(
 
   private static String revision(String directory) {
     try {
+      // This fails if the directory merely lies within some other checkout.
+      Commands.run(
+          "git",
+          List.of("git", "-c", "core.fsmonitor=false", "ls-files", "--error-unmatch", "."),
+          Path.of(directory));
       List<String> command =
           List.of("git", "-c", "core.fsmonitor=false", "describe", "--tags", "--always", "--dirty");
       return "working tree at " + Commands.run("git", command, Path.of(directory));

@@ -32,7 +32,7 @@ final class LibraryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.5.21", "3.70.0", "latest", "/no/such/tree"})
+  @ValueSource(strings = {"3.5.21", "3.70.0", "3.7", "latest", "/no/such/tree"})
   void namesTheSupportedVersions(String library) {
     assertThatThrownBy(() -> of("etcd-raft").version(selecting(library)))
         .isInstanceOf(InvalidInputException.class)

@@ -27,6 +27,8 @@ final class Configurations {
   private final TreeMap<Position, Event.Members> entries =
       new TreeMap<>(Comparator.comparingLong(Position::index).thenComparingLong(Position::term));
 
+  private final Map<Position, NodeView> firstUsers = new HashMap<>();
+
   /// The configuration that a node has created in its current step. It may report the commit of the
   /// previous one only afterwards.
   private final Map<NodeView, Position> created = new HashMap<>();
@@ -84,12 +86,22 @@ final class Configurations {
     Event.Members expected = members(entry);
     if (expected.voters().isEmpty()) {
       entries.put(entry, node.members());
+      firstUsers.put(entry, node);
     } else if (!isSame(expected.voters(), node.members().voters())
         || !isSame(expected.outgoing(), node.members().outgoing())) {
+      NodeView other = firstUsers.get(entry);
       throw Invariant.CURRENT_VOTERS
           .violated(
-              "%s takes part in an election with %s, but %s has %s"
-                  .formatted(node, node.describeVoters(), name(entry), NodeView.describe(expected)),
+              "%s takes part in an election with %s, but %s has %s%s"
+                  .formatted(
+                      node,
+                      node.describeVoters(),
+                      name(entry),
+                      NodeView.describe(expected),
+                      other == null
+                          ? ""
+                          : " according to %s in an earlier election; either may be wrong"
+                              .formatted(other)),
               node)
           .about(entry.index());
     }
