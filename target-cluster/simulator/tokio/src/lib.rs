@@ -26,6 +26,9 @@ use tokio::sync::mpsc;
 pub use context::{Context, Message};
 use context::{Frame, Kind};
 
+/// Real timers are slightly late. Exact ones would keep two nodes in step forever.
+const MAX_LATE_MICROS: u64 = 3_000;
+
 /// A simulated node, from one start to the next crash. Each call of a handler is its own task.
 pub trait Service: Sized + Send + Sync + 'static {
     /// The optional parts of the protocol that the node implements, separated by spaces.
@@ -111,7 +114,10 @@ impl<S> Driver<S> {
         let elapsed = Duration::from_millis((env.now() - self.started).as_millis() as u64);
         let deadline = self.started + elapsed + timeout;
         if self.deadline.replace(deadline) != Some(deadline) {
-            env.set_timer(0, deadline - env.now());
+            env.set_timer(
+                0,
+                deadline - env.now() + Duration::from_micros(env.random(MAX_LATE_MICROS)),
+            );
         }
     }
 }

@@ -73,7 +73,9 @@ fn exchange(inputs: &[&str]) -> Vec<String> {
 
 fn sleeps_in_virtual_time() {
     let outputs = exchange(&["1 5 start 1 1", "1 5 request 7 sleep", "1 20000005 timer 0"]);
-    assert_eq!(outputs, ["", "timer 0 20000000", "ok 7 20ms"]);
+    let delay: u64 = outputs[1].strip_prefix("timer 0 ").unwrap().parse().unwrap();
+    assert!((20_000_000..23_000_000).contains(&delay), "{delay}");
+    assert_eq!(outputs[2], "ok 7 20ms");
 }
 
 fn draws_depend_only_on_the_seed() {

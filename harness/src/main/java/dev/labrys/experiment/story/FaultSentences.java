@@ -181,7 +181,9 @@ final class FaultSentences {
     }
     List<String> nodes = fault.nodes().stream().map(Object::toString).toList();
     String targets =
-        nodes.size() > 1 && nodes.size() == size ? "all nodes" : String.join(" and ", nodes);
+        nodes.size() > 1 && nodes.size() == size
+            ? "all nodes"
+            : String.join(nodes.size() == 2 ? " and " : ", ", nodes);
     return nodes.size() == 1
         ? phrase.replace("%s", targets)
         : VERB.matcher(phrase)

@@ -27,6 +27,7 @@ final class Configurations {
   private final TreeMap<Position, Event.Members> entries =
       new TreeMap<>(Comparator.comparingLong(Position::index).thenComparingLong(Position::term));
 
+  private final Map<Position, Long> hashes = new HashMap<>();
   private final Map<Position, NodeView> firstUsers = new HashMap<>();
 
   /// The configuration that a node has created in its current step. It may report the commit of the
@@ -39,8 +40,20 @@ final class Configurations {
     this.committed = committed;
   }
 
+  /// Forgets a configuration whose index and term are reused. A leader that resumes its term after
+  /// a restart may do so if it has lost the only copy.
+  void append(Event.Entry entry) {
+    Position position = new Position(entry.index(), entry.term());
+    if (hashes.getOrDefault(position, entry.hash()) != entry.hash()) {
+      hashes.remove(position);
+      entries.remove(position);
+      firstUsers.remove(position);
+    }
+  }
+
   void append(NodeView node, Event.Config config) {
-    if (node.log.entry(config.index()) == null) {
+    Event.Entry entry = node.log.entry(config.index());
+    if (entry == null) {
       throw new AdapterException(
           "%s reported a configuration at entry %d, which is not in its log"
               .formatted(node, config.index()));
@@ -49,6 +62,7 @@ final class Configurations {
     if (!features.contains(Feature.UNORDERED)
         && entries.putIfAbsent(position, config.members()) == null) {
       created.put(node, position);
+      hashes.put(position, entry.hash());
     }
   }
 

@@ -127,6 +127,7 @@ public final class Invariants implements Observer {
       case Event.Entry entry -> {
         saw("entry", Feature.LOG);
         logs.append(node, entry);
+        configurations.append(entry);
       }
       case Event.Config config -> {
         seen.add("config");

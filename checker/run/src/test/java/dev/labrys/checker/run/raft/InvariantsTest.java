@@ -323,4 +323,18 @@ final class InvariantsTest {
                         + "1: config 1 1 2; voters 1 2\n1: entry 2 1 8; config 2 1; leader 1 1 1"))
         .doesNotThrowAnyException();
   }
+
+  @Test
+  void forgetsAConfigurationThatAResumedLeaderHasLost() {
+    assertThatCode(() ->
+            new EventScript()
+                .play(
+                    ELECTED
+                        + "1: entry 1 1 7; config 1 1 2\n"
+                        + "1: crash\n"
+                        + "1: leader 1 1 0\n"
+                        + "1: entry 1 1 8\n"
+                        + "1: candidate 2 1 0"))
+        .doesNotThrowAnyException();
+  }
 }
