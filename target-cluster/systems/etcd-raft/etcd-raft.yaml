@@ -23,6 +23,7 @@ settings:
   check-quorum: "true"
   max-message-size: 1048576
   max-inflight: 256
+  max-inflight-bytes: 1048576
   max-committed-size: 1048576
   max-uncommitted-size: 1048576
   step-down-on-removal: "false"
@@ -46,14 +47,15 @@ vary:
   check-quorum: ["true", "false"]
   max-message-size: [1, 128, 1048576]
   max-inflight: [1, 4, 256]
+  max-inflight-bytes: [128, 1048576]
   max-committed-size: [1, 128, 1048576]
   max-uncommitted-size: [256, 1048576]
   step-down-on-removal: ["true", "false"]
   writes: [blocking, overlapping, async]
-  apply-delay-ms: [1, 100]
+  apply-delay-ms: [1, 100, 400]
   streams: ["true", "false", "false"]
   retry-reads: ["true", "false"]
-  snapshot-entries: [5, 50, 1000]
+  snapshot-entries: [2, 5, 50, 1000]
   parallel-write: ["true", "false"]
   follower-reads: ["true", "false"]
   conf-change: [single, joint, auto-leave]

@@ -48,6 +48,7 @@ func (n *node) libraryConfig() *raft.Config {
 		MaxCommittedSizePerReady:  numberSetting(n.env, "max-committed-size"),
 		MaxUncommittedEntriesSize: numberSetting(n.env, "max-uncommitted-size"),
 		MaxInflightMsgs:           int(numberSetting(n.env, "max-inflight")),
+		MaxInflightBytes:          max(numberSetting(n.env, "max-inflight-bytes"), numberSetting(n.env, "max-message-size")),
 		CheckQuorum:               boolSetting(n.env, "check-quorum"),
 		PreVote:                   boolSetting(n.env, "pre-vote"),
 		StepDownOnRemoval:         boolSetting(n.env, "step-down-on-removal"),

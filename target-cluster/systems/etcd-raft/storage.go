@@ -38,9 +38,17 @@ func openStorage(env *labrys.Env, current func() Snapshot) *storage {
 	return s
 }
 
-// Snapshot returns a fresh snapshot for a follower, as etcd does. A follower rejects a snapshot
-// from before it became a member.
-func (s *storage) Snapshot() (Snapshot, error) { return s.current(), nil }
+// Snapshot returns the stored snapshot, none yet, or a fresh one as etcd does. A follower needs the
+// last in the end, because it rejects a snapshot from before it became a member.
+func (s *storage) Snapshot() (Snapshot, error) {
+	switch s.env.Rand.Intn(8) {
+	case 0, 1, 2:
+		return s.MemoryStorage.Snapshot()
+	case 3:
+		return held(&pb.Snapshot{}), raft.ErrSnapshotTemporarilyUnavailable
+	}
+	return s.current(), nil
+}
 
 func (s *storage) update(snapshot Snapshot, hardState HardState, entries []Entry) {
 	if !raft.IsEmptySnap(snapshot) {

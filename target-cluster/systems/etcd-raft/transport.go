@@ -26,6 +26,10 @@ func (n *node) send(messages ...Message) {
 		switch to := get(message.To); {
 		case to == n.env.ID:
 			n.step(message)
+		case get(message.Type) == pb.MsgSnap && !n.streams:
+			// The result of a datagram is unknown, so either report is legitimate.
+			n.transmit(message)
+			n.raw.ReportSnapshot(to, []raft.SnapshotStatus{raft.SnapshotFinish, raft.SnapshotFailure}[n.env.Rand.Intn(2)])
 		case get(message.Type) == pb.MsgSnap:
 			connection := n.open(to)
 			n.env.Via(connection)

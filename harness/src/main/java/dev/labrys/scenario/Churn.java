@@ -1,7 +1,9 @@
 package dev.labrys.scenario;
 
+import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.MAJORITY_WITH_LEADER;
@@ -45,6 +47,11 @@ final class Churn {
       Target target = draw.any(LEADER, LEADER, ONE, ONE, MINORITY, MAJORITY_WITH_LEADER, FOLLOWERS);
       steps.add(
           inject(kind.on(target), draw.range(0.3, 6)).until(draw.nanos(end), draw.range(0.2, 2)));
+    }
+    for (Fault election : run.cluster().possible(List.of(TRANSFER.on(ONE), CAMPAIGN.on(ONE)))) {
+      if (draw.chance(40)) {
+        steps.add(Steps.begin(election).until(draw.nanos(end), draw.range(0.5, 3)));
+      }
     }
     List<Step> adversary =
         draw.chance(40) ? Adversarial.tactics(run, Tactic.Kind.values()) : List.of();

@@ -2,6 +2,7 @@ package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
 import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
+import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.LATENCY;
@@ -151,8 +152,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
     return fault.has(FaultEffect.STOPS_PROCESS);
   }
 
-  /// Sometimes draws steps that slow all syncs or all messages, so that other things happen
-  /// meanwhile.
+  /// Sometimes draws steps that slow syncs or messages, so that other things happen meanwhile.
   List<Step> occasionalDelays(double length) {
     Fault slow =
         DISK_SLOW
@@ -161,6 +161,11 @@ record Steps(Draw draw, DrawnCluster cluster) {
     List<Step> steps = new ArrayList<>();
     if (draw.chance(30) && cluster.allows(slow)) {
       steps.add(inject(slow, draw.exactly(length)));
+    }
+    if (draw.chance(30) && cluster.allows(DISK_STALL.on(ONE))) {
+      steps.add(
+          inject(DISK_STALL.on(ONE), draw.range(0.3, 1.5))
+              .until(draw.nanos(length), draw.range(0.05, 0.5)));
     }
     slowNetwork(length).filter(_ -> draw.chance(25)).ifPresent(steps::add);
     return steps;
