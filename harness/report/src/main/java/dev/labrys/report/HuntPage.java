@@ -80,7 +80,7 @@ public record HuntPage(
     """
         .formatted(
             finding.isKnown() ? "" : "invalid",
-            finding.isKnown() ? "known" : "new",
+            finding.isKnown() ? "known" : "found",
             escape(finding.title()),
             escape(finding.evidence()),
             finding.reports().stream().map(HuntPage::link).collect(Collectors.joining(" · ")));

@@ -91,7 +91,11 @@ record HuntReport(Swarm swarm, long seed, Hunt.State state, Map<Hunt.Key, List<P
     return new HuntPage.Finding(
         HuntText.title(found.violation()) + " in " + HuntText.runs(found.times()),
         found.known().isPresent(),
-        found.violation().describe(),
+        found.violation().describe()
+            + found
+                .report()
+                .map(report -> ". It matches the symptoms of " + report.issue())
+                .orElse(""),
         reports);
   }
 
