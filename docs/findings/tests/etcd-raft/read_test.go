@@ -68,6 +68,10 @@ func (n *node) handleReady() []*pb.Message {
 			change := new(pb.ConfChange)
 			check(proto.Unmarshal(entry.Data, change))
 			n.ApplyConfChange(change)
+		} else if entry.GetType() == pb.EntryConfChangeV2 {
+			change := new(pb.ConfChangeV2)
+			check(proto.Unmarshal(entry.Data, change))
+			n.ApplyConfChange(change)
 		} else if len(entry.Data) > 0 {
 			n.value = string(entry.Data)
 		}

@@ -18,9 +18,11 @@ import (
 	"github.com/hashicorp/raft"
 )
 
+const anyNode = "*"
+
 // hooks let a test lose or delay calls and writes. They never change their contents.
 type hooks struct {
-	// candidate is the only node whose requests for pre-votes are delivered.
+	// candidate is the only node whose requests for pre-votes are delivered, or anyNode.
 	candidate string
 	// isCut decides whether a call fails before it is delivered.
 	isCut func(from, to string, request any) bool
@@ -162,7 +164,7 @@ func (l link) RequestVote(to raft.ServerID, at raft.ServerAddress, r *raft.Reque
 
 func (l link) RequestPreVote(to raft.ServerID, at raft.ServerAddress, r *raft.RequestPreVoteRequest,
 	response *raft.RequestPreVoteResponse) error {
-	if l.node.id != l.node.cluster.hooks.Load().candidate {
+	if candidate := l.node.cluster.hooks.Load().candidate; candidate != anyNode && candidate != l.node.id {
 		return errRefused
 	}
 	return l.call(to, r, func() error { return l.InmemTransport.RequestPreVote(to, at, r, response) })
