@@ -60,6 +60,12 @@ known:
   - finding: crash
     at: "assertion failed get_log_id index prev_log_id next_index"
     issue: docs/findings/openraft-purge-race.md
+  - finding: crash
+    at: "Engine::startup: invalid state expect self purge_upto"
+    issue: docs/findings/openraft-early-purge.md
+  - finding: crash
+    at: "schedule_policy_based_purge: assertion failed self state purge_upto"
+    issue: docs/findings/openraft-manual-purge.md
   - finding: no-recovery
     faults: [removed-leader]
     issue: docs/findings/openraft-no-election.md

@@ -30,6 +30,14 @@ pub struct Node {
 }
 
 impl Node {
+    /// Builds a snapshot that ends at a new write, and returns its index.
+    pub async fn write_and_snapshot(&self, value: u64) -> u64 {
+        let last = self.raft.client_write(value).await.unwrap().log_id;
+        self.raft.trigger().snapshot().await.unwrap();
+        self.raft.wait(None).snapshot(last, "snapshot").await.unwrap();
+        last.index
+    }
+
     pub async fn read(&self) -> u64 {
         self.raft.ensure_linearizable().await.unwrap();
         self.register.value()
@@ -47,7 +55,7 @@ impl Cluster {
         let cluster = Cluster::default();
         let voters = BTreeSet::from([1, 2, 3]);
         for &id in &voters {
-            cluster.start(id, Log::default()).await;
+            cluster.start(id, Log::default(), Register::default()).await;
         }
         let leader = cluster.node(1).raft;
         leader.initialize(voters).await.unwrap();
@@ -73,11 +81,10 @@ impl Cluster {
         let Node { raft, log, .. } = self.node(id);
         raft.shutdown().await.unwrap();
         log.set_save_committed(SaveCommitted::Durable);
-        self.start(id, log).await;
+        self.start(id, log, Register::default()).await;
     }
 
-    async fn start(&self, id: u64, log: Log) {
-        let register = Register::default();
+    pub async fn start(&self, id: u64, log: Log, register: Register) {
         let raft = Raft::new(id, Arc::default(), self.clone(), log.clone(), register.clone())
             .await
             .unwrap();

@@ -14,6 +14,8 @@ use tokio::time::sleep;
 
 openraft::declare_raft_types!(Types: D = u64, R = (), Node = EmptyNode);
 
+const PAUSE: Duration = Duration::from_millis(10);
+
 /// A restarted leader resumes its term, and serves reads before it has recovered its commit index.
 mod restarted_leader {
     use super::*;
@@ -109,8 +111,6 @@ mod removed_leader_panic {
 mod purge_race {
     use super::*;
 
-    const PAUSE: Duration = Duration::from_millis(10);
-
     async fn run(changes_membership: bool) {
         let cluster = Cluster::led_by_1().await;
         let (leader, follower) = (cluster.node(1), cluster.node(3));
@@ -119,9 +119,7 @@ mod purge_race {
         // Node 3 gets the first write, but not its commit. The snapshot ends at the second.
         let first = Some(leader.raft.client_write(1).await.unwrap().log_id);
         cluster.lose_appends(Box::new(move |to, append| to == 3 && append.leader_commit >= first));
-        let second = leader.raft.client_write(2).await.unwrap().log_id;
-        leader.raft.trigger().snapshot().await.unwrap();
-        leader.raft.wait(None).snapshot(second, "snapshot").await.unwrap();
+        let second = leader.write_and_snapshot(2).await;
         leader.raft.client_write(3).await.unwrap();
         sleep(PAUSE).await;
 
@@ -131,7 +129,7 @@ mod purge_race {
         if changes_membership {
             leader.raft.change_membership([1, 2, 3], false).await.unwrap();
         }
-        leader.raft.trigger().purge_log(second.index).await.unwrap();
+        leader.raft.trigger().purge_log(second).await.unwrap();
         sleep(PAUSE).await;
         cluster.heal();
 
@@ -141,6 +139,94 @@ mod purge_race {
         }
         let writes = follower.register.writes();
         assert!(writes == [1, 2, 3], "BUG: the follower has applied {writes:?}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn bug() {
+        run(true).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn control() {
+        run(false).await;
+    }
+}
+
+/// A follower purges its log before the snapshot that replaces it is durable.
+mod early_purge {
+    use super::*;
+
+    async fn run(interrupts_install: bool) {
+        let cluster = Cluster::led_by_1().await;
+        let (leader, follower) = (cluster.node(1), cluster.node(3));
+        leader.raft.client_write(1).await.unwrap();
+        sleep(PAUSE).await;
+
+        // Node 3 can get the second write only in a snapshot.
+        cluster.lose_appends(Box::new(|to, _| to == 3));
+        if interrupts_install {
+            follower.register.interrupt_next_install();
+        }
+        let second = leader.write_and_snapshot(2).await;
+        leader.raft.trigger().purge_log(second).await.unwrap();
+        sleep(PAUSE).await;
+        cluster.heal();
+        sleep(Duration::from_secs(1)).await;
+
+        follower.raft.shutdown().await.unwrap();
+        cluster.start(3, follower.log, follower.register.clone()).await;
+        leader.raft.client_write(3).await.unwrap();
+        sleep(Duration::from_secs(5)).await;
+        if let Err(error) = cluster.node(3).raft.is_initialized().await {
+            panic!("BUG: the follower has stopped: {error}");
+        }
+        let writes = follower.register.writes();
+        assert!(writes == [1, 2, 3], "BUG: the follower has applied {writes:?}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn bug() {
+        run(true).await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn control() {
+        run(false).await;
+    }
+}
+
+/// A snapshot lowers the target of a manual purge that is waiting for a replication task.
+mod manual_purge {
+    use super::*;
+    use openraft::{Config, LogIdOptionExt};
+
+    async fn run(delays_purge: bool) {
+        let cluster = Cluster::led_by_1().await;
+        let leader = cluster.node(1);
+        for value in 0..Config::default().max_in_snapshot_log_to_keep {
+            leader.raft.client_write(value).await.unwrap();
+        }
+        cluster.lose_appends(Box::new(|to, _| to == 3));
+        let target = leader.write_and_snapshot(1).await;
+        sleep(PAUSE).await;
+
+        // Only the task that retries the append to node 3 reads the log now.
+        if delays_purge {
+            leader.log.delay_next_read(10 * PAUSE);
+        }
+        sleep(PAUSE).await;
+        leader.raft.trigger().purge_log(target).await.unwrap();
+        sleep(PAUSE).await;
+        leader.raft.client_write(2).await.unwrap();
+        leader.raft.trigger().snapshot().await.unwrap();
+        cluster.heal();
+
+        sleep(Duration::from_secs(5)).await;
+        if let Err(error) = leader.raft.is_initialized().await {
+            panic!("BUG: the leader has stopped: {error}");
+        }
+        let purged = leader.raft.metrics().borrow().purged.index().unwrap();
+        assert!(purged == target, "BUG: the log is purged up to {purged}, not {target}");
     }
 
     #[tokio::test(start_paused = true)]

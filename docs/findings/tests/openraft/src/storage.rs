@@ -29,6 +29,11 @@ pub enum SaveCommitted {
     Interrupted,
 }
 
+async fn lose_power() -> Result<()> {
+    sleep(Duration::from_millis(10)).await;
+    Err(StorageIOError::write(AnyError::error("power loss")).into())
+}
+
 #[derive(Default)]
 struct Disk {
     vote: Option<Vote<u64>>,
@@ -97,10 +102,7 @@ impl RaftLogStorage<Types> for Log {
         match behavior {
             SaveCommitted::Durable => self.disk().committed = committed,
             SaveCommitted::Skipped => {}
-            SaveCommitted::Interrupted => {
-                sleep(Duration::from_millis(10)).await;
-                return Err(StorageIOError::write(AnyError::error("power loss")).into());
-            }
+            SaveCommitted::Interrupted => return lose_power().await,
         }
         Ok(())
     }
@@ -137,12 +139,17 @@ struct State {
     members: Members,
     writes: Vec<u64>,
     snapshot: Option<Snapshot<Types>>,
+    interrupts_install: bool,
 }
 
 #[derive(Clone, Default)]
 pub struct Register(Arc<Mutex<State>>);
 
 impl Register {
+    pub fn interrupt_next_install(&self) {
+        self.0.lock().unwrap().interrupts_install = true;
+    }
+
     pub fn value(&self) -> u64 {
         self.writes().pop().unwrap_or(0)
     }
@@ -195,12 +202,16 @@ impl RaftStateMachine<Types> for Register {
         meta: &SnapshotMeta<u64, EmptyNode>,
         data: SnapshotData,
     ) -> Result<()> {
+        if std::mem::take(&mut self.0.lock().unwrap().interrupts_install) {
+            return lose_power().await;
+        }
         let words = data.get_ref().chunks(8);
         *self.0.lock().unwrap() = State {
             applied: meta.last_log_id,
             members: meta.last_membership.clone(),
             writes: words.map(|word| u64::from_be_bytes(word.try_into().unwrap())).collect(),
             snapshot: Some(Snapshot { meta: meta.clone(), snapshot: data }),
+            interrupts_install: false,
         };
         Ok(())
     }
