@@ -78,3 +78,6 @@ known:
   - finding: monotone-term
     set: {heartbeat-fast-path: "true"}
     issue: docs/findings/hashicorp-raft.md#a-heartbeat-races-with-the-main-loop
+  - finding: current-voters
+    faults: [snapshot-sent]
+    issue: docs/findings/hashicorp-raft-snapshot-configuration.md

@@ -6,6 +6,7 @@
 package hashicorpraftbugs
 
 import (
+	"encoding/json"
 	"errors"
 	"io"
 	"slices"
@@ -29,6 +30,10 @@ type hooks struct {
 	// beforeResponse runs after an AppendEntries was handled, and before its caller gets the response.
 	beforeResponse func(from, to string, request *raft.AppendEntriesRequest)
 	beforeStore    func(node string, entries []*raft.Log)
+	// isResponseLost decides whether an AppendEntries fails after it was handled.
+	isResponseLost func(from, to string, request any) bool
+	// beforePersist runs after a snapshot was taken, and before it is written.
+	beforePersist func()
 }
 
 type cluster struct {
@@ -154,6 +159,9 @@ func (l link) AppendEntries(to raft.ServerID, at raft.ServerAddress, r *raft.App
 	if hook != nil && err == nil {
 		hook(l.node.id, string(to), r)
 	}
+	if isLost := l.node.cluster.hooks.Load().isResponseLost; isLost != nil && isLost(l.node.id, string(to), r) {
+		return io.ErrUnexpectedEOF
+	}
 	return err
 }
 
@@ -174,7 +182,7 @@ func (l link) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.App
 	return nil, raft.ErrPipelineReplicationNotSupported
 }
 
-// fsm is the list of applied commands. The logs are too short for snapshots.
+// fsm is the list of applied commands.
 type fsm struct{ *node }
 
 func (f fsm) Apply(entry *raft.Log) any {
@@ -184,6 +192,27 @@ func (f fsm) Apply(entry *raft.Log) any {
 	return nil
 }
 
-func (fsm) Snapshot() (raft.FSMSnapshot, error) { return nil, errors.ErrUnsupported }
+func (f fsm) Snapshot() (raft.FSMSnapshot, error) { return snapshot{f.cluster, f.history()}, nil }
 
-func (fsm) Restore(io.ReadCloser) error { return errors.ErrUnsupported }
+func (f fsm) Restore(source io.ReadCloser) error {
+	f.mutex.Lock()
+	defer f.mutex.Unlock()
+	return json.NewDecoder(source).Decode(&f.applied)
+}
+
+type snapshot struct {
+	cluster *cluster
+	applied []string
+}
+
+func (s snapshot) Persist(sink raft.SnapshotSink) error {
+	if hook := s.cluster.hooks.Load().beforePersist; hook != nil {
+		hook()
+	}
+	if err := json.NewEncoder(sink).Encode(s.applied); err != nil {
+		return errors.Join(err, sink.Cancel())
+	}
+	return sink.Close()
+}
+
+func (snapshot) Release() {}
