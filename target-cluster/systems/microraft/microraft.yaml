@@ -59,3 +59,6 @@ known:
   - finding: no-recovery
     faults: [snapshot]
     issue: docs/findings/microraft-log-head.md
+  - finding: stuck-replica
+    set: {max-pending-entries: "10"}
+    issue: docs/findings/microraft-full-log.md
