@@ -380,6 +380,8 @@
             <environmentVariables>
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
+              <!-- Optimizing the Rust adapters takes longer than their tests run. -->
+              <CARGO_PROFILE_DEV_OPT_LEVEL>0</CARGO_PROFILE_DEV_OPT_LEVEL>
             </environmentVariables>
             <properties>
               <configurationParameters>

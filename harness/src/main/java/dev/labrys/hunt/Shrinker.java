@@ -455,7 +455,16 @@ public final class Shrinker {
     return best.huntContext().drawnSettings().contains(SystemSettings.key(setting))
         && cluster.tested().variedSettings(SystemSettings.of(cluster.deployment())).stream()
             .noneMatch(varied -> varied.values().size() == 1 && varied.isSetBy(setting))
-        && cluster.with(cluster.nodes(), rest).tolerances().containsAll(cluster.tolerances());
+        && keepsTolerances(cluster, rest);
+  }
+
+  private static boolean keepsTolerances(ClusterPlan cluster, List<String> settings) {
+    try {
+      return cluster.with(cluster.nodes(), settings).tolerances().containsAll(cluster.tolerances());
+    } catch (InvalidInputException _) {
+      // Another setting depends on the removed one.
+      return false;
+    }
   }
 
   private static Load with(Load load, String workload, int clients, double rate) {

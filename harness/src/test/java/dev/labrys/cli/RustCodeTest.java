@@ -66,7 +66,6 @@ final class RustCodeTest {
         .environment()
         .put("CARGO_TARGET_DIR", Path.of("target/cargo").toAbsolutePath().toString());
     // With the same profile, the crates share their compiled dependencies.
-    builder.environment().put("CARGO_PROFILE_DEV_OPT_LEVEL", "0");
     builder.environment().put("CARGO_PROFILE_DEV_DEBUG", "limited");
     Process process =
         builder

@@ -94,6 +94,24 @@ final class ShrinkerTest {
   }
 
   @Test
+  void keepsASettingThatAnotherOneRequires() throws IOException {
+    Experiment base = stale(Deployment.SIMULATION);
+    Experiment failing =
+        base.toBuilder()
+            .cluster(base.cluster().overriding(List.of("no-op=false")))
+            .huntContext(new HuntContext(List.of("reads"), true, "", List.of()))
+            .build();
+    Trial original = Trial.of(failing);
+
+    Experiment smallest =
+        new Shrinker(trials(1), failing, original, original.violations().getFirst().id())
+            .shrink()
+            .orElseThrow();
+
+    assertThat(smallest.cluster().settings()).contains("reads=local");
+  }
+
+  @Test
   void timeLimitStopsOnlyItsOwnShrinker() throws IOException {
     Trials trials = trials(1);
     Shrinker limited = shrinker(trials, Deployment.SIMULATION).within(Duration.ZERO);

@@ -231,15 +231,7 @@ public final class HuntCommand implements Callable<Integer> {
       long maxShrinkingNanos = noShrink || !plan.isDeterministic() ? 0 : time.toNanos() / PARTS;
       Hunt.State state = search(hunt, parallelism, findings, deadlineNanos, maxShrinkingNanos);
       terminal.print(HuntText.summary(state, known, findings.folders()));
-      if (state.known().stream()
-          .anyMatch(found -> found.known().filter(reported::contains).isPresent())) {
-        terminal.print(
-            "  entries match symptoms, so they also hide a new bug that has the same ones\n");
-      }
-      swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
-      if (isSimulated && !plan.isDeterministic()) {
-        terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
-      }
+      printCaveats(swarm, state, reported);
       if (state.runs() == 0
           && state.problems().isEmpty()
           && System.nanoTime() - deadlineNanos >= 0) {
@@ -254,6 +246,19 @@ public final class HuntCommand implements Callable<Integer> {
             .write(terminal, terminal.folder(out), coverage);
       }
       return ExitCode.of(state.verdict()).code();
+    }
+  }
+
+  private void printCaveats(Swarm swarm, Hunt.State state, List<KnownFinding> reported) {
+    Experiment.ClusterPlan plan = swarm.cluster();
+    if (state.known().stream()
+        .anyMatch(found -> found.known().filter(reported::contains).isPresent())) {
+      terminal.print(
+          "  entries match symptoms, so they also hide a new bug that has the same ones\n");
+    }
+    swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
+    if (plan.deployment() == Deployment.SIMULATION && !plan.isDeterministic()) {
+      terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
     }
   }
 

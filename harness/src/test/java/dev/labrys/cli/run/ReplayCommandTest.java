@@ -188,7 +188,8 @@ final class ReplayCommandTest {
 
   private RunFolder only(String parent) throws IOException {
     try (Stream<Path> runs = Files.list(folder.resolve(parent))) {
-      return new RunFolder(runs.findFirst().orElseThrow());
+      return new RunFolder(
+          runs.filter(path -> !path.toString().endsWith("-summary")).findFirst().orElseThrow());
     }
   }
 }
