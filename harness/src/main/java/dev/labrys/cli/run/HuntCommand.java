@@ -249,7 +249,8 @@ public final class HuntCommand implements Callable<Integer> {
     }
   }
 
-  private void printCaveats(Swarm swarm, Hunt.State state, List<KnownFinding> reported) {
+  private void printCaveats(Swarm swarm, Hunt.State state, List<KnownFinding> reported)
+      throws IOException {
     Experiment.ClusterPlan plan = swarm.cluster();
     if (state.known().stream()
         .anyMatch(found -> found.known().filter(reported::contains).isPresent())) {
