@@ -84,3 +84,7 @@ known:
   - finding: no-recovery
     faults: [removed-leader]
     issue: docs/findings/etcd-raft-two-voters.md
+  - finding: crash
+    at: "ApplyConfChange: can leave non joint config"
+    faults: [snapshot-installed]
+    issue: docs/findings/etcd-raft-stale-conf-change.md

@@ -64,7 +64,7 @@ known:
     faults: [mixed-configurations]
     issue: docs/findings/hashicorp-raft-no-election.md
   - finding: no-recovery
-    faults: [transfer]
+    faults: [handover]
     issue: docs/findings/hashicorp-raft.md#a-leader-rejects-all-commands-after-an-earlier-transfer
   - finding: log-matching
     faults: [divergent-tail, snapshot-sent]

@@ -3,6 +3,7 @@ package dev.labrys.scenario;
 import static dev.labrys.nemesis.FaultKind.ADVERSARY;
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
+import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultOption.CHANCE;
 import static dev.labrys.nemesis.FaultOption.ELECTION_TIMEOUT;
 import static dev.labrys.nemesis.FaultOption.TACTIC;
@@ -44,7 +45,7 @@ final class Adversarial {
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
     double start = draw.chance(85) ? run.cluster().profile().warmUp : 0;
-    double end = start + draw.any(10, 15, 25);
+    double end = start + draw.any(6, 10, 20);
     List<Step> steps = new ArrayList<>(tactics(run, Tactic.Kind.values()));
     // Without clients, the adversary alone decides which leaders get entries.
     if (run.cluster().hasKeyValueClients() && draw.chance(50)) {
@@ -81,6 +82,7 @@ final class Adversarial {
   static List<Step> tactics(RunBuilder run, Tactic.Kind... kinds) {
     Draw draw = run.draw();
     return Stream.of(kinds)
+        .filter(tactic -> tactic != Tactic.Kind.HANDOVERS || run.cluster().allows(TRANSFER.on(ONE)))
         .map(tactic ->
             ADVERSARY
                 .on(ALL)
@@ -96,6 +98,8 @@ final class Adversarial {
     return switch (tactic) {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
+      case LATE_FOLLOWERS -> draw.percentage(0, 0, 80);
+      case HANDOVERS -> draw.percentage(0, 0, 30, 80);
       case STALE_LEADERS -> draw.percentage(0, 0, 20, 70);
       case HELD_VOTES -> draw.percentage(0, 0, 0, 50, 80);
       case HELD_REPLIES -> draw.percentage(0, 0, 10, 30);

@@ -14,6 +14,7 @@ import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultOption.DELAY;
 import static dev.labrys.nemesis.FaultOption.DIRECTION;
 import static dev.labrys.nemesis.Target.Role.ACTOR;
+import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.nemesis.Target.Role.PEER;
 import static dev.labrys.scenario.Steps.batch;
@@ -88,12 +89,14 @@ final class Bursts {
           SPLIT_VOTE ->
           10;
       case TRUNCATION,
+          CHALLENGED_LEADER,
           INHERITED_ENTRIES,
           TWO_LEADERS,
           READ_AT_DEPOSED_LEADER,
           OLD_TERM_ON_MAJORITY ->
           20;
       case MESSAGE_DURING_SYNC,
+          UNCOMMITTED_CONFIGURATION,
           SNAPSHOT_SENT,
           VOTERS_CHANGED,
           SNAPSHOT_INSTALLED,
@@ -113,12 +116,17 @@ final class Bursts {
   }
 
   private static Step repeated(RunBuilder run, Condition condition, double end) {
+    return burst(run).when(condition).until(run.draw().nanos(end), run.draw().range(0.3, 3));
+  }
+
+  /// Draws the faults of one burst, for a step that waits for a situation.
+  static Step burst(RunBuilder run) {
     Draw draw = run.draw();
     List<Step> faults = new ArrayList<>(List.of(fault(run)));
     for (int more = draw.random().nextInt(3); more > 0; more--) {
       faults.add(run.steps().after(draw.any(0, 0.01, 0.1, 1), fault(run)));
     }
-    return batch(faults).when(condition).until(draw.nanos(end), draw.range(0.3, 3));
+    return batch(faults);
   }
 
   private static Step fault(RunBuilder run) {
@@ -131,6 +139,7 @@ final class Bursts {
                 .possible(
                     List.of(
                         ISOLATE.on(target),
+                        ISOLATE.on(MINORITY_WITH_LEADER),
                         ISOLATE.on(target).with(DIRECTION, direction),
                         LATENCY
                             .on(target)

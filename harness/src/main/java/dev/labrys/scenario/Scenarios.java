@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 /// The table of scenarios, for simulated and real clusters.
 public final class Scenarios {
-  /// All scenarios, in the order of a hunt's first runs. The first five have exposed the most bugs
-  /// in other testers.
+  /// All scenarios, in the order of a real hunt's first runs. The first five have exposed the most
+  /// bugs in other testers.
   public static final List<Scenario> ALL =
       List.of(
           LeaderInMinority.SCENARIO,
@@ -31,7 +31,8 @@ public final class Scenarios {
           Churn.SCENARIO,
           FewVoters.SCENARIO,
           Bursts.AT_STEPS,
-          Bursts.IN_SITUATIONS);
+          Bursts.IN_SITUATIONS,
+          Interruption.SCENARIO);
 
   private Scenarios() {}
 

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.function.IntToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -34,6 +36,10 @@ public final class Swarm {
   private static final int SAMPLE_SIZE = 100;
 
   private static final int MAX_ATTEMPTS = 100;
+
+  /// The number of simulated runs after which even the rarest scenarios are due. They would
+  /// otherwise take half of a short hunt.
+  private static final int SIMULATED_HEAD_START = 50;
 
   private final ClusterPlan cluster;
   private final OptionalInt nodes;
@@ -185,18 +191,25 @@ public final class Swarm {
     return exclusions;
   }
 
-  /// Returns the endless sequence of a hunt's runs. It begins with one run of each scenario, and
-  /// then interleaves them in proportion to their weights (stride scheduling).
+  /// Returns the endless sequence of a hunt's runs. It interleaves the scenarios in proportion to
+  /// their weights (stride scheduling), but gives each its first run early: on a real cluster,
+  /// before any has a second.
   ///
   /// The k-th run of a scenario depends only on `seed`, the name of the scenario and k.
   public Stream<Slot> slots(Seed seed) {
     List<Scenario> scenarios = scenarios();
     double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
     long[] counts = new long[weights.length];
+    double firstPass =
+        Profile.of(cluster) == Profile.SIMULATED
+            ? SIMULATED_HEAD_START / DoubleStream.of(weights).sum()
+            : 0;
+    IntToDoubleFunction pass =
+        i -> counts[i] == 0 ? Math.min(firstPass, 0.5 / weights[i]) : counts[i] / weights[i];
     return Stream.generate(() -> {
       int next = 0;
       for (int i = 1; i < counts.length; i++) {
-        next = counts[i] / weights[i] < counts[next] / weights[next] ? i : next;
+        next = pass.applyAsDouble(i) < pass.applyAsDouble(next) ? i : next;
       }
       Scenario scenario = scenarios.get(next);
       RandomGenerator random = seed.stream(scenario.name() + " " + ++counts[next]);

@@ -92,12 +92,12 @@ final class SwarmTest {
   }
 
   @Test
-  void drawsEachScenarioOnceAndThenByWeight() throws IOException {
+  void interleavesScenariosByWeight() throws IOException {
     Swarm swarm = simulated(List.of(scenario("a", 3), scenario("b", 1)));
 
     assertThat(
             swarm.slots(new Seed(1)).limit(10).map(slot -> slot.scenario().name() + slot.number()))
-        .containsExactly("a1", "b2", "a3", "a4", "a5", "b6", "a7", "a8", "a9", "b10");
+        .containsExactly("a1", "a2", "b3", "a4", "a5", "b6", "a7", "a8", "a9", "b10");
   }
 
   @Test

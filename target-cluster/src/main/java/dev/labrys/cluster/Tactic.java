@@ -9,6 +9,7 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
   public enum Kind {
     SHORT_TERMS("deposes leaders by dropping their appends"),
     PARTIAL_REPLICATION("lets leaders reach only some followers"),
+    LATE_FOLLOWERS("lets a leader reach a diverged follower only after its first commit"),
     STALE_LEADERS("hides later terms from deposed leaders"),
     HELD_VOTES("holds and reorders vote messages"),
     HELD_REPLIES("holds replies across changes of leader"),
@@ -17,6 +18,7 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     VOTER_RESTARTS("restarts nodes after a contested vote"),
     LEADER_RESTARTS("restarts the leaders that it deposes"),
     CHOSEN_CANDIDATES("changes clock rates to choose the next candidate"),
+    HANDOVERS("asks the leaders that it deposes to transfer leadership"),
     REQUESTS("sends its own writes and reads");
 
     private final String action;

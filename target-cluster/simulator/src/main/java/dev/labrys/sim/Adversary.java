@@ -1,8 +1,10 @@
 package dev.labrys.sim;
 
 import static dev.labrys.cluster.Tactic.Kind.CHOSEN_CANDIDATES;
+import static dev.labrys.cluster.Tactic.Kind.HANDOVERS;
 import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
 import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
+import static dev.labrys.cluster.Tactic.Kind.LATE_FOLLOWERS;
 import static dev.labrys.cluster.Tactic.Kind.LEADER_RESTARTS;
 import static dev.labrys.cluster.Tactic.Kind.PARTIAL_REPLICATION;
 import static dev.labrys.cluster.Tactic.Kind.REQUESTS;
@@ -12,6 +14,7 @@ import static dev.labrys.cluster.Tactic.Kind.VOTER_RESTARTS;
 
 import dev.labrys.cluster.Tactic;
 import dev.labrys.record.node.Envelope;
+import dev.labrys.record.node.Feature;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Situation;
 import dev.labrys.record.node.Summary;
@@ -32,7 +35,7 @@ import java.util.stream.IntStream;
 /// enabled. It knows nodes only by their summaries and events. Times are in election timeouts.
 ///
 /// It does only what Raft must tolerate: it drops, delays, repeats and reorders messages, restarts
-/// nodes, sends requests for a key of its own, and changes the rates of clocks.
+/// nodes, sends requests for a key of its own, asks for transfers, and changes the rates of clocks.
 final class Adversary {
   private static final String KEY = "adversary";
 
@@ -62,6 +65,7 @@ final class Adversary {
     private final int leader;
     private final long term;
     private List<Integer> unreachable = List.of();
+    private List<Integer> late = List.of();
     private boolean isDeposed;
 
     private Reign(int leader, long term) {
@@ -147,6 +151,12 @@ final class Adversary {
       return true;
     }
     Reign reign = isReplication(message) ? reigns.get(message.term()) : null;
+    if (reign != null
+        && reign.late.contains(receiver)
+        && tactics.has(LATE_FOLLOWERS)
+        && !situations.state(reign.leader).hasCommittedInTerm()) {
+      return true;
+    }
     if (reign == null || horizons.containsKey(receiver)) {
       return false;
     }
@@ -182,6 +192,10 @@ final class Adversary {
                 tactics.below(nodes.size()))
             : followers.size();
     reign.unreachable = followers.subList(reached, followers.size());
+    if (tactics.takes(LATE_FOLLOWERS)) {
+      reign.late =
+          followers.stream().filter(node -> hasOtherEntries(node, reign.leader)).limit(1).toList();
+    }
     nodes.forEach(node -> setSpeed(node, node == reign.leader ? LEADER_SPEED : 1));
     double length =
         (reached == 0 ? 0.15 : 1.2) / (tactics.has(CHOSEN_CANDIDATES) ? LEADER_SPEED : 1);
@@ -201,7 +215,8 @@ final class Adversary {
     }
     reign.isDeposed = true;
     if (isLatest(reign)) {
-      if (tactics.chance(30)) {
+      boolean handsOver = tactics.takes(HANDOVERS);
+      if (!handsOver && tactics.chance(30)) {
         write(reign.leader);
       }
       if (horizons.isEmpty() && tactics.takes(STALE_LEADERS)) {
@@ -209,7 +224,21 @@ final class Adversary {
       } else {
         restart(reign.leader, LEADER_RESTARTS);
       }
+      if (handsOver) {
+        handOver(reign.leader);
+      }
       chooseCandidates(reign);
+    }
+  }
+
+  /// Starts the next election without waiting for a timeout, and so within the leader's lease.
+  private void handOver(int leader) {
+    if (simulation.features().contains(Feature.TRANSFER)) {
+      others(leader, Comparator.comparing(node -> log(node).isBehind(log(leader)))).stream()
+          .filter(node -> !horizons.containsKey(node) && situations.state(leader).hasVoter(node))
+          .findFirst()
+          .ifPresent(target ->
+              simulation.node(leader).call(id -> new Input.Transfer(id, target), _ -> {}));
     }
   }
 
@@ -244,12 +273,15 @@ final class Adversary {
             Comparator.<Integer, Boolean>comparing(
                     node -> horizons.containsKey(node) || situations.state(node).isLeader())
                 .thenComparing(node -> isPicky && !canWin(node))
-                .thenComparing(node ->
-                    isPicky && log(node).commonPrefix(log(last.leader)) == log(node).lastIndex()));
+                .thenComparing(node -> isPicky && !hasOtherEntries(node, last.leader)));
     int rivals = tactics.has(HELD_VOTES) ? tactics.any(1, 2, 2) : 1;
     List<Integer> chosen = ranking.stream().limit(rivals).toList();
     nodes.forEach(node -> setSpeed(node, chosen.contains(node) ? CANDIDATE_SPEED : 1));
     tactics.after(0.3, 0.8, () -> chooseCandidates(last));
+  }
+
+  private boolean hasOtherEntries(int node, int leader) {
+    return log(node).commonPrefix(log(leader)) < log(node).lastIndex();
   }
 
   private boolean canWin(int node) {

@@ -113,6 +113,10 @@ public record ReplicaState(
     return state == null ? Event.Role.FOLLOWER : state.role();
   }
 
+  boolean hasCommittedInTerm() {
+    return log.termAt(knownCommit()) == term();
+  }
+
   boolean isLeader() {
     return role() == Event.Role.LEADER;
   }

@@ -1,6 +1,7 @@
 package dev.labrys.sim;
 
 import static dev.labrys.record.node.Situation.BROKEN_CONNECTION;
+import static dev.labrys.record.node.Situation.CHALLENGED_LEADER;
 import static dev.labrys.record.node.Situation.DIVERGENT_TAIL;
 import static dev.labrys.record.node.Situation.ELECTED_DURING_SYNC;
 import static dev.labrys.record.node.Situation.ELECTION_BEFORE_APPLY;
@@ -24,6 +25,7 @@ import static dev.labrys.record.node.Situation.STALE_RESPONSE;
 import static dev.labrys.record.node.Situation.SUPERSEDED_LEADER;
 import static dev.labrys.record.node.Situation.TRUNCATION;
 import static dev.labrys.record.node.Situation.TWO_LEADERS;
+import static dev.labrys.record.node.Situation.UNCOMMITTED_CONFIGURATION;
 import static dev.labrys.record.node.Situation.VOTERS_CHANGED;
 
 import dev.labrys.record.node.Envelope;
@@ -118,9 +120,7 @@ final class Situations implements Observer {
       replica.pendingReads.add(request);
       countIf(state.term() < latestLeaderTerm, READ_AT_DEPOSED_LEADER, replica);
       countIf(
-          state.log().lastIndex() > 0 && state.log().termAt(state.knownCommit()) != state.term(),
-          READ_AT_NEW_LEADER,
-          replica);
+          state.log().lastIndex() > 0 && !state.hasCommittedInTerm(), READ_AT_NEW_LEADER, replica);
     }
   }
 
@@ -174,6 +174,10 @@ final class Situations implements Observer {
     Replica replica = replica(node);
     if (output instanceof Event event) {
       areReadsReported |= event instanceof Event.Read;
+      countIf(
+          event instanceof Event.Config && replica.now.isLeader(),
+          UNCOMMITTED_CONFIGURATION,
+          replica);
       replica.now = replica.now.after(event);
     } else if (output instanceof Output.Estimate(Event event) && !(event instanceof Event.State)) {
       replica.now = replica.now.after(event);
@@ -229,6 +233,7 @@ final class Situations implements Observer {
     if (isNewRole && now.isLeader()) {
       elected(replica);
     } else if (isNewRole && now.role() == Event.Role.CANDIDATE) {
+      countFirst(CHALLENGED_LEADER, replica, other -> precedes(other, replica));
       countFirst(
           SPLIT_VOTE,
           replica,

@@ -55,6 +55,18 @@ final class AdversaryTest {
   }
 
   @Test
+  void keepsALeaderFromADivergedFollowerUntilItCommits() {
+    use(Tactic.Kind.LATE_FOLLOWERS);
+    system.emit(2, new Event.Entry(1, 1, 0));
+    system.emit(1, new Event.Entry(1, 2, 0), new Event.State(2, 1, Event.Role.LEADER, 0));
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 2, "early");
+    system.emit(1, new Event.State(2, 1, Event.Role.LEADER, 1));
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 2, "late");
+
+    assertThat(system.messages()).containsExactly("late");
+  }
+
+  @Test
   void restartsAVoterOnlyInAContestedTerm() {
     List<NodeId> restarted = new ArrayList<>();
     system.cluster.onTriggeredCrash(restarted::add);

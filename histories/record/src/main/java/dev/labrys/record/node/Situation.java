@@ -24,6 +24,7 @@ public enum Situation {
   RESUMED_LEADER(
       "A leader restarts and still leads its term", "wraps a library that resumes terms", STATE),
   SPLIT_VOTE("Two nodes are candidates in the same term", "", STATE),
+  CHALLENGED_LEADER("A node campaigns while another still leads", "", STATE),
   TWO_LEADERS("A leader is elected while another still leads an earlier term", "", STATE),
   SUPERSEDED_LEADER("A leader commits while its predecessor still leads", "", STATE),
   READ_AT_DEPOSED_LEADER("A read is pending at a leader that has a successor", "", STATE),
@@ -53,6 +54,8 @@ public enum Situation {
   SNAPSHOT_INSTALLED("A snapshot replaces a follower's whole log", "compacts its log", LOG),
   SNAPSHOT_MEETS_LONGER_LOG(
       "A snapshot reaches a node whose log goes beyond it", "compacts its log", LOG, MESSAGES),
+  UNCOMMITTED_CONFIGURATION(
+      "A leader appends a configuration", "reports 'config'", STATE, LOG, MEMBERS),
   VOTERS_CHANGED("A leader begins to count other voters", "", STATE, MEMBERS),
   MIXED_CONFIGURATIONS(
       "A node campaigns while one of its voters has other voters", "", STATE, MEMBERS),

@@ -75,8 +75,13 @@ final class Configurations {
       return;
     }
     effectiveIndex(node)
-        .ifPresent(index ->
-            requireVoters(node, latest(node, Math.max(index, node.log.snapshot().index()))));
+        .ifPresent(index -> {
+          Position used = latest(node, Math.max(index, node.log.snapshot().index()));
+          requireVoters(node, used);
+          if (node.isLeader()) {
+            requireRecent(node, used);
+          }
+        });
   }
 
   /// Returns whether the adapter says when a configuration takes effect.
@@ -94,6 +99,20 @@ final class Configurations {
     return features.contains(Feature.CONFIG_AT_APPLY)
         ? OptionalLong.of(node.applied)
         : OptionalLong.empty();
+  }
+
+  /// Only the majorities of consecutive configurations are sure to overlap.
+  private void requireRecent(NodeView leader, Position used) {
+    Position last = latest(leader, committed.prefixOf(leader.log, leader.log.lastIndex()));
+    if (latest(leader, last.index() - 1).index() > used.index()
+        && (members(last).voters().isEmpty() || mayDisagree(leader.members(), members(last)))) {
+      throw Invariant.MEMBERSHIP_OVERLAP
+          .violated(
+              "%s was elected under %s, although its log has at least two later ones that are committed, the last in entry %s"
+                  .formatted(leader, name(used), last),
+              leader)
+          .about(last.index());
+    }
   }
 
   private void requireVoters(NodeView node, Position entry) {

@@ -268,6 +268,18 @@ final class InvariantsTest {
   }
 
   @Test
+  void aLeaderMayLagByOnlyOneCommittedConfiguration() {
+    Set<Feature> atApply = Set.of(Feature.STATE, Feature.LOG, Feature.CONFIG_AT_APPLY);
+    String one = "1: leader 1 1 0; entry 1 1 7; config 1\n2: entry 1 1 7\n1: leader 1 1 1\n";
+    String two = one + "1: entry 2 1 8; config 2\n2: entry 2 1 8\n1: leader 1 1 2\n";
+
+    assertThatCode(() -> new EventScript(atApply).play(one + "2: leader 2 2 1"))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript(atApply).play(two + "2: leader 2 2 1"))
+        .hasMessageContaining("elected under the initial configuration");
+  }
+
+  @Test
   void judgesRecoveredCommitIndexByTheVotersAtTheCrash() {
     String restart = "1: crash\n1: entry 1 1 7; voters 1 2 3; follower 1 1 1";
 
