@@ -86,5 +86,11 @@ known:
     issue: docs/findings/etcd-raft-two-voters.md
   - finding: crash
     at: "ApplyConfChange: can leave non joint config"
+    set: {writes: overlapping}
+    faults: [snapshot-installed]
+    issue: docs/findings/etcd-raft-stale-conf-change.md
+  - finding: crash
+    at: "ApplyConfChange: can leave non joint config"
+    set: {writes: async}
     faults: [snapshot-installed]
     issue: docs/findings/etcd-raft-stale-conf-change.md
