@@ -68,6 +68,9 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     options.setElectionTimeoutMs(Integer.parseInt(args[6]) / 2);
     options.getRaftOptions().setMaxElectionDelayMs(options.getElectionTimeoutMs());
     options.setSnapshotIntervalSecs(Integer.parseInt(args[7]));
+    if (System.getProperty("labrys.simulated") != null) {
+      options.setServiceFactory(new FileLog.Factory());
+    }
     JraftNode node = new JraftNode(self, all, options, Path.of(args[4]), reads);
     LineServer.serve(args[2], Integer.parseInt(args[3]), node);
   }

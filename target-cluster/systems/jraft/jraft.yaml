@@ -11,6 +11,7 @@ build:
   - "{classpath}"
   - "{here}/../line-server/LineServer.java"
   - "{here}/../line-server/KeyValues.java"
+  - "{here}/FileLog.java"
   - "{here}/JraftNode.java"
 start:
   - "{java-home}/bin/java"

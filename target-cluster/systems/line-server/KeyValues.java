@@ -116,7 +116,8 @@ final class KeyValues {
     return new String(text, StandardCharsets.US_ASCII);
   }
 
-  private static void sync(Path path) throws IOException {
+  /// Syncs a file or a directory.
+  static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }
