@@ -74,15 +74,15 @@ final class JgroupsNode implements StateMachine, KeyValues.Node {
     }
   }
 
-  private JgroupsNode(Reads reads, Resend resend) {
+  private JgroupsNode(Reads reads, Resend resend, long maxLogSize) {
     this.reads = reads;
     raft = resend == Resend.ALWAYS ? new ResendingRaft() : new RAFT();
-    raft.resendInterval(RESEND_INTERVAL.toMillis());
+    raft.resendInterval(RESEND_INTERVAL.toMillis()).maxLogSize(maxLogSize);
   }
 
   /// @param args the node name, the client host and port, the data directory, the read mode, the
-  ///   expected time of a failover in milliseconds, the resend mode, and `NAME=HOST:PORT` for each
-  ///   node
+  ///   expected time of a failover in milliseconds, the resend mode, the maximum log size in bytes,
+  ///   and `NAME=HOST:PORT` for each node
   static void main(String... args) throws Exception {
     // The library's threads would keep the process alive after a failed start.
     Thread.currentThread()
@@ -92,14 +92,14 @@ final class JgroupsNode implements StateMachine, KeyValues.Node {
         });
     Map<String, InetSocketAddress> members = new TreeMap<>();
     Arrays.stream(args)
-        .skip(7)
+        .skip(8)
         .map(member -> member.split("[=:]"))
         .forEach(parts ->
             members.put(parts[0], new InetSocketAddress(parts[1], Integer.parseInt(parts[2]))));
     Reads reads = Reads.valueOf(args[4].toUpperCase());
     JgroupsNode node;
     do {
-      node = new JgroupsNode(reads, Resend.valueOf(args[6].toUpperCase()));
+      node = new JgroupsNode(reads, Resend.valueOf(args[6].toUpperCase()), Long.parseLong(args[7]));
     } while (!node.join(args[0], args[3], Long.parseLong(args[5]), members));
     LineServer.serve(args[1], Integer.parseInt(args[2]), node);
   }
@@ -197,6 +197,11 @@ final class JgroupsNode implements StateMachine, KeyValues.Node {
         return "%s %d %s".formatted(role, term, values.status());
       }
     }
+  }
+
+  @Override
+  public void snapshot() throws Exception {
+    raft.snapshot();
   }
 
   private static byte[] encode(String text) {

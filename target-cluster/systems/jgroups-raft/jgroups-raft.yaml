@@ -30,10 +30,12 @@ start:
   - "{reads}"
   - "{failover-time}"
   - "{resend}"
+  - "{max-log-size}"
   - "{all}"
 addresses: ip
 election-timeout: "{failover-time}ms"
 status: true
+admin: [snapshot]
 settings:
   version: 1.1.4.Final
   reads: log
@@ -42,8 +44,11 @@ settings:
   # In milliseconds. There is no election timer: a node is suspected after half of this time, and an
   # election follows.
   failover-time: 2000
+  # The bytes of commands between snapshots.
+  max-log-size: 1000000
 vary:
   failover-time: [1000]
+  max-log-size: [400, 1000000]
 verify:
   - {workload: register, faults: "isolate:target=leader,direction=both,interval=2s,duration=8s", expect: valid}
   - {set: reads=async, workload: register, faults: "isolate:target=leader,direction=both,interval=2s,duration=8s", expect: invalid}

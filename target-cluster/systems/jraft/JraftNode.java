@@ -1,27 +1,34 @@
 import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 
 /// A key/value node built on SOFAJRaft.
 final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
@@ -29,6 +36,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
 
   private final KeyValues values = new KeyValues();
   private final Reads reads;
+  private final EventFile events;
   private final Configuration all;
   private final Node node;
   private volatile String status = "";
@@ -39,8 +47,15 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     LOCAL
   }
 
-  private JraftNode(PeerId self, Configuration all, NodeOptions options, Path data, Reads reads) {
+  private JraftNode(
+      PeerId self,
+      Configuration all,
+      NodeOptions options,
+      Path data,
+      Reads reads,
+      EventFile events) {
     this.reads = reads;
+    this.events = events;
     this.all = all;
     options.setInitialConf(all.copy());
     options.setFsm(this);
@@ -52,15 +67,20 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
         new BoltRpcServer(
             new com.alipay.remoting.rpc.RpcServer(self.getIp(), self.getPort(), true));
     RaftRpcServerFactory.addRaftRequestProcessors(server);
-    node = new RaftGroupService("labrys", self, options, server).start();
+    NodeManager.getInstance().addAddress(self.getEndpoint());
+    // The callbacks need the node, and may run before its initialization has finished.
+    node = RaftServiceFactory.createRaftNode("labrys", self);
+    if (!node.init(options) || !server.init(null)) {
+      throw new IllegalStateException("the node failed to start");
+    }
   }
 
   /// @param args the peer host and port, the client host and port, the data directory, the read
-  ///   mode, the maximum election timeout in milliseconds, the snapshot interval in seconds, and
-  ///   `HOST:PORT` for each node
+  ///   mode, the maximum election timeout in milliseconds, the snapshot interval in seconds, the
+  ///   event file, and `HOST:PORT` for each node
   static void main(String... args) throws IOException {
     Configuration all = new Configuration();
-    Arrays.stream(args).skip(8).map(PeerId::parsePeer).forEach(all::addPeer);
+    Arrays.stream(args).skip(9).map(PeerId::parsePeer).forEach(all::addPeer);
     PeerId self = new PeerId(args[0], Integer.parseInt(args[1]));
     Reads reads = Reads.valueOf(args[5].toUpperCase());
     NodeOptions options = new NodeOptions();
@@ -71,7 +91,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     if (System.getProperty("labrys.simulated") != null) {
       options.setServiceFactory(new FileLog.Factory());
     }
-    JraftNode node = new JraftNode(self, all, options, Path.of(args[4]), reads);
+    JraftNode node =
+        new JraftNode(self, all, options, Path.of(args[4]), reads, new EventFile(args[8]));
     LineServer.serve(args[2], Integer.parseInt(args[3]), node);
   }
 
@@ -86,12 +107,20 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   @Override
   public void onApply(Iterator entries) {
     for (; entries.hasNext(); entries.next()) {
-      // The leader may still send this buffer to a follower, so its position must not change.
-      String command = StandardCharsets.US_ASCII.decode(entries.getData().duplicate()).toString();
+      String command = decode(entries.getData());
+      reportSkipped(entries.getIndex() - 1);
+      events.apply(entries.getIndex(), new EventFile.Entry(entries.getTerm(), command));
       String value = values.apply(entries.getIndex(), command);
       if (entries.done() instanceof Proposal(CompletableFuture<String> result)) {
         result.complete(value);
       }
+    }
+  }
+
+  /// Reports the entries without a command, which the library does not pass to [#onApply].
+  private void reportSkipped(long lastIndex) {
+    for (long index = events.appliedIndex() + 1; index <= lastIndex; index++) {
+      events.apply(index, new EventFile.Entry(log().getTerm(index), ""));
     }
   }
 
@@ -105,6 +134,9 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     }
     writer.addFile(SNAPSHOT_FILE);
     snapshotIndex = values.applied();
+    // The public getter would wait for the node's lock, and throws if the node is in error.
+    reportSkipped(((FSMCaller) field(node, "fsmCaller")).getLastAppliedIndex());
+    events.snapshot();
     done.run(Status.OK());
   }
 
@@ -117,6 +149,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
       return false;
     }
     snapshotIndex = values.applied();
+    SnapshotMeta snapshot = reader.load();
+    events.restore(snapshot.getLastIncludedIndex(), snapshot.getLastIncludedTerm());
     return true;
   }
 
@@ -170,11 +204,47 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   }
 
   @Override
-  public String status() throws LineServer.Refused {
+  public String status() throws IOException, LineServer.Refused {
+    sample(log());
     if (status.isEmpty()) {
       throw new LineServer.Refused("no status yet");
     }
     return "%s %s snapshot=%d".formatted(status, values.status(), snapshotIndex);
+  }
+
+  private void sample(LogManager log) throws IOException {
+    Lock lock = (Lock) field(log, "readLock");
+    lock.lock();
+    try {
+      events.sample(index -> {
+        LogEntry entry = log.getEntry(index);
+        return entry == null
+            ? null
+            : new EventFile.Entry(entry.getId().getTerm(), decode(entry.getData()));
+      });
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// The library has no public access to uncommitted entries.
+  private LogManager log() {
+    return (LogManager) field(node, "logManager");
+  }
+
+  private static Object field(Object owner, String name) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(owner);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// The leader may still send this buffer to a follower, so its position must not change.
+  private static String decode(ByteBuffer data) {
+    return data == null ? "" : StandardCharsets.US_ASCII.decode(data.duplicate()).toString();
   }
 
   /// Commits an entry first, so that a deposed leader does not act on an outdated configuration.

@@ -11,6 +11,7 @@ build:
   - "{classpath}"
   - "{here}/../line-server/LineServer.java"
   - "{here}/../line-server/KeyValues.java"
+  - "{here}/../line-server/EventFile.java"
   - "{here}/FileLog.java"
   - "{here}/JraftNode.java"
 start:
@@ -31,6 +32,7 @@ start:
   - "{reads}"
   - "{max-election-timeout}"
   - "{snapshot-interval}"
+  - "{events}"
   - "{all}"
 # Otherwise, each killed node leaves a copy of the native library in the temporary directory.
 environment:

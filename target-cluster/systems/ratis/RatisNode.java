@@ -23,6 +23,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
@@ -30,6 +31,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.AutoCloseableLock;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.SizeInBytes;
@@ -39,6 +41,7 @@ import org.apache.ratis.util.SizeInBytes;
 final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
   private static final long ADMIN_TIMEOUT_MILLIS = 3000;
+  private static final long TYPICAL_ENTRY_BYTES = 80;
 
   private final KeyValues values = new KeyValues();
   private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
@@ -46,6 +49,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   private final AtomicLong calls = new AtomicLong();
   private final RaftServer server;
   private final Reads reads;
+  private final EventFile events;
   private volatile long snapshotIndex;
 
   private enum Reads {
@@ -57,9 +61,11 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
     DEFAULT
   }
 
-  private RatisNode(String id, List<RaftPeer> peers, RaftProperties properties, Reads reads)
+  private RatisNode(
+      String id, List<RaftPeer> peers, RaftProperties properties, Reads reads, EventFile events)
       throws IOException {
     this.reads = reads;
+    this.events = events;
     if (reads == Reads.LINEARIZABLE) {
       properties.set("raft.server.read.option", "LINEARIZABLE");
     }
@@ -76,7 +82,8 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
 
   /// @param args the node name, the peer host and port, the client host and port, the data
   ///   directory, the read mode, the maximum election timeout in milliseconds, the snapshot
-  ///   threshold, and `NAME=HOST:PORT` for each node
+  ///   threshold, the sizes of preallocation and of the write buffer, the event file, and
+  ///   `NAME=HOST:PORT` for each node
   static void main(String... args) throws IOException {
     RaftProperties properties = new RaftProperties();
     properties.set("raft.grpc.server.host", args[1]);
@@ -84,16 +91,21 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
     properties.set("raft.server.rpc.timeout.min", Integer.parseInt(args[7]) / 2 + "ms");
     properties.set("raft.server.rpc.timeout.max", args[7] + "ms");
     configureSnapshots(properties, Integer.parseInt(args[8]));
+    RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(args[9]));
+    SizeInBytes buffer = SizeInBytes.valueOf(args[10]);
+    RaftServerConfigKeys.Log.setWriteBufferSize(properties, buffer);
+    RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
+        properties, SizeInBytes.valueOf(buffer.getSize() / 2));
     RaftServerConfigKeys.setStorageDir(properties, List.of(new File(args[5])));
     List<RaftPeer> peers =
         Arrays.stream(args)
-            .skip(9)
+            .skip(12)
             .map(peer -> peer.split("="))
             .map(peer -> RaftPeer.newBuilder().setId(peer[0]).setAddress(peer[1]).build())
             .toList();
     Reads reads = Reads.valueOf(args[6].toUpperCase());
-    LineServer.serve(
-        args[3], Integer.parseInt(args[4]), new RatisNode(args[0], peers, properties, reads));
+    RatisNode node = new RatisNode(args[0], peers, properties, reads, new EventFile(args[11]));
+    LineServer.serve(args[3], Integer.parseInt(args[4]), node);
   }
 
   /// @param threshold the number of entries between snapshots, or 0 to take them only on request
@@ -106,7 +118,8 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
       // segments.
       RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
       RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-      RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16KB"));
+      RaftServerConfigKeys.Log.setSegmentSizeMax(
+          properties, SizeInBytes.valueOf(threshold * TYPICAL_ENTRY_BYTES));
     }
   }
 
@@ -135,6 +148,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
       values.load(snapshot.getFile().getPath());
       setLastAppliedTermIndex(snapshot.getTermIndex());
       snapshotIndex = snapshot.getIndex();
+      events.restore(snapshot.getIndex(), snapshot.getTerm());
     }
     getLifeCycle().transition(LifeCycle.State.RUNNING);
   }
@@ -150,8 +164,11 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
     File file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex());
     values.save(file.toPath());
     FileInfo saved = new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file));
+    // Without its checksum file, a restart would prefer an older snapshot, whose log is purged.
+    KeyValues.sync(file.toPath().getParent());
     snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(saved, last));
     snapshotIndex = last.getIndex();
+    events.snapshot();
     return snapshotIndex;
   }
 
@@ -163,14 +180,19 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     values.skip(index);
+    // Events start at index 1. Entry 0 is the first leader's configuration.
+    if (index > 0) {
+      events.apply(index, new EventFile.Entry(term, ""));
+    }
     super.notifyTermIndexUpdated(term, index);
   }
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
-    String command = entry.getStateMachineLogEntry().getLogData().toStringUtf8();
-    String result = values.apply(entry.getIndex(), command);
+    EventFile.Entry decoded = decode(entry);
+    events.apply(entry.getIndex(), decoded);
+    String result = values.apply(entry.getIndex(), decoded.command());
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
     return CompletableFuture.completedFuture(Message.valueOf(result));
   }
@@ -223,12 +245,28 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   @Override
   public String status() throws IOException {
     RaftServer.Division division = server.getDivision(GROUP);
+    sample((RaftLogBase) division.getRaftLog());
     synchronized (division) {
       DivisionInfo info = division.getInfo();
       String role = info.isLeader() ? "leader" : "follower";
       return "%s %d %s snapshot=%d"
           .formatted(role, info.getCurrentTerm(), values.status(), snapshotIndex);
     }
+  }
+
+  private void sample(RaftLogBase log) throws IOException {
+    try (AutoCloseableLock _ = log.readLock()) {
+      // Ratis purges whole segments, so obsolete entries may remain before an installed snapshot.
+      events.sample(index -> {
+        LogEntryProto entry = index < log.getSnapshotIndex() ? null : log.get(index);
+        return entry == null ? null : decode(entry);
+      });
+    }
+  }
+
+  private static EventFile.Entry decode(LogEntryProto entry) {
+    return new EventFile.Entry(
+        entry.getTerm(), entry.getStateMachineLogEntry().getLogData().toStringUtf8());
   }
 
   @Override

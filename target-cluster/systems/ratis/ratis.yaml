@@ -13,6 +13,7 @@ build:
   - "{classpath}"
   - "{here}/../line-server/LineServer.java"
   - "{here}/../line-server/KeyValues.java"
+  - "{here}/../line-server/EventFile.java"
   - "{here}/RatisNode.java"
 start:
   - "{java-home}/bin/java"
@@ -33,6 +34,9 @@ start:
   - "{reads}"
   - "{max-election-timeout}"
   - "{snapshot-threshold}"
+  - "{preallocation}"
+  - "{write-buffer}"
+  - "{events}"
   - "{all}"
 addresses: common
 election-timeout: "{max-election-timeout}ms"
@@ -46,9 +50,14 @@ settings:
   max-election-timeout: 2000
   # The number of entries between snapshots. With 0, they are only taken on request.
   snapshot-threshold: 0
+  preallocation: 4MB
+  # An entry, or a batch for a follower, may have half of this size.
+  write-buffer: 8MB
 vary:
   max-election-timeout: [1000]
-  snapshot-threshold: [0, 200]
+  snapshot-threshold: [0, 20, 50]
+  preallocation: [16KB]
+  write-buffer: [2MB]
 verify:
   - expect: valid
   - {set: reads=default, faults: "pause:target=leader,interval=1s,duration=3s", expect: invalid}

@@ -11,6 +11,9 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.ZooKeeperServer;
+import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
@@ -31,7 +34,7 @@ final class ZookeeperNode {
   }
 
   /// @param args the server ID, the line protocol host and port, the data directory, the read mode,
-  ///   and one configuration line per server
+  ///   the size of the commit log, and one configuration line per server
   public static void main(String[] args) throws Exception {
     Path data = Path.of(args[3]);
     Files.writeString(data.resolve("myid"), args[0]);
@@ -46,13 +49,20 @@ final class ZookeeperNode {
                 "syncLimit=4",
                 "maxSessionTimeout=" + SESSION_MILLIS,
                 "admin.enableServer=false"));
-    lines.addAll(Arrays.asList(args).subList(5, args.length));
+    lines.addAll(Arrays.asList(args).subList(6, args.length));
     Path file = Files.write(data.resolve("zoo.cfg"), lines);
     QuorumPeerConfig config = new QuorumPeerConfig();
     config.parse(file.toString());
     ZookeeperNode node = new ZookeeperNode(args[1], Integer.parseInt(args[2]), args[4]);
     QuorumPeer server =
         new QuorumPeer() {
+          @Override
+          public void setZKDatabase(ZKDatabase database) {
+            // The system property has a minimum of 500, which short runs don't reach.
+            database.commitLogCount = Integer.parseInt(args[5]);
+            super.setZKDatabase(database);
+          }
+
           @Override
           public synchronized void start() {
             super.start();
@@ -176,12 +186,25 @@ final class ZookeeperNode {
     @Override
     public String status() throws Exception {
       long epoch = server.getCurrentEpoch();
-      boolean isServing = server.getZabState() == QuorumPeer.ZabState.BROADCAST;
-      boolean isLeader = server.getPeerState() == QuorumPeer.ServerState.LEADING;
-      if (!isServing || epoch != server.getCurrentEpoch()) {
+      boolean isLeader = runningServer() instanceof LeaderZooKeeperServer;
+      if (epoch != server.getCurrentEpoch()) {
         throw new LineServer.Refused("in an election");
       }
       return (isLeader ? "leader " : "follower ") + epoch;
+    }
+
+    @Override
+    public void snapshot() throws Exception {
+      runningServer().takeSnapshot(/* syncSnap= */ true);
+    }
+
+    /// Each election creates a new server, whose class tells its role.
+    private ZooKeeperServer runningServer() throws LineServer.Refused {
+      ZooKeeperServer active = server.getActiveServer();
+      if (active == null || !active.isRunning()) {
+        throw new LineServer.Refused("in an election");
+      }
+      return active;
     }
   }
 }

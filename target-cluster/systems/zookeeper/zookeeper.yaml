@@ -23,6 +23,8 @@ start:
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - -Dzookeeper.cnxTimeout=1000
   - -Dzookeeper.fastleader.maxNotificationInterval=1000
+  - "-Dzookeeper.snapCount={snap-count}"
+  - "-Dzookeeper.preAllocSize={preallocation}"
   - -cp
   - "{classpath}:{build}"
   - ZookeeperNode
@@ -31,15 +33,27 @@ start:
   - "{client-port}"
   - "{data}"
   - "{reads}"
+  - "{commit-log-count}"
   - "{all}"
 # ZooKeeper uses one port for leader election and another for replication.
 other: "server.{number}={id}:{dial-port}:{peer2-port}"
 addresses: common
 election-timeout: 1200ms
 status: true
+admin: [snapshot]
 settings:
-  version: 3.9.5
+  version: 3.10.0
   reads: linearizable
+  # The approximate maximum of transactions between snapshots.
+  snap-count: 100000
+  # The number of transactions that a leader keeps in memory for lagging followers.
+  commit-log-count: 500
+  # In kilobytes.
+  preallocation: 65536
+vary:
+  snap-count: [30, 100000]
+  commit-log-count: [10, 500, 500]
+  preallocation: [16]
 verify:
   - expect: valid
   - {set: reads=local, faults: "latency:target=n1,delay=1s,direction=inbound", expect: invalid}

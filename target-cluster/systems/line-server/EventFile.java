@@ -1,0 +1,93 @@
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// Writes `log` and `apply` events for a library that does not announce changes to its log. An
+/// entry is reported when it is applied, or earlier if [#sample] sees it.
+final class EventFile {
+  private final OutputStream out;
+
+  /// The reported entries that have not been applied.
+  private final NavigableMap<Long, Entry> pending = new TreeMap<>();
+
+  private long appliedIndex;
+  private long appliedTerm;
+
+  /// @param command empty for the library's own entries
+  record Entry(long term, String command) {
+    long hash() {
+      return term << Integer.SIZE | Integer.toUnsignedLong(command.hashCode());
+    }
+  }
+
+  interface Log {
+    /// Returns an entry, or null if it is missing or compacted.
+    Entry get(long index) throws IOException;
+  }
+
+  EventFile(String path) throws IOException {
+    // Unlike a channel, this stream stays open when the library interrupts a thread.
+    out = new FileOutputStream(path, true);
+    step("\nlabrys 1 log apply");
+  }
+
+  /// Reports the entries after the last applied one. The caller must keep the log from changing.
+  synchronized void sample(Log log) throws IOException {
+    if (appliedIndex > 0) {
+      // Around the installation of a snapshot, the log may not continue the applied entries.
+      Entry applied = log.get(appliedIndex);
+      if (applied == null || applied.term() != appliedTerm) {
+        return;
+      }
+    }
+    for (long index = appliedIndex + 1; log.get(index) instanceof Entry entry; index++) {
+      append(index, entry);
+    }
+  }
+
+  synchronized void apply(long index, Entry entry) {
+    append(index, entry);
+    step("apply " + index + " " + entry.hash());
+    pending.remove(index);
+    appliedIndex = index;
+    appliedTerm = entry.term();
+  }
+
+  synchronized long appliedIndex() {
+    return appliedIndex;
+  }
+
+  /// Reports a snapshot of all applied entries.
+  synchronized void snapshot() {
+    step("snapshot " + appliedIndex + " " + appliedTerm);
+  }
+
+  /// Reports a loaded snapshot. Pending entries are withdrawn first, because they may conflict with
+  /// it.
+  synchronized void restore(long index, long term) {
+    String truncation = pending.isEmpty() ? "" : "truncate " + pending.firstKey() + "\n";
+    step(truncation + "snapshot " + index + " " + term + "\nrestore " + index);
+    pending.clear();
+    appliedIndex = index;
+    appliedTerm = term;
+  }
+
+  private void append(long index, Entry entry) {
+    if (!entry.equals(pending.put(index, entry))) {
+      pending.tailMap(index, false).clear();
+      step("entry " + index + " " + entry.term() + " " + entry.hash());
+    }
+  }
+
+  private void step(String events) {
+    try {
+      out.write((events + "\ndone\n").getBytes(StandardCharsets.US_ASCII));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
