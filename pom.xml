@@ -30,6 +30,7 @@
     <module>target-cluster/systems/labrys-raft</module>
     <module>target-cluster/keyvalue</module>
     <module>target-cluster/simulator</module>
+    <module>target-cluster/simulator/jvm</module>
     <module>target-cluster/systems</module>
     <module>workload</module>
     <module>nemesis</module>
@@ -148,6 +149,11 @@
       <dependency>
         <groupId>dev.labrys</groupId>
         <artifactId>labrys-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-jvm-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

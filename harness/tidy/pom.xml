@@ -85,6 +85,11 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-jvm-simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-systems</artifactId>
       <scope>test</scope>
     </dependency>

@@ -58,6 +58,10 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-jvm-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-toxiproxy</artifactId>
       <scope>test</scope>
     </dependency>
@@ -96,6 +100,7 @@
         <includes>
           <include>sdk/**</include>
           <include>goroutines/**</include>
+          <include>jvm/runtime/**</include>
           <include>tokio/**</include>
         </includes>
         <excludes>

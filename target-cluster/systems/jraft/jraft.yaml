@@ -37,6 +37,7 @@ start:
 # Otherwise, each killed node leaves a copy of the native library in the temporary directory.
 environment:
   ROCKSDB_SHAREDLIB_DIR: "{data}"
+replaced-in-simulation: [the log storage on RocksDB]
 addresses: common
 other: "{dial}"
 election-timeout: "{max-election-timeout}ms"

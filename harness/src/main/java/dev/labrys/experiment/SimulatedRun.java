@@ -103,6 +103,7 @@ final class SimulatedRun {
       } catch (AdapterException e) {
         recorder.record(new Entry.AdapterFailed("the adapter failed: " + e.getMessage()));
       }
+      system.caveats().forEach(text -> recorder.record(new Entry.Remark(text)));
       if (simulation.features().contains(Feature.INEXACT)) {
         recorder.record(new Entry.Remark(Feature.INEXACT_REPLAY));
       }

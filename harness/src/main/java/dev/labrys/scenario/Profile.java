@@ -69,8 +69,10 @@ enum Profile {
     return cluster.deployment() == Deployment.SIMULATION ? SIMULATED : real;
   }
 
-  List<Integer> sizes() {
-    return this == SIMULATED ? List.of(3, 3, 3, 5, 5, 5, 4, 4, 2, 7, 1) : List.of(3, 3, 3, 3, 4, 5);
+  static List<Integer> sizes(ClusterPlan cluster) {
+    return cluster.runsServers()
+        ? List.of(3, 3, 3, 3, 4, 5)
+        : List.of(3, 3, 3, 5, 5, 5, 4, 4, 2, 7, 1);
   }
 
   /// Returns whether membership changes are among the faults of a [FaultMix]. A real node may be

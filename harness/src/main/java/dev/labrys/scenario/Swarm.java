@@ -1,6 +1,7 @@
 package dev.labrys.scenario;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.VariedSetting;
@@ -180,6 +181,7 @@ public final class Swarm {
   public List<String> exclusions() {
     SystemUnderTest system = cluster.tested();
     List<String> exclusions = new ArrayList<>(system.exclusions().stream().toList());
+    cluster.simulated().map(SimulatedSystem::caveats).ifPresent(exclusions::addAll);
     if (sample.getFirst().sparesMajority()) {
       exclusions.add("no fault affects a majority, because 'allow-majority-loss' is not set");
     }
@@ -267,7 +269,7 @@ public final class Swarm {
 
   private ClusterPlan withSize(ClusterPlan plan, Draw draw) {
     List<Integer> declared = cluster.tested().clusterSizes();
-    List<Integer> sizes = declared.isEmpty() ? Profile.of(plan).sizes() : declared;
+    List<Integer> sizes = declared.isEmpty() ? Profile.sizes(plan) : declared;
     return plan.with(nodes.orElseGet(() -> draw.anyOf(sizes)), plan.settings());
   }
 

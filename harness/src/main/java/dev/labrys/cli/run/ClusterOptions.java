@@ -139,6 +139,10 @@ final class ClusterOptions {
     return system == null ? SystemUnderTest.DEFAULT : system;
   }
 
+  boolean hasDeployment() {
+    return deployment != null;
+  }
+
   /// Returns whether an option names the system.
   boolean hasSystem() {
     return system != null || running != null;

@@ -3,10 +3,12 @@ package dev.labrys.cli.run;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.CountArgument;
+import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.process.Registry;
@@ -180,7 +182,23 @@ public final class HuntCommand implements Callable<Integer> {
     List<KnownFinding> reported =
         plan.tested().reportedFindings().stream().map(KnownFinding::parse).toList();
     List<KnownFinding> known = knownOptions.read(terminal, reported);
-    return hunt(swarm(coverage ? withCoverage(plan) : plan, known), known, reported);
+    return hunt(swarmWithFallback(coverage ? withCoverage(plan) : plan, known), known, reported);
+  }
+
+  /// Uses processes if a server can't be simulated here, unless the user has chosen the deployment.
+  private Swarm swarmWithFallback(Experiment.ClusterPlan plan, List<KnownFinding> known)
+      throws IOException {
+    try {
+      return swarm(plan, known);
+    } catch (NotSimulatedException e) {
+      if (cluster.hasDeployment()) {
+        throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+      }
+      terminal.warn(
+          "labrys: hunting on real processes, which is much slower, because %s can't be simulated: %s%n"
+              .formatted(plan.system(), Objects.requireNonNull(e.getCause()).getMessage()));
+      return swarm(plan.with(Deployment.PROCESSES), known);
+    }
   }
 
   private static Experiment.ClusterPlan withCoverage(Experiment.ClusterPlan plan) {

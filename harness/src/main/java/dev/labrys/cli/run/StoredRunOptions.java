@@ -1,9 +1,11 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CommandFailure;
+import dev.labrys.cli.terminal.DeploymentArgument;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.running.ClusterFile;
@@ -59,6 +61,14 @@ final class StoredRunOptions {
       description = "Test this system file or directory of the MIT labs instead of the saved one.")
   private @Nullable String system;
 
+  @Option(
+      names = "--deploy",
+      paramLabel = "KIND",
+      converter = DeploymentArgument.class,
+      description =
+          "Run the same plan in simulation, on processes or in containers. Default: as saved.")
+  private @Nullable Deployment deployment;
+
   /// Returns whether the user tests something other than what was saved.
   boolean hasOverrides() {
     return system != null || !settings.isEmpty();
@@ -75,6 +85,9 @@ final class StoredRunOptions {
   /// Returns the experiment to repeat, after the same checks as in `labrys run`.
   Experiment authorize(Experiment stored, Terminal terminal) throws IOException {
     ClusterPlan cluster = cluster(stored.cluster(), terminal);
+    if (deployment != null && deployment != cluster.deployment()) {
+      cluster = cluster.with(deployment);
+    }
     List<String> overrides = SourcePaths.resolve(settings, terminal.path(""));
     cluster =
         (system == null ? cluster : cluster.withSystem(terminal.system(system)))

@@ -322,6 +322,16 @@ public record Experiment(
       return new ClusterPlan(system, deployment, nodes, settings, links, image, running);
     }
 
+    /// Returns a copy with another deployment, and the default links.
+    public ClusterPlan with(Deployment other) {
+      return new ClusterPlan(system(), other, nodes, settings).withCompatibleLinks();
+    }
+
+    /// Returns whether the nodes are whole servers, real or simulated.
+    public boolean runsServers() {
+      return simulated().map(SimulatedSystem::runsServers).orElse(true);
+    }
+
     /// Returns a copy in which `overrides` replace the settings with the same keys.
     public ClusterPlan overriding(List<String> overrides) {
       Set<String> keys = SystemSettings.parse(overrides).keySet();

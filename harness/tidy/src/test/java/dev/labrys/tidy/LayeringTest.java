@@ -46,6 +46,7 @@ final class LayeringTest {
               may("checker.run", "history", "record", "checker"),
               may("cluster", "record", "history", "sim.api", "org.snakeyaml.engine.v2.."),
               may("sim.api", "record"),
+              may("sim.jvm", "record", "keyvalue", "sim.api"),
               may("sim.protocol", "record", "cluster", "sim", "sim.api"),
               may(
                   "raft.sim",
@@ -103,6 +104,9 @@ final class LayeringTest {
                   "record",
                   "sim.protocol",
                   "keyvalue",
+                  "history",
+                  "sim",
+                  "sim.jvm",
                   "eu.maveniverse.maven.mima..",
                   "org.eclipse.aether..",
                   "org.apache.maven.settings..",

@@ -92,7 +92,7 @@ public final class SimCluster implements Cluster {
   private static Capabilities require(
       Capabilities all, Capability capability, Set<Feature> features, Feature... needed) {
     for (Feature feature : needed) {
-      if (!features.contains(feature)) {
+      if (!feature.isAvailableWith(features)) {
         return all.without(
             capability,
             "the adapter does not declare the feature '%s'"

@@ -24,6 +24,7 @@ final class SimNetwork {
   private static final long MIN_LATENCY_NANOS = 100_000;
   private static final long MAX_LATENCY_NANOS = 1_000_000;
   private static final long MAX_REORDER_NANOS = 20_000_000;
+  private static final long RETRANSMIT_NANOS = 200_000_000;
   private static final int MILLION = 1_000_000;
 
   private final Simulation simulation;
@@ -80,6 +81,10 @@ final class SimNetwork {
   void send(int from, Output.Send message, @Nullable Connection connection) {
     SimNode receiver = receiver(from, message);
     Envelope envelope = new Envelope(++messages, from, message);
+    if (receiver.refusesPackets()
+        && !(links[from][message.to()].state instanceof LinkState.Blocked)) {
+      sendFromKernel(message.to(), from, message.data(), () -> {});
+    }
     Fate direct =
         new Fate(
             () -> receiver.receive(envelope),
@@ -94,6 +99,30 @@ final class SimNetwork {
             envelope,
             () -> links[from][message.to()].transmit(fate.arrive(), fate.drop()),
             fate.drop());
+  }
+
+  /// Tells all other nodes with an empty packet that a process has exited, so that they close its
+  /// connections.
+  void announceExit(int from) {
+    for (int to = 1; to < links.length; to++) {
+      announceExit(from, to);
+    }
+  }
+
+  private void announceExit(int from, int to) {
+    if (to != from && simulation.node(to).isUp()) {
+      sendFromKernel(
+          from,
+          to,
+          new byte[0],
+          () -> simulation.after(RETRANSMIT_NANOS, () -> announceExit(from, to)));
+    }
+  }
+
+  /// Sends a packet that no output has caused, and that therefore has no number.
+  private void sendFromKernel(int from, int to, byte[] data, Runnable drop) {
+    links[from][to].transmit(
+        () -> simulation.node(to).receive(new Envelope(0, from, new Output.Send(to, data))), drop);
   }
 
   /// Sends a client's request or its reply. These are never duplicated.

@@ -59,6 +59,7 @@ public final class SimNode {
   private long epoch;
 
   private boolean isUp;
+  private boolean hasPower;
   private boolean isPaused;
   private boolean isWorking;
   private boolean isInStep;
@@ -111,7 +112,13 @@ public final class SimNode {
 
   /// Returns the status that the node has reported; empty if it is not running or reports none.
   public Optional<NodeStatus> status() {
-    return isUp && !isPaused ? state.status(simulation.features()) : Optional.empty();
+    if (!isUp || isPaused) {
+      return Optional.empty();
+    }
+    return simulation
+        .processes()
+        .map(driver -> driver.status(number, clock.nowNanos()))
+        .orElseGet(() -> state.status(simulation.features()));
   }
 
   /// Returns why the node has crashed since it was last started, if it has.
@@ -125,6 +132,7 @@ public final class SimNode {
       throw new IllegalStateException("n%d is already running".formatted(number));
     }
     isUp = true;
+    hasPower = true;
     crashReason = Optional.empty();
     state = ReplicaState.INITIAL;
     long seed = random.nextLong() >>> 1;
@@ -135,13 +143,31 @@ public final class SimNode {
   /// Kills the process. Its writes survive, and its connections break.
   public void kill() {
     epoch++;
-    stop();
+    exit();
   }
 
   /// Kills the process if it is running, and loses unsynced writes.
   public void losePower() {
-    kill();
-    disk.losePower();
+    epoch++;
+    cutPower();
+  }
+
+  private void exit() {
+    if (isUp && simulation.processes().isPresent()) {
+      simulation.network().announceExit(number);
+    }
+    stop();
+  }
+
+  private void cutPower() {
+    stop();
+    hasPower = false;
+    simulation.processes().ifPresentOrElse(driver -> driver.losePower(number), disk::losePower);
+  }
+
+  /// Returns whether an operating system answers for a process that is gone.
+  boolean refusesPackets() {
+    return !isUp && hasPower && simulation.processes().isPresent();
   }
 
   private void stop() {
@@ -396,9 +422,10 @@ public final class SimNode {
   /// Messages that are in flight still reach the new process, as they may with retries or UDP.
   private void crashAndRestart(CrashPoint point) {
     crashPoint = null;
-    stop();
     if (point.losesPower()) {
-      disk.losePower();
+      cutPower();
+    } else {
+      exit();
     }
     start();
   }

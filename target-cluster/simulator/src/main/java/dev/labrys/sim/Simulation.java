@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,9 +65,9 @@ public final class Simulation implements AutoCloseable {
   public Simulation(SimulatedSystem system, int members, int size, Seed seed) throws IOException {
     this.seed = seed;
     this.features = system.features();
-    if (features.contains(Feature.UNORDERED)) {
+    if (features.contains(Feature.UNORDERED) != features.contains(Feature.PROCESS)) {
       throw new IOException(
-          "an adapter must not declare 'unordered', which weakens the invariants");
+          "an adapter must not declare 'unordered' or 'process', which weaken the invariants");
     }
     this.settings = system.settings();
     this.members = IntStream.rangeClosed(1, members).boxed().toList();
@@ -158,6 +159,11 @@ public final class Simulation implements AutoCloseable {
     SortedMap<String, Long> counts = new TreeMap<>();
     situations.counts().forEach((situation, count) -> counts.put(situation.toString(), count));
     return counts;
+  }
+
+  /// Returns the driver, if the nodes are [processes][Feature#PROCESS].
+  Optional<Nodes> processes() {
+    return Optional.of(adapter).filter(_ -> features.contains(Feature.PROCESS));
   }
 
   Situations situations() {

@@ -179,7 +179,8 @@ final class Situations implements Observer {
           UNCOMMITTED_CONFIGURATION,
           replica);
       replica.now = replica.now.after(event);
-    } else if (output instanceof Output.Estimate(Event event) && !(event instanceof Event.State)) {
+    } else if (output instanceof Output.Estimate(Event event)
+        && (!(event instanceof Event.State) || simulation.processes().isPresent())) {
       replica.now = replica.now.after(event);
     } else if (output instanceof Output.Reply reply) {
       replica.pendingReads.remove(reply.id());

@@ -1,10 +1,12 @@
 package dev.labrys.sim.api;
 
+import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Output;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +19,14 @@ public interface Nodes extends AutoCloseable {
   ///
   /// @throws AdapterException if the node's adapter hangs or violates the protocol
   void step(int node, long nowNanos, Input input, Consumer<Output> outputs);
+
+  /// Returns the status with which a running node has recently answered, with `Feature.PROCESS`.
+  default Optional<NodeStatus> status(int node, long nowNanos) {
+    return Optional.empty();
+  }
+
+  /// Notes that a stopped node has lost power, with `Feature.PROCESS`.
+  default void losePower(int node) {}
 
   /// Releases the resources of the run. Every node has been stopped, unless the run failed.
   @Override

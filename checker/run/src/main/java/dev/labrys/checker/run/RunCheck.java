@@ -32,7 +32,6 @@ public record RunCheck(List<Finding> findings, List<String> remarks) {
   /// The checks that need nothing but the record. To add a check, add it here.
   private static final List<Function<RunRecord, List<Finding>>> CHECKS =
       List.of(
-          record -> StatusCheck.check(record.events()).stream().toList(),
           record -> Crashes.check(record.events()),
           Liveness::check,
           CoverageCheck::check,
@@ -63,6 +62,9 @@ public record RunCheck(List<Finding> findings, List<String> remarks) {
     raft.ifPresent(check -> remarks.addAll(check.describeCoverage()));
     List<Finding> findings = new ArrayList<>(Consistency.check(record, budget));
     raft.ifPresent(check -> findings.addAll(check.findings()));
+    if (raft.filter(RaftCheck::isOrdered).isEmpty()) {
+      StatusCheck.check(record.events()).ifPresent(findings::add);
+    }
     CHECKS.forEach(check -> findings.addAll(check.apply(record)));
     // A failed adapter is the cause of any other inconclusive finding.
     boolean hasFailed = record.events().adapterFailure().isPresent();

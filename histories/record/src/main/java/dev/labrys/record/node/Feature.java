@@ -1,5 +1,7 @@
 package dev.labrys.record.node;
 
+import java.util.Set;
+
 /// An optional part of the protocol that an adapter implements.
 public enum Feature {
   /// Reports every change of its [Event.State].
@@ -37,6 +39,11 @@ public enum Feature {
   /// The events come from the files of real nodes. They are ordered only within each node, and any
   /// may be missing before a restart. Adapters do not declare this.
   UNORDERED,
+  /// The nodes are server processes on a simulated operating system: their messages are packets,
+  /// their status is polled, and their driver decides what a power loss loses. Adapters do not
+  /// declare this.
+  PROCESS,
+
   /// Can't guarantee that a seed repeats a run.
   INEXACT;
 
@@ -44,4 +51,10 @@ public enum Feature {
   public static final String INEXACT_REPLAY =
       "replay is by chance, because this system's runtime is not fully deterministic; 'labrys"
           + " systems check' shows whether seeds repeat";
+
+  /// Returns whether faults and situations can rely on this feature. A polled status stands in for
+  /// [#STATE].
+  public boolean isAvailableWith(Set<Feature> declared) {
+    return declared.contains(this) || (this == STATE && declared.contains(PROCESS));
+  }
 }

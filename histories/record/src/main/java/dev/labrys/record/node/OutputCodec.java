@@ -133,7 +133,7 @@ public final class OutputCodec {
     };
   }
 
-  private static Event readEvent(String keyword, LineReader line) {
+  public static Event readEvent(String keyword, LineReader line) {
     return switch (keyword) {
       case "state" ->
           new Event.State(line.number(), line.integer(), ROLES.parse(line.word()), line.number());

@@ -95,7 +95,7 @@ public enum Situation {
   public String need(Set<Feature> declared) {
     List<String> missing =
         features.stream()
-            .filter(feature -> !declared.contains(feature))
+            .filter(feature -> !feature.isAvailableWith(declared))
             .map(feature -> "'" + word(feature) + "'")
             .toList();
     if (!missing.isEmpty()) {

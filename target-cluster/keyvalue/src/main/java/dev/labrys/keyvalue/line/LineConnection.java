@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 public record LineConnection(String server, Socket socket) implements Closeable {
   private static final int MAX_BYTES = 16 << 20;
   private static final int MAX_QUOTED_LENGTH = 100;
-  private static final String NOT_LEADER = "not-leader";
+  public static final String NOT_LEADER = "not-leader";
 
   /// Connects to a server.
   ///

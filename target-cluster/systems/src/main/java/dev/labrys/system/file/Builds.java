@@ -3,8 +3,12 @@ package dev.labrys.system.file;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.process.Registry;
+import dev.labrys.sim.jvm.JavaCommand;
+import dev.labrys.sim.jvm.JvmRuntime;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -66,11 +70,58 @@ final class Builds {
     return values;
   }
 
+  /// Returns the command that hosts a Java program in the simulator. The patched JDK and the
+  /// rewritten program are cached.
+  static List<String> jvmHost(JavaCommand program) throws IOException {
+    Optional<String> obstacle = JvmRuntime.obstacle();
+    if (obstacle.isPresent()) {
+      throw new IOException(obstacle.get());
+    }
+    BuildCache cache = new BuildCache(cacheFolder());
+    Path sources = ReadyMadeSystems.simulatorIn(bundled(cache)).resolve("jvm/runtime");
+    String key =
+        System.getProperty("java.home")
+            + Runtime.version()
+            + fingerprint(List.of(sources, JvmRuntime.code()));
+    JvmRuntime runtime =
+        new JvmRuntime(
+            cache.computeIfAbsent(
+                "jdk",
+                key,
+                empty -> {
+                  System.err.println(
+                      "labrys: preparing the simulated JDK, which is needed only once");
+                  new JvmRuntime(empty).build(sources);
+                }));
+    Path rewritten =
+        cache.computeIfAbsent(
+            "classes",
+            key + fingerprint(program.classPath()),
+            empty -> runtime.rewrite(program, empty));
+    return runtime.command(program, rewritten);
+  }
+
+  /// Identifies the contents of files and folders, wherever they are.
+  private static String fingerprint(List<Path> paths) throws IOException {
+    StringBuilder hashes = new StringBuilder();
+    for (Path path : paths) {
+      try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+          hashes.append(UUID.nameUUIDFromBytes(Files.readAllBytes(file)));
+        }
+      }
+    }
+    return hashes.toString();
+  }
+
+  private static Path bundled(BuildCache cache) throws IOException {
+    return cache.computeIfAbsent("sources", ReadyMadeSystems.digest(), ReadyMadeSystems::copy);
+  }
+
   /// Extracts the bundled sources, downloads libraries, and returns the placeholders for them.
   private static Map<String, List<String>> inputs(
       SystemFile system, Map<String, List<String>> settings, BuildCache cache) throws IOException {
-    Path bundled =
-        cache.computeIfAbsent("sources", ReadyMadeSystems.digest(), ReadyMadeSystems::copy);
+    Path bundled = bundled(cache);
     String here = String.valueOf(bundled.resolve(system.file()).getParent());
     Map<String, List<String>> values = new TreeMap<>(settings);
     values.replaceAll((_, value) -> List.of(value.getFirst().replace("{here}", here)));

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +112,14 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
 
   @Override
   public List<VariedSetting> variedSettings(SystemSettings settings) {
-    return file.hunts().varied();
+    List<VariedSetting> varied = new ArrayList<>(file.hunts().varied());
+    VariedSetting disk = SimulatedServers.FILE_SYSTEM;
+    if (file.simulatesServers()
+        && settings.deployment() == Deployment.SIMULATION
+        && varied.stream().noneMatch(each -> each.name().equals(disk.name()))) {
+      varied.add(disk);
+    }
+    return varied;
   }
 
   @Override
@@ -127,7 +135,8 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
   @Override
   public boolean isTrusted(String setting, Deployment deployment) {
     return setting.equals(SimulatedSystem.COVERAGE_SETTING + "=true")
-        || SystemUnderTest.super.isTrusted(setting, deployment);
+        || SystemUnderTest.super.isTrusted(setting, deployment)
+        || SystemUnderTest.super.isTrusted(setting, Deployment.SIMULATION);
   }
 
   @Override
@@ -149,17 +158,24 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
   public Set<Deployment> deployments() {
     Set<Deployment> deployments = EnumSet.noneOf(Deployment.class);
     file.start().ifPresent(_ -> deployments.addAll(SystemUnderTest.super.deployments()));
-    file.simulate().ifPresent(_ -> deployments.add(Deployment.SIMULATION));
+    if (file.simulate().isPresent() || file.simulatesServers()) {
+      deployments.add(Deployment.SIMULATION);
+    }
     return deployments;
   }
 
   @Override
   public Optional<SimulatedSystem> simulated(SystemSettings settings) {
-    if (file.simulate().isEmpty()) {
+    if (!deployments().contains(Deployment.SIMULATION)) {
       return Optional.empty();
     }
     file.preparation().requirePrograms(name());
-    return Optional.of(new DescribedSimulation(file, file.values(settings.options())));
+    Map<String, List<String>> values = file.values(settings.options());
+    return Optional.of(
+        file.simulatesServers()
+            ? new SimulatedServers(
+                file, values, new DescribedProgram(file, values, false, settings))
+            : new DescribedSimulation(file, values));
   }
 
   @Override
@@ -188,6 +204,14 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
         : Deployment.CONTAINERS;
   }
 
+  /// A user's server is simulated only on request, since it may need more than the model has.
+  @Override
+  public Deployment fastestDeployment() {
+    return file.simulatesServers() && !ReadyMadeSystems.contains(file.file())
+        ? defaultDeployment()
+        : SystemUnderTest.super.fastestDeployment();
+  }
+
   @Override
   public ImageRecipe image(SystemSettings settings) {
     String image =
@@ -207,7 +231,9 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
     if (file.library().isPresent()) {
       return Optional.of(file.library().get().describe(file.values(settings.options())));
     }
-    return (settings.deployment() == Deployment.SIMULATION ? file.simulate() : file.start())
+    return (settings.deployment() == Deployment.SIMULATION
+            ? file.simulate().or(file::start)
+            : file.start())
         .filter(command -> command.has("classpath"))
         .map(_ ->
             String.join(", ", file.preparation().coordinates(file.values(settings.options()))));

@@ -12,6 +12,7 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.sim.jvm.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /// @param environment environment variables of a node
 /// @param version the command that prints the version
 /// @param crashTexts log messages that indicate a crash
+/// @param replaced what a Java program replaces when it is simulated
 /// @param ready the text that a node prints when it is ready; if empty, it is ready once its client
 ///   port is open
 /// @param electionTimeout the maximum election timeout, which may depend on settings
@@ -72,6 +74,7 @@ record SystemFile(
     Map<String, Template> environment,
     Optional<Template> version,
     List<String> crashTexts,
+    List<String> replaced,
     Optional<String> ready,
     Template electionTimeout,
     Optional<Template> adapter,
@@ -119,6 +122,7 @@ record SystemFile(
           "environment",
           "version",
           "crash-texts",
+          "replaced-in-simulation",
           "ready",
           "election-timeout",
           "adapter",
@@ -178,7 +182,11 @@ record SystemFile(
 
   SystemFile {
     environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
-    settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
+    settings = new LinkedHashMap<>(settings);
+    if (simulatesServers(start, simulate, adapter)) {
+      settings.putIfAbsent(SimulatedServers.FILE_SYSTEM.name(), "ext4");
+    }
+    settings = Collections.unmodifiableMap(settings);
     crashTexts = List.copyOf(crashTexts);
     notTolerated = Set.copyOf(notTolerated);
     controls = List.copyOf(controls);
@@ -218,6 +226,7 @@ record SystemFile(
         fields.map("environment", yaml -> Template.parse(yaml, forNode)),
         fields.optional("version", yaml -> Template.parse(yaml, forCluster)),
         fields.items("crash-texts", YamlFields::text),
+        fields.items("replaced-in-simulation", YamlFields::text),
         fields.optional("ready", YamlFields::text),
         electionTimeout(fields.required("election-timeout"), settings),
         fields.optional(
@@ -407,5 +416,17 @@ record SystemFile(
     values.forEach(
         (name, value) -> all.put(name, List.of(value.getFirst().replace("{here}", here))));
     return all;
+  }
+
+  /// Returns whether the simulator runs the `start` command, as it can for a Java program.
+  boolean simulatesServers() {
+    return simulatesServers(start, simulate, adapter);
+  }
+
+  private static boolean simulatesServers(
+      Optional<Template> start, Optional<Template> simulate, Optional<Template> adapter) {
+    return simulate.isEmpty()
+        && adapter.isEmpty()
+        && start.filter(command -> JavaCommand.isJava(command.words().getFirst())).isPresent();
   }
 }

@@ -43,6 +43,7 @@ public final class RaftCheck implements Observer {
 
   private final List<Finding> findings = new ArrayList<>();
   private final Set<String> violated = new HashSet<>();
+  private final boolean isOrdered;
   private boolean isOver;
 
   /// @param stopsRun whether to rethrow a violation that is not excused, or an adapter's mistake
@@ -52,7 +53,13 @@ public final class RaftCheck implements Observer {
     this.invariants =
         new Invariants(features, IntStream.rangeClosed(1, nodes.size()).boxed().toList(), nodes);
     this.stopsRun = stopsRun;
+    this.isOrdered = !features.contains(Feature.UNORDERED);
     this.sources = Collections.nCopies(nodes.size() + 1, "").toArray(String[]::new);
+  }
+
+  /// Returns whether the events have a global order. Statuses are then derived from them.
+  public boolean isOrdered() {
+    return isOrdered;
   }
 
   /// Returns the violations, or why checking has stopped; empty if all invariants have held.

@@ -74,11 +74,9 @@ public final class StatusCheck {
     return check.findings().stream().findFirst();
   }
 
-  /// Checks the next entry of a run. The statuses of simulated nodes are ignored, because they are
-  /// derived from their events.
+  /// Checks the next entry of a run.
   public void accept(Timed<?> timed) {
-    if (!events.setup().isSimulated()
-        && timed.entry() instanceof Entry.Polled polled
+    if (timed.entry() instanceof Entry.Polled polled
         && events.setup().nodes().contains(polled.node())) {
       Reports earlier = reports.computeIfAbsent(polled.node(), _ -> new Reports());
       earlier.wasDown |= polled.state() == NodeState.STOPPED;

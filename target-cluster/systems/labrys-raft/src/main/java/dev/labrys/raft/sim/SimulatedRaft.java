@@ -15,7 +15,8 @@ import java.util.Set;
 public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
   private static final Set<Feature> FEATURES =
       Collections.unmodifiableSet(
-          EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED, Feature.INEXACT)));
+          EnumSet.complementOf(
+              EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED, Feature.PROCESS, Feature.INEXACT)));
 
   @Override
   public Set<Feature> features() {

@@ -1,0 +1,95 @@
+package jdk.internal.sim;
+
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/// The entry points of rewritten code. The JVM calls them while it boots.
+public final class Calls {
+  /// The initialized [Statics] of the running process, by the number of their class.
+  public static Object[] statics;
+
+  static Task current;
+
+  /// The backward jumps that the running thread may still make before it must let time pass.
+  static int fuel;
+
+  private Calls() {}
+
+  /// Returns whether the caller is a simulated thread.
+  public static boolean isSimulated() {
+    Task task = current;
+    return task != null && task.thread == Thread.currentThread();
+  }
+
+  /// Like [#isSimulated], but false within the initializer of a JDK class. That runs once per JVM,
+  /// and so must not affect the run in which it happens to be needed.
+  public static boolean isRepeatable() {
+    return isSimulated() && current.canYield();
+  }
+
+  /// Precedes the places in the program at which threads race.
+  public static void mayPreempt() {
+    if (isSimulated()) {
+      current.machine.scheduler.mayPreempt(current);
+    }
+  }
+
+  /// Precedes each backward jump in the program.
+  public static void loop() {
+    if (--fuel < 0 && isSimulated()) {
+      current.spin();
+    }
+  }
+
+  public static void enter(Object lock) {
+    if (isSimulated()) {
+      current.machine.monitors.enter(current, Objects.requireNonNull(lock));
+    }
+  }
+
+  public static void exit(Object lock) {
+    if (isSimulated()) {
+      current.machine.monitors.exit(current, lock);
+    }
+  }
+
+  public static void wait(Object lock) throws InterruptedException {
+    wait(lock, 0, 0);
+  }
+
+  public static void wait(Object lock, long millis) throws InterruptedException {
+    wait(lock, millis, 0);
+  }
+
+  public static void wait(Object lock, long millis, int nanos) throws InterruptedException {
+    if (millis < 0 || nanos < 0 || nanos > 999_999) {
+      throw new IllegalArgumentException("timeout value is out of range");
+    }
+    if (!isSimulated()) {
+      // A real thread of the JDK polls, since a spurious wakeup is always allowed.
+      Thread.sleep(10);
+      return;
+    }
+    long timeout = Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Scheduler.NEVER) + nanos;
+    current.machine.monitors.await(current, lock, timeout == 0 ? Scheduler.NEVER : timeout);
+  }
+
+  public static void notify(Object lock) {
+    if (isSimulated()) {
+      current.machine.monitors.signal(current, lock, false);
+    }
+  }
+
+  public static void notifyAll(Object lock) {
+    if (isSimulated()) {
+      current.machine.monitors.signal(current, lock, true);
+    }
+  }
+
+  /// Ends the run without a verdict if a simulated thread needs something that is not simulated.
+  public static void unsupported(String feature) {
+    if (isSimulated()) {
+      throw current.abort("uses " + feature + ", which the simulation does not support");
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package jdk.internal.sim;
+
+/// What a [Machine] needs from the cluster simulator. The calls take effect in order, and the
+/// process may be killed between any two.
+public interface Hardware {
+  /// Sends a packet, which may be lost, repeated or overtaken.
+  void send(int host, byte[] packet);
+
+  /// Appends to the journal of the file system.
+  void store(byte[] changes);
+
+  /// Makes the journal durable, and then calls `done`.
+  void sync(Runnable done);
+
+  /// Receives a line of standard output or standard error.
+  void print(String line);
+
+  /// Receives what the program appends to its event file.
+  void report(byte[] events);
+
+  void exit(int code);
+
+  void deadlock(String description);
+
+  /// Reports that the program can't be simulated.
+  void abort(String reason);
+}

@@ -1,0 +1,143 @@
+package jdk.internal.sim;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import jdk.internal.sim.file.Volume;
+import jdk.internal.sim.net.Network;
+
+/// One process with its operating system. All that it owns is reachable only from here, so a kill
+/// needs no cooperation from the program.
+public final class Machine {
+  private static final int FIRST_DESCRIPTOR = 1 << 30;
+  private static final int MAX_LINE_BYTES = 2_000;
+
+  public final int host;
+  public final long seed;
+  public final Hardware hardware;
+  public final Scheduler scheduler;
+  public final Network network;
+  public final Volume volume;
+
+  /// The randomness of the program. The scheduler and the network have their own.
+  public final SplittableRandom random;
+
+  public final Properties properties = new Properties();
+  public final Map<String, String> environment = new TreeMap<>();
+  final Monitors monitors = new Monitors();
+  final Statics.Table statics;
+
+  private final List<Descriptor> descriptors = new ArrayList<>();
+  private final Map<Object, Object> globals = new HashMap<>();
+  private final List<Object> retained = new ArrayList<>();
+  private final List<Runnable> releases = new ArrayList<>();
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private boolean hasMainFailed;
+
+  /// @param classes the number of the program's classes that have static state
+  public Machine(int host, long seed, long nowNanos, int classes, Hardware hardware) {
+    this.host = host;
+    this.seed = seed;
+    this.hardware = hardware;
+    this.random = new SplittableRandom(seed);
+    this.scheduler = new Scheduler(random.split(), nowNanos);
+    this.network = new Network(this, random.split());
+    this.volume = new Volume(this);
+    this.statics = new Statics.Table(classes);
+  }
+
+  /// Returns the machine of the calling thread, which must be simulated.
+  public static Machine current() {
+    return Calls.current.machine;
+  }
+
+  /// Creates the main thread.
+  public void start(Runnable main) {
+    new Task(new Thread(null, main, "main", 0, false), this).start();
+  }
+
+  /// Passes everything that is buffered to the hardware. This must precede any other effect, so
+  /// that a kill never keeps an effect and loses its cause.
+  public void flush() {
+    volume.saveMappings();
+    network.flush();
+  }
+
+  public void print(byte[] text, int offset, int length) {
+    for (int start = offset, end = offset; start < offset + length; start = ++end) {
+      while (end < offset + length && text[end] != '\n') {
+        end++;
+      }
+      line.write(text, start, Math.min(end - start, MAX_LINE_BYTES - line.size()));
+      if (end < offset + length) {
+        hardware.print(line.toString(StandardCharsets.UTF_8));
+        line.reset();
+      }
+    }
+  }
+
+  /// Returns a new file descriptor. Numbers are not reused, and are beyond those of real files.
+  public int open(Descriptor descriptor) {
+    descriptors.add(descriptor);
+    return FIRST_DESCRIPTOR + descriptors.size() - 1;
+  }
+
+  public static boolean isDescriptor(long number) {
+    return number >= FIRST_DESCRIPTOR && number <= Integer.MAX_VALUE && Calls.isSimulated();
+  }
+
+  public static Descriptor descriptor(int number) {
+    return current().descriptors.get(number - FIRST_DESCRIPTOR);
+  }
+
+  /// Returns this process's copy of something that the JDK has once per JVM.
+  // Each key is used with one type.
+  @SuppressWarnings("unchecked")
+  public <T> T global(Object key, Supplier<T> initial) {
+    if (!globals.containsKey(key)) {
+      globals.put(key, initial.get());
+    }
+    return (T) globals.get(key);
+  }
+
+  /// Keeps an object from the garbage collector, whose timing must not be observable.
+  public void retain(Object object) {
+    retained.add(object);
+  }
+
+  /// Registers the release of a real resource.
+  public void onKill(Runnable release) {
+    releases.add(release);
+  }
+
+  /// Exits like a JVM, once only daemon threads are left.
+  void ended(Task task, boolean hasFailed) {
+    hasMainFailed |= hasFailed && task.id == 1;
+    if (!task.thread.isDaemon()
+        && scheduler.tasks.stream().allMatch(each -> each.thread.isDaemon())) {
+      exit(hasMainFailed ? 1 : 0);
+    }
+  }
+
+  public void exit(int code) {
+    flush();
+    scheduler.halt();
+    hardware.exit(code);
+  }
+
+  /// Releases the memory of the process, even if a cache of the JDK still refers to a part of it.
+  public void kill() {
+    releases.forEach(Runnable::run);
+    scheduler.clear();
+    statics.clear();
+    globals.clear();
+    List.of(descriptors, retained, releases).forEach(List::clear);
+  }
+}

@@ -1,0 +1,161 @@
+package jdk.internal.sim.file;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import jdk.internal.misc.Unsafe;
+import jdk.internal.sim.Calls;
+import jdk.internal.sim.Memory;
+import jdk.internal.util.ArraysSupport;
+import sun.nio.ch.MemoryHooks;
+
+/// A sparse file or a directory, as the page cache has it.
+public final class Inode {
+  public static final int PAGE_BYTES = 4096;
+  private static final byte[] ZEROS = new byte[PAGE_BYTES];
+  private static final long MAX_MAPPED_BYTES = 1L << 31;
+
+  public final int number;
+  final TreeMap<String, Inode> entries = new TreeMap<>();
+  boolean isDirectory;
+  long modifiedMillis;
+
+  private final TreeMap<Long, byte[]> pages = new TreeMap<>();
+  private long size;
+
+  /// The native copy that all shared mappings of the file use; 0 if it was never mapped.
+  private long mapping;
+
+  private long writableBytes;
+
+  Inode(int number) {
+    this.number = number;
+  }
+
+  public boolean isDirectory() {
+    return isDirectory;
+  }
+
+  public long size() {
+    return size;
+  }
+
+  public long modifiedMillis() {
+    return modifiedMillis;
+  }
+
+  public List<String> names() {
+    return List.copyOf(entries.keySet());
+  }
+
+  byte[] read(long position, int limit) {
+    byte[] data = new byte[Math.clamp(size - position, 0, limit)];
+    if (mapping != 0 && position + data.length <= MAX_MAPPED_BYTES) {
+      return Memory.read(mapping + position, data.length);
+    }
+    for (int done = 0; done < data.length; ) {
+      int offset = offset(position + done);
+      int count = Math.min(data.length - done, PAGE_BYTES - offset);
+      System.arraycopy(page(position + done), offset, data, done, count);
+      done += count;
+    }
+    return data;
+  }
+
+  /// Returns the changes for a write. Zeros in a hole need none, which makes preallocation cheap.
+  List<Change> changesFor(long position, byte[] data) {
+    List<Change> changes = new ArrayList<>();
+    for (int done = 0; done < data.length; ) {
+      int count = Math.min(data.length - done, PAGE_BYTES - offset(position + done));
+      if (page(position + done) != ZEROS
+          || !Arrays.equals(data, done, done + count, ZEROS, 0, count)) {
+        changes.add(
+            new Change.Write(
+                number, position + done, Arrays.copyOfRange(data, done, done + count)));
+      } else if (done + count == data.length) {
+        changes.add(new Change.Write(number, position + data.length, new byte[0]));
+      }
+      done += count;
+    }
+    return changes;
+  }
+
+  void write(long position, byte[] data) {
+    size = Math.max(size, position + data.length);
+    System.arraycopy(
+        data,
+        0,
+        pages.computeIfAbsent(position / PAGE_BYTES, _ -> new byte[PAGE_BYTES]),
+        offset(position),
+        data.length);
+    if (mapping != 0 && position < MAX_MAPPED_BYTES) {
+      Memory.write(mapping + position, data, 0, data.length);
+    }
+  }
+
+  void resize(long bytes) {
+    for (long index : List.copyOf(pages.tailMap(bytes / PAGE_BYTES).keySet())) {
+      long start = Math.max(bytes, index * PAGE_BYTES);
+      write(start, new byte[PAGE_BYTES - offset(start)]);
+    }
+    size = bytes;
+  }
+
+  /// Returns the address of the first byte.
+  long map(long end, boolean isWritable) throws IOException {
+    if (Math.max(end, size) > MAX_MAPPED_BYTES) {
+      Calls.unsupported("a mapping of a file of more than 2 GiB");
+    }
+    if (mapping == 0) {
+      mapping = MemoryHooks.reserve(MAX_MAPPED_BYTES);
+      pages
+          .headMap(Math.ceilDiv(size, PAGE_BYTES))
+          .forEach(
+              (index, page) -> Memory.write(mapping + index * PAGE_BYTES, page, 0, PAGE_BYTES));
+    }
+    writableBytes = Math.max(writableBytes, isWritable ? end : 0);
+    return mapping;
+  }
+
+  boolean hasSameData(Inode other) {
+    return size == other.size
+        && Stream.concat(pages.keySet().stream(), other.pages.keySet().stream())
+            .allMatch(
+                index -> Arrays.equals(page(index * PAGE_BYTES), other.page(index * PAGE_BYTES)));
+  }
+
+  boolean maps(long address) {
+    return address >= mapping && address < mapping + MAX_MAPPED_BYTES;
+  }
+
+  /// Returns what the program has stored through mappings since the last call.
+  List<Change> mappedChanges() {
+    List<Change> changes = new ArrayList<>();
+    for (long start = 0; start < Math.min(size, writableBytes); start += PAGE_BYTES) {
+      byte[] saved = page(start);
+      int from =
+          ArraysSupport.vectorizedMismatch(
+              null, mapping + start, saved, Unsafe.ARRAY_BYTE_BASE_OFFSET, PAGE_BYTES, 0);
+      if (from >= 0 && start + from < size) {
+        int to = (int) Math.min(PAGE_BYTES, size - start);
+        while (Memory.UNSAFE.getByte(mapping + start + to - 1) == saved[to - 1]) {
+          to--;
+        }
+        changes.add(
+            new Change.Write(number, start + from, Memory.read(mapping + start + from, to - from)));
+      }
+    }
+    return changes;
+  }
+
+  private byte[] page(long position) {
+    return pages.getOrDefault(position / PAGE_BYTES, ZEROS);
+  }
+
+  private static int offset(long position) {
+    return (int) (position % PAGE_BYTES);
+  }
+}

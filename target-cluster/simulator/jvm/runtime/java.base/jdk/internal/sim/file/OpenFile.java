@@ -1,0 +1,92 @@
+package jdk.internal.sim.file;
+
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import jdk.internal.sim.Descriptor;
+import jdk.internal.sim.Memory;
+
+/// An open file or directory, with its position.
+public final class OpenFile implements Descriptor {
+  public final Inode inode;
+  private final Volume volume;
+  private final Set<StandardOpenOption> options;
+  private long position;
+  private boolean wasEmptied;
+
+  OpenFile(Volume volume, Inode inode, Set<StandardOpenOption> options) {
+    this.volume = volume;
+    this.inode = inode;
+    this.options = options;
+  }
+
+  public long position() {
+    return position;
+  }
+
+  public void seek(long target) {
+    position = target;
+  }
+
+  @Override
+  public int read(long address, int length) throws FileError {
+    return copy(read(length), address);
+  }
+
+  /// Stores the result of a read, and returns its status.
+  public static int copy(byte[] data, long address) {
+    Memory.write(address, data, 0, data.length);
+    return data.length == 0 ? END_OF_FILE : data.length;
+  }
+
+  public byte[] read(int limit) throws FileError {
+    byte[] data = readAt(position, limit);
+    position += data.length;
+    return data;
+  }
+
+  public byte[] readAt(long start, int limit) throws FileError {
+    FileError.Code.EISDIR.failIf(inode.isDirectory);
+    return inode.read(start, limit);
+  }
+
+  @Override
+  public int write(long address, int length) throws FileError {
+    write(Memory.read(address, length));
+    return length;
+  }
+
+  public void write(byte[] data) throws FileError {
+    position = target(position) + data.length;
+    writeAt(position - data.length, data);
+  }
+
+  public void writeAt(long start, byte[] data) throws FileError {
+    FileError.Code.EBADF.failIf(!options.contains(StandardOpenOption.WRITE));
+    volume.write(inode, target(start), data);
+    if (options.contains(StandardOpenOption.SYNC)) {
+      sync();
+    }
+  }
+
+  private long target(long start) {
+    return options.contains(StandardOpenOption.APPEND) ? inode.size() : start;
+  }
+
+  public void resize(long size) throws FileError {
+    FileError.Code.EINVAL.failIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
+    wasEmptied |= size == 0;
+    volume.commit(new Change.Resize(inode.number, size));
+  }
+
+  public void sync() {
+    volume.sync(inode);
+  }
+
+  @Override
+  public void close() {
+    if (wasEmptied) {
+      wasEmptied = false;
+      volume.commit(new Change.Replace(inode.number));
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package jdk.internal.sim.net;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import jdk.internal.sim.Machine;
+
+/// What TCP and UDP sockets share: addresses and options.
+public abstract sealed class Endpoint extends Pollable permits TcpSocket, UdpSocket {
+  static final Option LINGER = new Option(1, 13);
+  private static final Option SEND_BUFFER = new Option(1, 7);
+  private static final Option RECEIVE_BUFFER = new Option(1, 8);
+
+  /// Only `SO_LINGER` has an effect.
+  public final Map<Option, Integer> options =
+      new HashMap<>(Map.of(LINGER, -1, SEND_BUFFER, 1 << 17, RECEIVE_BUFFER, 1 << 17));
+
+  final Network network = Machine.current().network;
+  InetSocketAddress local = new InetSocketAddress(0);
+  InetSocketAddress remote;
+
+  /// The arguments of `setsockopt` on Linux.
+  public record Option(int level, int name) {}
+
+  Endpoint() {}
+
+  /// Takes a port, and returns false if it is in use.
+  abstract boolean claim(int port);
+
+  public final void bind(InetAddress address, int port) throws IOException {
+    if (network.host(address) != network.machine.host) {
+      throw new BindException("Cannot assign requested address");
+    }
+    int chosen = port == 0 ? network.ephemeralPort() : port;
+    if (!claim(chosen)) {
+      throw new BindException("Address already in use");
+    }
+    local = new InetSocketAddress(InetAddress.getByAddress(address.getAddress()), chosen);
+  }
+
+  public void connect(InetAddress address, int port) throws IOException {
+    boolean isLocal = network.host(address) == network.machine.host;
+    if (local.getPort() == 0) {
+      bind(local.getAddress(), 0);
+    }
+    if (local.getAddress().isAnyLocalAddress()) {
+      local =
+          new InetSocketAddress(
+              isLocal ? InetAddress.getLoopbackAddress() : Network.address(network.machine.host),
+              local.getPort());
+    }
+    remote = new InetSocketAddress(InetAddress.getByAddress(address.getAddress()), port);
+  }
+
+  public final InetSocketAddress local() {
+    return local;
+  }
+
+  public final InetSocketAddress remote() {
+    return remote;
+  }
+}

@@ -1,0 +1,236 @@
+package sun.nio.ch;
+
+import java.io.FileDescriptor;
+import java.io.IOException;
+import jdk.internal.access.SharedSecrets;
+import jdk.internal.sim.Calls;
+import jdk.internal.sim.Descriptor;
+import jdk.internal.sim.Hook;
+import jdk.internal.sim.Machine;
+import jdk.internal.sim.Memory;
+import jdk.internal.sim.file.Inode;
+import jdk.internal.sim.file.OpenFile;
+
+/// The system calls of channels on open descriptors. Those on real files pass through.
+public final class DescriptorHooks {
+  private static final String FILES = "sun.nio.ch.UnixFileDispatcherImpl";
+  private static final String SOCKETS = "sun.nio.ch.SocketDispatcher";
+  private static final String DATAGRAMS = "sun.nio.ch.DatagramDispatcher";
+  private static final String LINUX_FILES = "sun.nio.ch.FileDispatcherImpl";
+  private static final String SIMULATED = "isSimulated";
+  private static final int IOVEC_BYTES = 16;
+  private static final int MAP_READ_WRITE = 1;
+  private static final int MAP_PRIVATE = 2;
+
+  private DescriptorHooks() {}
+
+  public static boolean isSimulated(FileDescriptor fd) {
+    return Calls.isSimulated() && fd != null && isNumber(number(fd));
+  }
+
+  public static boolean isNumber(int fd) {
+    return Machine.isDescriptor(fd);
+  }
+
+  private static int number(FileDescriptor fd) {
+    return SharedSecrets.getJavaIOFileDescriptorAccess().get(fd);
+  }
+
+  static Descriptor of(FileDescriptor fd) {
+    return Machine.descriptor(number(fd));
+  }
+
+  public static OpenFile file(FileDescriptor fd) {
+    return (OpenFile) of(fd);
+  }
+
+  @Hook(
+      value = {FILES, SOCKETS, DATAGRAMS},
+      when = SIMULATED)
+  public static int read0(FileDescriptor fd, long address, int length) throws IOException {
+    return of(fd).read(address, length);
+  }
+
+  @Hook(
+      value = {FILES, SOCKETS, DATAGRAMS},
+      when = SIMULATED)
+  public static int write0(FileDescriptor fd, long address, int length) throws IOException {
+    return of(fd).write(address, length);
+  }
+
+  @Hook(
+      value = {FILES, SOCKETS, DATAGRAMS},
+      when = SIMULATED)
+  public static long readv0(FileDescriptor fd, long vector, int count) throws IOException {
+    return transferVector(of(fd), vector, count, false);
+  }
+
+  @Hook(
+      value = {FILES, SOCKETS, DATAGRAMS},
+      when = SIMULATED)
+  public static long writev0(FileDescriptor fd, long vector, int count) throws IOException {
+    return transferVector(of(fd), vector, count, true);
+  }
+
+  /// Goes through one buffer, so that a vector is one datagram, or one synchronous write.
+  private static int transferVector(Descriptor descriptor, long vector, int count, boolean isWrite)
+      throws IOException {
+    int total = 0;
+    for (int i = 0; i < count; i++) {
+      total += (int) Memory.UNSAFE.getLong(vector + i * IOVEC_BYTES + Long.BYTES);
+    }
+    long buffer = MemoryHooks.allocateMemory(null, total);
+    try {
+      int length = isWrite ? total : descriptor.read(buffer, total);
+      for (long entry = vector, done = 0; done < length; entry += IOVEC_BYTES) {
+        long part = Memory.UNSAFE.getLong(entry);
+        long size = Math.min(length - done, Memory.UNSAFE.getLong(entry + Long.BYTES));
+        Memory.UNSAFE.copyMemory(
+            isWrite ? part : buffer + done, isWrite ? buffer + done : part, size);
+        done += size;
+      }
+      return isWrite ? descriptor.write(buffer, total) : length;
+    } finally {
+      MemoryHooks.freeMemory(null, buffer);
+    }
+  }
+
+  @Hook(
+      value = "sun.nio.ch.UnixDispatcher",
+      name = {"preClose0", "close0"},
+      when = SIMULATED)
+  public static void close(FileDescriptor fd) {
+    of(fd).close();
+  }
+
+  @Hook(value = FILES, when = "isNumber")
+  public static void closeIntFD(int fd) {
+    Machine.descriptor(fd).close();
+  }
+
+  @Hook(value = "java.io.FileDescriptor", when = SIMULATED)
+  public static void close0(FileDescriptor fd) {
+    close(fd);
+    SharedSecrets.getJavaIOFileDescriptorAccess().set(fd, -1);
+  }
+
+  @Hook(value = "java.io.FileCleanable", when = SIMULATED)
+  public static void register(FileDescriptor fd) {}
+
+  @Hook(value = "java.io.FileDescriptor", when = SIMULATED)
+  public static void sync0(FileDescriptor fd) {
+    file(fd).sync();
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static int force0(FileDescriptor fd, boolean includesMetadata) {
+    file(fd).sync();
+    return 0;
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static int pread0(FileDescriptor fd, long address, int length, long position)
+      throws IOException {
+    return OpenFile.copy(file(fd).readAt(position, length), address);
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static int pwrite0(FileDescriptor fd, long address, int length, long position)
+      throws IOException {
+    file(fd).writeAt(position, Memory.read(address, length));
+    return length;
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static long seek0(FileDescriptor fd, long position) {
+    if (position >= 0) {
+      file(fd).seek(position);
+    }
+    return file(fd).position();
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static int truncate0(FileDescriptor fd, long size) throws IOException {
+    file(fd).resize(size);
+    return 0;
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static long size0(FileDescriptor fd) {
+    return file(fd).inode.size();
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static int available0(FileDescriptor fd) {
+    return Math.clamp(size0(fd) - file(fd).position(), 0, Integer.MAX_VALUE);
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static boolean isOther0(FileDescriptor fd) {
+    return false;
+  }
+
+  /// There is no other process, and the JDK itself detects overlapping locks within one.
+  @Hook(value = FILES, when = SIMULATED)
+  public static int lock0(
+      FileDescriptor fd, boolean blocks, long position, long size, boolean isShared) {
+    return FileDispatcher.LOCKED;
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static void release0(FileDescriptor fd, long position, long size) {}
+
+  @Hook(value = "sun.nio.ch.FileKey", when = SIMULATED)
+  public static void init(FileDescriptor fd, long[] deviceAndInode) {
+    deviceAndInode[1] = file(fd).inode.number;
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static int setDirect0(FileDescriptor fd) {
+    return Inode.PAGE_BYTES;
+  }
+
+  /// The JDK then copies the data itself.
+  @Hook(LINUX_FILES)
+  public static long transferTo0(
+      FileDescriptor from, long position, long count, FileDescriptor to, boolean appends) {
+    return IOStatus.UNSUPPORTED_CASE;
+  }
+
+  @Hook(LINUX_FILES)
+  public static long transferFrom0(
+      FileDescriptor from, FileDescriptor to, long position, long count, boolean appends) {
+    return IOStatus.UNSUPPORTED_CASE;
+  }
+
+  @Hook(value = FILES, when = SIMULATED)
+  public static long map0(FileDescriptor fd, int mode, long position, long length, boolean isSync)
+      throws IOException {
+    if (mode != MAP_PRIVATE) {
+      return Machine.current().volume.map(file(fd).inode, position + length, mode == MAP_READ_WRITE)
+          + position;
+    }
+    long copy = MemoryHooks.reserve(length);
+    pread0(fd, copy, Math.toIntExact(length), position);
+    return copy;
+  }
+
+  /// Mappings last as long as their process, which releases them itself.
+  @Hook(value = FILES, when = "always")
+  public static int unmap(Object dispatcher, long address, long length) {
+    return 0;
+  }
+
+  @Hook("java.nio.MappedMemoryUtils")
+  public static void force0(FileDescriptor fd, long address, long length) {
+    Machine.current().volume.syncMapping(address);
+  }
+
+  /// This would discard the contents of an anonymous mapping.
+  @Hook("java.nio.MappedMemoryUtils")
+  public static void unload0(long address, long length) {}
+
+  public static boolean always() {
+    return true;
+  }
+}

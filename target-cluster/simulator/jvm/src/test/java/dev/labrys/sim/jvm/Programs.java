@@ -1,0 +1,141 @@
+package dev.labrys.sim.jvm;
+
+import dev.labrys.sim.jvm.conformance.Conformance;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// The programs that the tests simulate.
+final class Programs {
+  private static final int PORT = 6000;
+  private static final int NUMBERS = 200_000;
+
+  private Programs() {}
+
+  // Loading a library is the point of one program.
+  @SuppressWarnings("restricted")
+  public static void main(String[] args) throws Throwable {
+    switch (args[0]) {
+      case "conformance" -> {
+        Conformance.run(args[1], Path.of("").toAbsolutePath());
+        System.out.println("passed " + args[1]);
+      }
+      case "files" -> files();
+      case "stream" -> stream();
+      case "race" -> race();
+      case "deadlock" -> deadlock();
+      case "exception" -> throw new IllegalStateException("broken");
+      case "native" -> System.loadLibrary("rocksdbjni");
+      case "real-file" -> Files.writeString(Path.of(args[1]), "harm");
+      case "real-block" -> Files.readString(Path.of(args[1]));
+      default -> throw new IllegalArgumentException(args[0]);
+    }
+    new CountDownLatch(1).await();
+  }
+
+  /// Writes files in several ways at the first start, and then lists those that are intact.
+  private static void files() throws IOException {
+    if (Files.notExists(Path.of("synced"))) {
+      Files.writeString(Path.of("unsynced"), "x");
+      Files.writeString(Path.of("synced"), "x", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+      RandomAccessFile mapped = new RandomAccessFile("mapped", "rw");
+      FileChannel.open(Path.of(".")).force(true);
+      Files.writeString(
+          Path.of("unlinked"), "x", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+      mapped.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 1).put((byte) 'x');
+    }
+    List<String> intact = new ArrayList<>();
+    for (String name : new File(".").list()) {
+      if (Files.readString(Path.of(name)).equals("x")) {
+        intact.add(name);
+      }
+    }
+    System.out.println("files " + String.join(" ", intact));
+  }
+
+  /// n1 sends numbers to n2, which then waits for the connection to end, and reconnects.
+  private static void stream() throws IOException {
+    if (Integer.getInteger("node") == 1) {
+      DataOutputStream out =
+          new DataOutputStream(
+              new BufferedOutputStream(new ServerSocket(PORT).accept().getOutputStream()));
+      for (int i = 0; i < NUMBERS; i++) {
+        out.writeInt(i);
+      }
+      out.flush();
+      return;
+    }
+    LockSupport.parkNanos(1_000_000_000);
+    DataInputStream in =
+        new DataInputStream(new BufferedInputStream(new Socket("n1", PORT).getInputStream()));
+    int next = 0;
+    while (next < NUMBERS && in.readInt() == next) {
+      next++;
+    }
+    System.out.println("complete " + (next == NUMBERS));
+    System.out.println("end " + in.read());
+    new Socket("n1", PORT).close();
+  }
+
+  private static void race() throws InterruptedException {
+    StringBuffer order = new StringBuffer();
+    try (ExecutorService pool = Executors.newFixedThreadPool(4)) {
+      pool.invokeAll(
+          Set.of("a", "b", "c", "d", "e", "f").stream()
+              .<Callable<Object>>map(name -> () -> order.append(name))
+              .toList());
+    }
+    System.out.println("order " + order);
+    System.out.println(
+        "values "
+            + List.of(
+                UUID.randomUUID(),
+                Instant.now(),
+                new Random().nextLong(),
+                ThreadLocalRandom.current().nextLong(),
+                new Object()));
+  }
+
+  private static void deadlock() {
+    Object monitor = new Object();
+    ReentrantLock lock = new ReentrantLock();
+    Phaser bothLocked = new Phaser(2);
+    Thread.ofPlatform()
+        .name("other")
+        .start(() -> {
+          synchronized (monitor) {
+            bothLocked.arriveAndAwaitAdvance();
+            lock.lock();
+          }
+        });
+    lock.lock();
+    bothLocked.arriveAndAwaitAdvance();
+    synchronized (monitor) {
+      lock.unlock();
+    }
+  }
+}

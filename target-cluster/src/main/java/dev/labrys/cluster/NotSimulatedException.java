@@ -1,0 +1,15 @@
+package dev.labrys.cluster;
+
+import java.io.IOException;
+
+/// Thrown if a system that runs as processes can't run in the simulator.
+public final class NotSimulatedException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  public NotSimulatedException(String system, Exception cause) {
+    super(
+        "%s can't be simulated; test it with --deploy processes. The reason: %s"
+            .formatted(system, cause.getMessage()),
+        cause);
+  }
+}

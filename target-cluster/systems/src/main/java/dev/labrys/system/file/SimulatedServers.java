@@ -1,0 +1,224 @@
+package dev.labrys.system.file;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.NotSimulatedException;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.history.Seed;
+import dev.labrys.record.node.AdapterException;
+import dev.labrys.record.node.Feature;
+import dev.labrys.sim.Simulation;
+import dev.labrys.sim.api.Nodes;
+import dev.labrys.sim.jvm.Boot;
+import dev.labrys.sim.jvm.JavaCommand;
+import dev.labrys.sim.jvm.ServerNodes;
+import dev.labrys.sim.protocol.ChildPool;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// A system file's `start` command, which is a Java program, on the simulated operating system.
+record SimulatedServers(SystemFile file, Map<String, List<String>> values, DescribedProgram program)
+    implements SimulatedSystem, ServerNodes.Program {
+  static final VariedSetting FILE_SYSTEM =
+      VariedSetting.of("file-system", "ext4", "ext4", "ext4", "posix");
+
+  private static final int PEER_PORT = 6000;
+  private static final int PROBE_NODES = 3;
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+  private static final Map<Capability, Feature> ADMIN =
+      Map.of(
+          Capability.CHANGE_MEMBERS,
+          Feature.MEMBERS,
+          Capability.TRANSFER_LEADERSHIP,
+          Feature.TRANSFER,
+          Capability.TAKE_SNAPSHOTS,
+          Feature.SNAPSHOT);
+
+  // Expanding a class path opens every jar, so commands are parsed once.
+  private static final Map<List<String>, JavaCommand> COMMANDS = new ConcurrentHashMap<>();
+  private static final Map<Key, Hosts> HOSTS = new HashMap<>();
+
+  private record Key(Path file, List<String> options, List<Path> classPath) {}
+
+  private record Hosts(ChildPool pool, Set<Feature> features) {}
+
+  /// The addresses and folders of a simulated node.
+  private record Placement(NodeId node, List<NodeId> members, boolean hasNames)
+      implements NodeSetup {
+    @Override
+    public List<NodeId> nodes() {
+      return members;
+    }
+
+    @Override
+    public Path data() {
+      return Boot.DATA_FOLDER;
+    }
+
+    @Override
+    public Path events() {
+      return Boot.EVENT_FILE;
+    }
+
+    @Override
+    public Address listen(String port) {
+      return advertised(node, port);
+    }
+
+    @Override
+    public Address peer(NodeId peer) {
+      return advertised(peer, Program.PEER_PORT);
+    }
+
+    @Override
+    public Address advertised(NodeId other, String port) {
+      return new Address(
+          hasNames ? other.name() : "127.0.1." + (members.indexOf(other) + 1),
+          switch (port) {
+            case Program.CLIENT_PORT -> Boot.CLIENT_PORT;
+            case Program.PEER_PORT -> PEER_PORT;
+            default -> PEER_PORT + 1;
+          });
+    }
+  }
+
+  /// The nodes of the first run, which shows whether they start and what they report.
+  private record Probe(Nodes open, Set<Feature> features, Map<String, String> settings)
+      implements SimulatedSystem {}
+
+  SimulatedServers {
+    if (!FILE_SYSTEM.values().containsAll(values.getOrDefault(FILE_SYSTEM.name(), List.of()))) {
+      throw new InvalidInputException("the setting 'file-system' must be ext4 or posix");
+    }
+  }
+
+  @Override
+  public Set<Feature> features() throws IOException {
+    return hosts().features;
+  }
+
+  @Override
+  public boolean runsServers() {
+    return true;
+  }
+
+  @Override
+  public List<String> caveats() {
+    return file.replaced().stream()
+        .map("replaced in simulation, and so not tested: %s"::formatted)
+        .toList();
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    return Map.of();
+  }
+
+  @Override
+  public Nodes open() throws IOException {
+    return new ServerNodes(hosts().pool.open(), this);
+  }
+
+  @Override
+  public void stopIdleProcesses() throws IOException {
+    hosts().pool.close();
+  }
+
+  @Override
+  public List<String> crashTexts() {
+    return file.crashTexts();
+  }
+
+  @Override
+  public Boot boot(int node, List<Integer> members, boolean hasLostPower) throws IOException {
+    Launch launch = launch(node, members);
+    JavaCommand command = parse(launch.command());
+    Boot.DiskModel model =
+        Boot.DiskModel.valueOf(
+            Objects.requireNonNull(values.get(FILE_SYSTEM.name()))
+                .getFirst()
+                .toUpperCase(Locale.ROOT));
+    return new Boot(
+        command.arguments(),
+        command.properties(),
+        launch.environment(),
+        Optional.of(model).filter(_ -> hasLostPower));
+  }
+
+  private Launch launch(int node, List<Integer> members) {
+    return program.launch(
+        new Placement(
+            NodeId.numbered(node),
+            members.stream().map(NodeId::numbered).toList(),
+            program.needsCommonAddresses()));
+  }
+
+  private static JavaCommand parse(List<String> words) throws IOException {
+    JavaCommand command = COMMANDS.get(words);
+    if (command == null) {
+      command = JavaCommand.parse(words);
+      COMMANDS.put(words, command);
+    }
+    return command;
+  }
+
+  /// @throws NotSimulatedException if the program can't run in the simulator
+  private Hosts hosts() throws IOException {
+    List<String> words = launch(1, List.of(1)).command();
+    try {
+      JavaCommand command = parse(words);
+      Key key = new Key(file.file(), command.options(), command.classPath());
+      synchronized (HOSTS) {
+        Hosts hosts = HOSTS.get(key);
+        if (hosts == null) {
+          ChildPool pool = new ChildPool(Builds.jvmHost(command), Map.of());
+          hosts = new Hosts(pool, probe(pool));
+          HOSTS.put(key, hosts);
+        }
+        return hosts;
+      }
+    } catch (IOException | AdapterException e) {
+      throw new NotSimulatedException(file.name(), e);
+    }
+  }
+
+  private Set<Feature> probe(ChildPool pool) throws IOException {
+    Set<Feature> features = EnumSet.of(Feature.PROCESS, Feature.UNORDERED);
+    file.admin().stream().map(ADMIN::get).forEach(features::add);
+    ServerNodes nodes = new ServerNodes(pool.open(), this);
+    int size = file.hunts().sizes().stream().findFirst().orElse(PROBE_NODES);
+    try (Simulation simulation =
+        new Simulation(new Probe(nodes, features, Map.of()), size, size, new Seed(0))) {
+      simulation.onCrash((node, reason) -> {
+        throw new AdapterException(
+            "n%d does not start: %s".formatted(node, reason.replace("\t", "\n  ")));
+      });
+      simulation.start();
+      if (!simulation.runUntil(nodes::areServing, START_TIMEOUT.toNanos())) {
+        throw new IOException(
+            "its nodes do not answer on their client ports within a minute of virtual time; the log"
+                + " of n1 ends with:\n"
+                + nodes.tail(1));
+      }
+      features.addAll(nodes.declaredFeatures());
+    }
+    return Collections.unmodifiableSet(features);
+  }
+}
