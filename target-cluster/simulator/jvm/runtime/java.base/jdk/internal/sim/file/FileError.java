@@ -27,6 +27,13 @@ public final class FileError extends IOException {
       this.message = message;
     }
 
+    /// Fails as the JDK does for a call on an open file.
+    void failTransferIf(boolean condition) throws IOException {
+      if (condition) {
+        throw new IOException(message);
+      }
+    }
+
     void failIf(boolean condition) throws FileError {
       if (condition) {
         throw new FileError(this);

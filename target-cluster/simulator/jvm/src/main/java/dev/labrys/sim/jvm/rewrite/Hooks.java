@@ -17,9 +17,11 @@ import java.lang.reflect.AccessFlag;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ final class Hooks {
   private static final ClassDesc ANNOTATION = ClassDesc.of("jdk.internal.sim.Hook");
 
   private final Map<Member, List<Hook>> hooks = new HashMap<>();
+  private final Set<String> hookedNames = new HashSet<>();
 
   /// See `Hook.Kind` in the runtime.
   enum Kind {
@@ -91,6 +94,7 @@ final class Hooks {
                     .orElseThrow());
     List<String> declared = values(annotation, "name");
     List<String> names = declared.isEmpty() ? List.of(method.methodName().stringValue()) : declared;
+    hookedNames.addAll(names);
     for (String owner : values(annotation, "value")) {
       Map<Member, Boolean> targets = targets(ClassFiles.ofJdk(owner), names, kind, method);
       if (targets.isEmpty()) {
@@ -161,6 +165,21 @@ final class Hooks {
 
   List<Hook> of(Member member) {
     return hooks.getOrDefault(member, List.of());
+  }
+
+  /// Returns the hooks of a member that may be named by a subclass of its owner.
+  List<Hook> inherited(Member used, Map<String, ClassModel> classes) {
+    ClassModel owner = hookedNames.contains(used.name) ? classes.get(used.owner) : null;
+    if (owner == null
+        || hooks.containsKey(used)
+        || owner.methods().stream().map(Member::of).anyMatch(used::equals)) {
+      return of(used);
+    }
+    return owner
+        .superclass()
+        .map(parent ->
+            inherited(new Member(parent.asInternalName(), used.name, used.descriptor), classes))
+        .orElse(List.of());
   }
 
   List<Hook> overridesIn(String owner) {

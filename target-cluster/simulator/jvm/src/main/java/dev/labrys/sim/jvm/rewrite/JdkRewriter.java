@@ -64,15 +64,20 @@ public final class JdkRewriter {
           "sun/nio/fs/UnixNativeDispatcher.fsetxattr", "extended attributes");
 
   private final Hooks hooks;
+  private final Map<String, ClassModel> classes;
 
-  private JdkRewriter(Hooks hooks) {
+  private JdkRewriter(Hooks hooks, Map<String, ClassModel> classes) {
+    this.classes = classes;
     this.hooks = hooks;
   }
 
   /// Adds the changed classes to the folder of the compiled runtime.
   public static void patch(Path runtime) throws IOException {
-    JdkRewriter rewriter = new JdkRewriter(new Hooks(ClassFiles.read(runtime).values()));
-    for (ClassModel type : ClassFiles.read(Path.of(URI.create("jrt:/java.base"))).values()) {
+    JdkRewriter rewriter =
+        new JdkRewriter(
+            new Hooks(ClassFiles.read(runtime).values()),
+            ClassFiles.read(Path.of(URI.create("jrt:/java.base"))));
+    for (ClassModel type : rewriter.classes.values()) {
       if (rewriter.affects(type)) {
         Path file = runtime.resolve(type.thisClass().asInternalName() + ClassFiles.SUFFIX);
         Files.createDirectories(file.resolveSibling(""));
@@ -84,7 +89,7 @@ public final class JdkRewriter {
   private boolean affects(ClassModel type) {
     for (PoolEntry entry : type.constantPool()) {
       if (entry instanceof MemberRefEntry used
-          && hooks.of(Member.of(used)).stream()
+          && hooks.inherited(Member.of(used), classes).stream()
               .anyMatch(hook -> hook.isNative() || hook.kind() == Kind.STATIC_FIELD)) {
         return true;
       }
@@ -235,7 +240,8 @@ public final class JdkRewriter {
                 Kind.STATIC_FIELD,
                 field.typeSymbol());
         case InvokeInstruction call
-            when hooks.of(Member.of(call.method())).stream().anyMatch(Hook::isNative) ->
+            when hooks.inherited(Member.of(call.method()), classes).stream()
+                .anyMatch(Hook::isNative) ->
             code.invokestatic(
                 call.owner().asSymbol(),
                 call.name() + BRIDGE,

@@ -65,9 +65,11 @@ public final class ProgramRewriter {
           "compareAndSet");
 
   private final Hooks hooks;
+  private final Map<String, ClassModel> classes;
   private final StaticFields statics;
 
-  private ProgramRewriter(Hooks hooks, StaticFields statics) {
+  private ProgramRewriter(Hooks hooks, StaticFields statics, Map<String, ClassModel> classes) {
+    this.classes = classes;
     this.hooks = hooks;
     this.statics = statics;
   }
@@ -82,7 +84,7 @@ public final class ProgramRewriter {
     }
     StaticFields statics = new StaticFields(classes);
     ProgramRewriter rewriter =
-        new ProgramRewriter(new Hooks(ClassFiles.read(runtime).values()), statics);
+        new ProgramRewriter(new Hooks(ClassFiles.read(runtime).values()), statics, classes);
     try (ZipOutputStream out =
         new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
       out.setLevel(Deflater.NO_COMPRESSION);
@@ -150,7 +152,7 @@ public final class ProgramRewriter {
 
   /// Returns the hook that the program must call in place of a method.
   private Optional<DirectMethodHandleDesc> replacement(Member called) {
-    return hooks.of(called).stream()
+    return hooks.inherited(called, classes).stream()
         .filter(hook -> hook.kind() == Hooks.Kind.CALL || hook.isNative())
         .findAny()
         .map(Hooks.Hook::method)
