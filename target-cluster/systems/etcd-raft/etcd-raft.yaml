@@ -62,6 +62,7 @@ vary:
 tolerates:
   - clock-skew
   - idle-periods
+  - new-nodes
   - partial-partitions: {pre-vote: "true", check-quorum: "true"}
   - membership-changes: {pre-vote: "true"}
   - membership-changes: {check-quorum: "true"}

@@ -67,7 +67,7 @@ func (n *node) observe() {
 
 	before, status := n.state, n.raw.BasicStatus()
 	n.state = state{get(status.Term), get(status.Vote), get(status.Commit), status.SoftState}
-	if n.state.Term != before.Term || n.state.RaftState != before.RaftState {
+	if isFirst := n.electionTimeout == 0; isFirst || n.state.Term != before.Term || n.state.RaftState != before.RaftState {
 		n.electionTimeout = electionTicks + n.env.Rand.Intn(electionTicks)
 	} else if n.state.Vote == before.Vote && n.state.Commit == before.Commit {
 		return

@@ -36,7 +36,9 @@ func (n *node) nextChange(voters, learners []uint64) pb.ConfChangeI {
 		return held(&pb.ConfChangeV2{}) // leaves the joint configuration
 	}
 	var changes []ConfChangeSingle
-	for _, id := range n.env.Voters {
+	nodes := slices.Concat(voters, learners, n.config.Voters, n.config.Learners)
+	slices.Sort(nodes)
+	for _, id := range slices.Compact(nodes) {
 		switch goal := membership(id, voters, learners); goal {
 		case membership(id, n.config.Voters, n.config.Learners):
 		case pb.ConfChangeAddNode:

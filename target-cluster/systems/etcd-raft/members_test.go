@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	pb "go.etcd.io/raft/v3/raftpb"
-
-	"labrys"
 )
 
 func TestNextChangeAddsVotersFirst(t *testing.T) {
@@ -22,7 +20,6 @@ func TestNextChangeAddsVotersFirst(t *testing.T) {
 		{"joint", []uint64{1, 2}, []uint64{3, 4}, ""},
 	} {
 		n := &node{
-			env:      &labrys.Env{ID: 1, Voters: []uint64{1, 2, 3, 4}},
 			settings: settings{confChange: test.mode},
 			config:   held(&pb.ConfState{Voters: []uint64{1, 2, 3}, VotersOutgoing: test.outgoing}),
 		}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"math"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -24,10 +25,12 @@ type storage struct {
 
 // openStorage recovers a node's log. The function current returns a snapshot of its state machine.
 func openStorage(env *labrys.Env, current func() Snapshot) *storage {
-	s := &storage{MemoryStorage: raft.NewMemoryStorage(), env: env, current: current}
-	// All nodes start from the same snapshot, which is how the library recommends bootstrapping.
-	initial := held(&pb.SnapshotMetadata{Index: set[uint64](1), Term: set[uint64](1), ConfState: held(&pb.ConfState{Voters: env.Voters})})
-	s.update(held(&pb.Snapshot{Metadata: initial}), held(&pb.HardState{Term: set[uint64](1), Commit: set[uint64](1)}), nil)
+	s := &storage{MemoryStorage: raft.NewMemoryStorage(), env: env, hardState: held(&pb.HardState{}), current: current}
+	// The initial voters start from the same snapshot, as the library recommends. Others start empty.
+	if slices.Contains(env.Voters, env.ID) {
+		initial := held(&pb.SnapshotMetadata{Index: set[uint64](1), Term: set[uint64](1), ConfState: held(&pb.ConfState{Voters: env.Voters})})
+		s.update(held(&pb.Snapshot{Metadata: initial}), held(&pb.HardState{Term: set[uint64](1), Commit: set[uint64](1)}), nil)
+	}
 	for _, record := range env.RecoverRecords(logFile) {
 		s.update(decodeRecord(record))
 	}

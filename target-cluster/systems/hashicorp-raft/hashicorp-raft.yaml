@@ -48,7 +48,7 @@ vary:
   trailing-logs: [0, 0, 4, 10240]
   transfer-attempts: [1, 3]
   pre-vote: ["true", "true", "false"]
-tolerates: [idle-periods, membership-changes, clock-skew]
+tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]
 known:

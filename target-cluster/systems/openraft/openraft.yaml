@@ -43,7 +43,7 @@ vary:
   snapshot-entries: [5, 50, 5000]
   snapshot-chunk-size: [64, 3145728]
   trailing-entries: [0, 4, 1000]
-tolerates: [idle-periods, membership-changes, clock-skew]
+tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
 verify:
   - expect: valid
   - set: skip-sync=true

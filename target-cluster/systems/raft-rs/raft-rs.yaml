@@ -65,6 +65,7 @@ tolerates:
   - clock-skew
   - idle-periods: {skip-bcast-commit: "false"}
   - partial-partitions: {pre-vote: "true", check-quorum: "true"}
+  - new-nodes
   - membership-changes: {pre-vote: "true"}
   - membership-changes: {check-quorum: "true"}
 verify:

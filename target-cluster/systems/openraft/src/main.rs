@@ -91,7 +91,8 @@ impl Service for Node {
             }
         };
         tokio::spawn(watch(raft.clone(), shared));
-        // All nodes may initialize with the same voters. This fails if the node has any state.
+        // All nodes may initialize with the same voters. This fails if the node has any state,
+        // or is not one of them.
         let _ = raft.initialize(BTreeSet::from_iter(context.voters.clone())).await;
         let uses_read_index = context.choice("reads", &[("index", true), ("log", false)]);
         Node { context, raft, log, machine, uses_read_index, changing_members: Default::default() }

@@ -1,5 +1,7 @@
 //! Membership changes.
 
+use std::collections::BTreeSet;
+
 use protobuf::Message as _;
 use raft::prelude::*;
 
@@ -22,8 +24,10 @@ impl Node {
         if !current.voters_outgoing.is_empty() {
             return Some(ConfChangeV2::default()); // Leaves the joint configuration.
         }
-        let nodes = self.env.voters.iter().copied();
+        let lists = [&current.voters, &current.learners, &goal.voters, &goal.learners];
+        let nodes = BTreeSet::from_iter(lists.into_iter().flatten().copied());
         let mut changes: Vec<_> = nodes
+            .into_iter()
             .filter(|id| membership(current, *id) != membership(goal, *id))
             .map(|id| ConfChangeSingle {
                 node_id: id,

@@ -27,11 +27,13 @@ pub struct Log {
 impl Log {
     /// Recovers the log. The state machine is left at the snapshot.
     pub fn open(env: Arc<Env>) -> Log {
-        // All nodes start from the same snapshot.
+        // The initial voters start from the same snapshot. Others start empty.
         let mut log = Log { env: env.clone(), ..Log::default() };
-        (log.applied.index, log.applied.term, log.hard_state.term) = (1, 1, 1);
-        log.applied.mut_conf_state().set_voters(env.voters.clone());
-        log.update(&log.current_snapshot(), &[]);
+        if env.voters.contains(&env.id) {
+            (log.applied.index, log.applied.term, log.hard_state.term) = (1, 1, 1);
+            log.applied.mut_conf_state().set_voters(env.voters.clone());
+            log.update(&log.current_snapshot(), &[]);
+        }
 
         for record in env.recover_records(FILE) {
             let (fields, _) = split_records(record);

@@ -8,8 +8,12 @@ import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.FaultOption;
+import dev.labrys.nemesis.Target;
 import dev.labrys.record.Entry;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RunRecorder;
@@ -77,7 +81,8 @@ final class SimulatedRun {
   /// @throws IOException if the adapter can't be started
   Result perform(Recording recording, Consumer<Simulation> setup) throws IOException {
     int nodes = experiment.cluster().nodes();
-    try (Simulation simulation = new Simulation(system, nodes, nodes, new Seed(experiment.seed()));
+    try (Simulation simulation =
+            new Simulation(system, initialVoters(), nodes, new Seed(experiment.seed()));
         RunRecorder recorder = recording.open(context.setup(), simulation::nowNanos)) {
       recorder.record(context.configuration(Optional.empty()));
       RaftCheck raft =
@@ -113,6 +118,23 @@ final class SimulatedRun {
     } catch (InterruptedException e) {
       throw new IllegalStateException("a simulation never waits", e);
     }
+  }
+
+  /// Returns all nodes except those that are removed from the start, if the system can add those.
+  private List<Integer> initialVoters() {
+    List<NodeId> removed =
+        experiment.nemesis().faults().initial().stream()
+            .filter(fault ->
+                fault.kind() == FaultKind.REMOVE
+                    && fault.get(FaultOption.TARGET) instanceof Target.Named)
+            .flatMap(fault -> fault.nodes().stream())
+            .toList();
+    List<Integer> all = IntStream.rangeClosed(1, experiment.cluster().nodes()).boxed().toList();
+    List<Integer> rest =
+        all.stream().filter(node -> !removed.contains(NodeId.numbered(node))).toList();
+    return !rest.isEmpty() && experiment.cluster().tolerances().contains(Tolerance.NEW_NODES)
+        ? rest
+        : all;
   }
 
   private void onCrash(Simulation simulation, RunRecorder recorder, int node, String reason) {

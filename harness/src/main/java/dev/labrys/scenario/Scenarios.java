@@ -30,6 +30,7 @@ public final class Scenarios {
           Storm.SCENARIO,
           Churn.SCENARIO,
           FewVoters.SCENARIO,
+          Growth.SCENARIO,
           Bursts.AT_STEPS,
           Bursts.IN_SITUATIONS,
           Interruption.SCENARIO);

@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -105,6 +107,53 @@ final class SimulatedRunTest {
     assertThat(made.report()).isNotEmptyFile();
     // The checkers' running times vary.
     assertThat(Files.size(made.results())).isBetween(results.length - 200L, results.length + 200L);
+  }
+
+  private static Experiment scripted(String faults, String... settings) {
+    return Samples.simulated(
+        "register",
+        new Experiment.NemesisPlan(Faults.parse(faults, Duration.ZERO), Duration.ofSeconds(5)),
+        1,
+        settings);
+  }
+
+  @Test
+  void nodesThatAreRemovedAtTimeZeroJoinLater() throws IOException {
+    Experiment experiment = scripted("0s..2s remove:target=n1+n2+n4+n5");
+    RunFolder made = make(experiment);
+    Run.of(experiment, made, folder).perform();
+
+    assertThat(initialVoters(experiment)).containsExactly(3);
+    assertThat(initialVoters(scripted("1ms..2s remove:target=n1"))).hasSize(5);
+    assertThat(RunChecker.check(made).conclusion().status()).isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void planOmitsOnlyTheVotersThatItRemovesAtOnce() throws IOException {
+    String plan =
+        """
+        plan:
+          - together:
+              - {fault: "remove:target=n2", for: 2s}
+              - {fault: "remove:target=n3", for: 2s, at: 1s}
+          - {fault: "remove:target=n4", for: 2s}
+        """;
+
+    assertThat(initialVoters(scripted(plan))).containsExactly(1, 3, 4, 5);
+  }
+
+  private static List<Integer> initialVoters(Experiment experiment) throws IOException {
+    List<Integer> voters = new ArrayList<>();
+    Trial.observed(experiment, simulation -> voters.addAll(simulation.members()));
+    return voters;
+  }
+
+  @Test
+  void storyNamesNodesThatAreNotInitialVoters() throws IOException {
+    RunReport report =
+        run(scripted("0s..2s remove:target=n4+n5\n4s..8s isolate:target=leader", "reads=local"));
+
+    assertThat(report.stories().getFirst().notes()).contains("The cluster starts without n4, n5.");
   }
 
   @Test

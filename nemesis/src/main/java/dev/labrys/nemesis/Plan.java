@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A tree of fault injection steps, which run in sequence, in parallel, repeatedly, at random, or
 /// when a condition holds.
@@ -192,6 +193,22 @@ public record Plan(List<Step> steps, Ending ending) {
     steps.forEach(step -> faults.addAll(faultsOf(step, capabilities)));
     faults.addAll(ending.stays());
     return faults;
+  }
+
+  /// Returns the faults that the first step, or its batch, injects at time 0 unconditionally.
+  public List<Fault> initialFaults() {
+    return steps.stream().limit(1).flatMap(Plan::initialFaults).toList();
+  }
+
+  private static Stream<Fault> initialFaults(Step step) {
+    if (!step.equals(Step.of(step.task()))) {
+      return Stream.empty();
+    }
+    return switch (step.task()) {
+      case Task.Inject inject -> Stream.of(inject.fault());
+      case Task.Batch(List<Step> parts) -> parts.stream().flatMap(Plan::initialFaults);
+      default -> Stream.empty();
+    };
   }
 
   static Set<Fault> faultsOf(Step step, Capabilities capabilities) {

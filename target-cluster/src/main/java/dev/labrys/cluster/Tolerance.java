@@ -13,6 +13,10 @@ public enum Tolerance {
   /// others.
   MEMBERSHIP_CHANGES,
 
+  /// A simulated node that is not an initial voter starts with no log and no configuration, and can
+  /// be added.
+  NEW_NODES,
+
   /// All nodes catch up after a fault even if no client sends a request.
   IDLE_PERIODS,
   /// Safety does not depend on the nodes' clocks, as it does with leader leases.

@@ -84,6 +84,19 @@ public sealed interface Faults {
     return "";
   }
 
+  /// Returns the faults that are known to begin at time 0.
+  default List<Fault> initial() {
+    return switch (this) {
+      case None _, Random _ -> List.of();
+      case Planned(Plan plan) -> plan.initialFaults();
+      case Scheduled(Schedule schedule) ->
+          schedule.entries().stream()
+              .filter(entry -> entry.startNanos() == 0)
+              .map(Schedule.Entry::fault)
+              .toList();
+    };
+  }
+
   /// Returns every fault that may be injected.
   default Collection<Fault> all() {
     return switch (this) {

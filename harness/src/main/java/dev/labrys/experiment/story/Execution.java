@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +42,10 @@ final class Execution implements Observer {
   private static final int MAX_RECEIPTS = 1_000;
 
   private final Set<Feature> features;
+
+  /// The names of the nodes that are not initial voters.
+  final Set<String> newNodes = new TreeSet<>();
+
   private final List<Moment> moments = new ArrayList<>();
   private final List<NodeCursor> nodes;
   private final Map<Long, Message> messages = new HashMap<>();
@@ -140,8 +145,11 @@ final class Execution implements Observer {
     lastActive = moment;
     Message message = arriving == null ? null : messages.get(arriving.number());
     arriving = null;
-    if (input instanceof Input.Start) {
+    if (input instanceof Input.Start start) {
       cursor.receipts.clear();
+      if (!start.members().isEmpty() && !start.members().contains(node)) {
+        newNodes.add("n" + node);
+      }
     } else if (input instanceof Input.Message || input instanceof Input.Request) {
       cursor.receipts.put(cursor.receipts.isEmpty() ? 1 : cursor.receipts.lastKey() + 1, moment);
       cursor.receipts.headMap(cursor.receipts.lastKey() - MAX_RECEIPTS).clear();

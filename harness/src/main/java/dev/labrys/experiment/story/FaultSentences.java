@@ -2,6 +2,7 @@ package dev.labrys.experiment.story;
 
 import dev.labrys.cluster.Tactic;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.FaultOption;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RecordedFault;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,7 +26,11 @@ final class FaultSentences {
   private static final Map<String, String> PLURALS =
       Map.of("is", "are", "restarts", "restart", "resumes", "resume", "loses", "lose");
 
+  private static final Fault.Phrases JOINING =
+      new Fault.Phrases("%s is not in the cluster yet", "the harness begins to add %s");
+
   private final int size;
+  private final Set<String> newNodes;
   private final List<Sentence> sentences = new ArrayList<>();
 
   record Sentence(RecordedFault fault, boolean isHealing, long nanos, String text) {
@@ -49,16 +55,18 @@ final class FaultSentences {
     }
   }
 
-  private FaultSentences(int size) {
+  private FaultSentences(int size, Set<String> newNodes) {
     this.size = size;
+    this.newNodes = newNodes;
   }
 
   /// Describes all faults except the [#adversary] and triggered crashes, which happen later than
   /// their injection.
   ///
   /// @param size the number of nodes
-  static List<Sentence> of(List<RecordedFault> faults, int size) {
-    FaultSentences all = new FaultSentences(size);
+  /// @param newNodes those that are not initial voters
+  static List<Sentence> of(List<RecordedFault> faults, int size, Set<String> newNodes) {
+    FaultSentences all = new FaultSentences(size, newNodes);
     faults.stream()
         .filter(fault -> !isTriggered(fault) && tactic(fault).isEmpty())
         .forEach(all::add);
@@ -164,9 +172,16 @@ final class FaultSentences {
       return;
     }
     Fault fault = Fault.parse(recorded.fault().text());
-    Fault.Phrases phrases = fault.phrases(recorded.activeNanos() != RunReport.NEVER);
+    boolean isJoin =
+        fault.kind() == FaultKind.REMOVE
+            && recorded.startNanos() == 0
+            && newNodes.containsAll(recorded.fault().nodes());
+    Fault.Phrases phrases =
+        isJoin ? JOINING : fault.phrases(recorded.activeNanos() != RunReport.NEVER);
     long startNanos =
-        recorded.activeNanos() == RunReport.NEVER ? recorded.startNanos() : recorded.activeNanos();
+        isJoin || recorded.activeNanos() == RunReport.NEVER
+            ? recorded.startNanos()
+            : recorded.activeNanos();
     sentences.add(new Sentence(recorded, false, startNanos, sentence(phrases.injected(), fault)));
     if (recorded.healingNanos() != RunReport.NEVER && !fault.isEvent()) {
       // Healing may have been requested while a slow injection was still in progress.

@@ -142,6 +142,9 @@ public final class Stories {
       addLeaders();
     }
     FaultSentences.adversary(events.faults(), violation.timeNanos()).ifPresent(notes::add);
+    if (!execution.newNodes.isEmpty()) {
+      notes.add("The cluster starts without %s.".formatted(String.join(", ", execution.newNodes)));
+    }
     notes.addAll(estimates.notes());
     notes.addAll(settings());
     List<Line> steps =
@@ -398,7 +401,7 @@ public final class Stories {
     boolean isOnlyFault =
         events.faults().stream().filter(fault -> fault.overlaps(0, end)).count() == 1;
     for (FaultSentences.Sentence sentence :
-        FaultSentences.of(events.faults(), report.run().nodes())) {
+        FaultSentences.of(events.faults(), report.run().nodes(), execution.newNodes)) {
       RecordedFault fault = sentence.fault();
       long faultEnd =
           fault.has(FaultEffect.INSTANTANEOUS) ? fault.startNanos() : fault.healedNanos();

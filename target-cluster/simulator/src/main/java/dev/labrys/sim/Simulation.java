@@ -57,12 +57,18 @@ public final class Simulation implements AutoCloseable {
   private long windowStartNanos;
   private int stepsInWindow;
 
+  /// Creates a cluster whose initial voters are the first `members` nodes.
+  public Simulation(SimulatedSystem system, int members, int size, Seed seed) throws IOException {
+    this(system, IntStream.rangeClosed(1, members).boxed().toList(), size, seed);
+  }
+
   /// Creates a cluster whose nodes are all stopped.
   ///
-  /// @param members the number of initial members, which are the first nodes
+  /// @param members the initial voters
   /// @param size the number of nodes, including those that may be added later
   /// @throws IOException if the system's adapter can't be started
-  public Simulation(SimulatedSystem system, int members, int size, Seed seed) throws IOException {
+  public Simulation(SimulatedSystem system, List<Integer> members, int size, Seed seed)
+      throws IOException {
     this.seed = seed;
     this.features = system.features();
     if (features.contains(Feature.UNORDERED) != features.contains(Feature.PROCESS)) {
@@ -70,7 +76,7 @@ public final class Simulation implements AutoCloseable {
           "an adapter must not declare 'unordered' or 'process', which weaken the invariants");
     }
     this.settings = system.settings();
-    this.members = IntStream.rangeClosed(1, members).boxed().toList();
+    this.members = List.copyOf(members);
     for (int number = 1; number <= size; number++) {
       nodes.add(new SimNode(this, number));
     }

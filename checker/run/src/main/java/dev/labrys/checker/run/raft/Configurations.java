@@ -19,7 +19,7 @@ final class Configurations {
   private static final int MAX_COMPARED_NODES = 12;
 
   private final Set<Feature> features;
-  private final Event.Members initial;
+  private final int nodes;
   private final CommittedLog committed;
 
   /// The configuration entries of all logs. If one holds only a difference, it has no voters until
@@ -34,9 +34,13 @@ final class Configurations {
   /// previous one only afterwards.
   private final Map<NodeView, Position> created = new HashMap<>();
 
-  Configurations(Set<Feature> features, List<Integer> initialVoters, CommittedLog committed) {
+  Event.Members initial;
+
+  Configurations(
+      Set<Feature> features, List<Integer> initialVoters, int nodes, CommittedLog committed) {
     this.features = features;
     this.initial = new Event.Members(initialVoters, List.of());
+    this.nodes = nodes;
     this.committed = committed;
   }
 
@@ -182,7 +186,6 @@ final class Configurations {
   }
 
   private boolean mayDisagree(Event.Members first, Event.Members second) {
-    int nodes = initial.voters().size();
     return nodes <= MAX_COMPARED_NODES
         && IntStream.range(0, 1 << nodes)
             .<IntPredicate>mapToObj(subset -> node -> (subset & (1 << (node - 1))) != 0)

@@ -31,7 +31,7 @@ public final class Invariants implements Observer {
 
   /// Creates the invariants for one run.
   ///
-  /// @param members the initial voters
+  /// @param members the initial voters, unless [Input.Start] names them
   /// @param size the number of nodes
   public Invariants(Set<Feature> features, List<Integer> members, int size) {
     this(
@@ -50,7 +50,7 @@ public final class Invariants implements Observer {
             .toList();
     this.elections = new Elections(features, nodes);
     this.logs = new Logs(features, elections, committed);
-    this.configurations = new Configurations(features, members, committed);
+    this.configurations = new Configurations(features, members, names.size(), committed);
     this.commits = new Commits(features, nodes, elections, logs, committed);
   }
 
@@ -87,9 +87,13 @@ public final class Invariants implements Observer {
   @Override
   public void input(long nanos, int number, Input input) {
     NodeView node = node(number);
-    if (input instanceof Input.Start) {
+    if (input instanceof Input.Start start) {
+      // The event files of real nodes do not name the initial voters.
+      if (!start.members().isEmpty()) {
+        configurations.initial = new Event.Members(start.members(), List.of());
+      }
       logs.starting(node);
-      node.start();
+      node.start(configurations.initial);
     } else if (input instanceof Input.Request request) {
       commits.requested(request.id());
     }
@@ -217,7 +221,7 @@ public final class Invariants implements Observer {
   ///
   /// @param durableTerm a term that the node has persisted
   void restarted(int number, long durableTerm) {
-    node(number).start();
+    node(number).start(configurations.initial);
     node(number).state =
         new Event.State(durableTerm, Event.State.UNKNOWN_VOTE, Event.Role.FOLLOWER, 0);
   }

@@ -8,7 +8,6 @@ import java.util.function.IntPredicate;
 final class NodeView {
   private final int number;
   private final String name;
-  private final Event.Members initialMembers;
 
   LogView log = new LogView();
   Event.State state = initialState();
@@ -32,9 +31,8 @@ final class NodeView {
   NodeView(int number, String name, List<Integer> initialVoters) {
     this.name = name;
     this.number = number;
-    this.initialMembers = new Event.Members(initialVoters, List.of());
-    this.members = initialMembers;
-    this.membersBefore = initialMembers;
+    this.members = new Event.Members(initialVoters, List.of());
+    this.membersBefore = members;
   }
 
   private static Event.State initialState() {
@@ -45,7 +43,7 @@ final class NodeView {
     return number;
   }
 
-  void start() {
+  void start(Event.Members initialMembers) {
     beginStep();
     log = new LogView();
     state = initialState();

@@ -41,8 +41,8 @@ final class EventLog {
   }
 
   void report(Event event) {
-    // A read can be checked only against the commits of all nodes, which needs a global order.
-    if (!(event instanceof Event.Read)) {
+    // These can be checked only against the commits of all nodes, which needs a global order.
+    if (!(event instanceof Event.Read || event instanceof Event.Config)) {
       OutputCodec.write(event, line).endLine();
     }
   }

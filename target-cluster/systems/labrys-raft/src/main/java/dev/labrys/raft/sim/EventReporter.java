@@ -1,6 +1,7 @@
 package dev.labrys.raft.sim;
 
 import dev.labrys.raft.Configuration;
+import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.LogPosition;
@@ -50,10 +51,7 @@ final class EventReporter {
     }
     if (!status.configuration().equals(configuration)) {
       configuration = status.configuration();
-      out.accept(
-          new Event.Members(
-              numbers(status.configuration().voters()),
-              numbers(status.configuration().outgoing())));
+      out.accept(members(status.configuration()));
     }
     Event.State next =
         new Event.State(
@@ -71,6 +69,9 @@ final class EventReporter {
     }
     written.add(entry.position());
     out.accept(new Event.Entry(entry.index(), entry.term(), hash(entry)));
+    if (entry.content() instanceof Content.Membership(Configuration next)) {
+      out.accept(new Event.Config(entry.index(), members(next)));
+    }
   }
 
   private void snapshot(LogPosition last) {
@@ -85,6 +86,10 @@ final class EventReporter {
 
   static long hash(Entry entry) {
     return Integer.toUnsignedLong(entry.content().hashCode());
+  }
+
+  private static Event.Members members(Configuration configuration) {
+    return new Event.Members(numbers(configuration.voters()), numbers(configuration.outgoing()));
   }
 
   private static List<Integer> numbers(List<ServerId> servers) {

@@ -38,8 +38,11 @@ public final class RaftAdapter implements Node {
 
   /// Returns all files of a node that has stored nothing but the initial voters.
   public static Map<String, byte[]> initialFiles(List<Integer> voters) {
-    return Storage.initialFiles(
-        new Configuration(voters.stream().map(ServerId::new).toList(), List.of(), List.of()));
+    return Storage.initialFiles(configuration(voters));
+  }
+
+  static Configuration configuration(List<Integer> voters) {
+    return new Configuration(voters.stream().map(ServerId::new).toList(), List.of(), List.of());
   }
 
   /// Describes the payload of a message.

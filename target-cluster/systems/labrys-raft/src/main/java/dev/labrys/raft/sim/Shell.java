@@ -80,7 +80,7 @@ final class Shell {
     this.storage =
         new Storage(
             start.files(),
-            isMember ? Configuration.ofVoters(start.members().size()) : Configuration.NONE,
+            isMember ? RaftAdapter.configuration(start.members()) : Configuration.NONE,
             outputs);
     PersistentState stored = storage.stored();
     this.machine = setup.variant().sessions().apply(new ObservedStore());

@@ -16,7 +16,13 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
   private static final Set<Feature> FEATURES =
       Collections.unmodifiableSet(
           EnumSet.complementOf(
-              EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED, Feature.PROCESS, Feature.INEXACT)));
+              EnumSet.of(
+                  Feature.CONFIG_AT_COMMIT,
+                  Feature.CONFIG_AT_APPLY,
+                  Feature.FLEXIBLE,
+                  Feature.UNORDERED,
+                  Feature.PROCESS,
+                  Feature.INEXACT)));
 
   @Override
   public Set<Feature> features() {

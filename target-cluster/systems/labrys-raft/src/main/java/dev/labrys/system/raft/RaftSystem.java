@@ -156,7 +156,7 @@ public final class RaftSystem implements SystemUnderTest {
                 settings.options().stream()
                     .filter(option -> option.matches("\\s*(pre-vote|check-quorum|no-op)\\s*=.*"))
                     .toList());
-    Set<Tolerance> tolerances = EnumSet.noneOf(Tolerance.class);
+    Set<Tolerance> tolerances = EnumSet.of(Tolerance.NEW_NODES);
     if (claimed.hasPreVote() && claimed.hasCheckQuorum()) {
       tolerances.add(Tolerance.PARTIAL_PARTITIONS);
     }
