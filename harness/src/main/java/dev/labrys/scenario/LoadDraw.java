@@ -87,6 +87,10 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
     double drawn = (choice.isMostlyReads() ? 20 : draw.any(4, 10, 20)) / election;
     double min = (choice.isMostlyReads() ? 10 : 4) / election;
+    if (cluster.plan().runsServers()) {
+      // A request costs a whole server as much as many timers.
+      return Math.ceil(draw.chance(10) ? drawn : (choice.isMostlyReads() ? 5 : 3) / election);
+    }
     double work = cluster.hasKeyValueClients() ? MAX_CHILD_WORK : MAX_WORK;
     return Math.ceil(Math.clamp(work / cluster.nodes() / (time.toMillis() / 1000.0), min, drawn));
   }

@@ -87,6 +87,9 @@ enum Profile {
       long timeout = draw.nanos(draw.any(2, 5, 10));
       // Each step of a child process costs a round trip.
       double length = cluster.hasKeyValueClients() ? draw.any(6, 6, 10, 15) : draw.any(8, 15, 25);
+      if (cluster.plan().runsServers()) {
+        recovery = Math.max(recovery, MIN_RECOVERY);
+      }
       return new Timing(timeout, recovery + timeout, length, 1, Double.POSITIVE_INFINITY);
     }
     long timeout = Math.clamp(draw.nanos(draw.any(0.3, 0.5, 1, 5)), MIN_TIMEOUT, MAX_TIMEOUT);

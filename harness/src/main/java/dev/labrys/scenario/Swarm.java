@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.IntToDoubleFunction;
 import java.util.random.RandomGenerator;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -38,9 +37,9 @@ public final class Swarm {
 
   private static final int MAX_ATTEMPTS = 100;
 
-  /// The number of simulated runs after which even the rarest scenarios are due. They would
-  /// otherwise take half of a short hunt.
-  private static final int SIMULATED_HEAD_START = 50;
+  /// The first simulated run of a rare scenario is due as if it had this weight. At the very start,
+  /// those runs would take half of a short hunt.
+  private static final int MIN_FIRST_WEIGHT = 12;
 
   private final ClusterPlan cluster;
   private final OptionalInt nodes;
@@ -203,9 +202,7 @@ public final class Swarm {
     double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
     long[] counts = new long[weights.length];
     double firstPass =
-        Profile.of(cluster) == Profile.SIMULATED
-            ? SIMULATED_HEAD_START / DoubleStream.of(weights).sum()
-            : 0;
+        Profile.of(cluster) == Profile.SIMULATED ? 1.0 / (MIN_FIRST_WEIGHT * SAMPLE_SIZE) : 0;
     IntToDoubleFunction pass =
         i -> counts[i] == 0 ? Math.min(firstPass, 0.5 / weights[i]) : counts[i] / weights[i];
     return Stream.generate(() -> {

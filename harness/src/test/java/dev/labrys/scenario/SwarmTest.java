@@ -97,7 +97,7 @@ final class SwarmTest {
 
     assertThat(
             swarm.slots(new Seed(1)).limit(10).map(slot -> slot.scenario().name() + slot.number()))
-        .containsExactly("a1", "a2", "b3", "a4", "a5", "b6", "a7", "a8", "a9", "b10");
+        .containsExactly("a1", "b2", "a3", "a4", "a5", "b6", "a7", "a8", "a9", "b10");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package java.lang;
 
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,6 +18,13 @@ import jdk.internal.vm.annotation.ChangesCurrentThread;
 public final class ThreadHooks {
   private static final String THREAD = "java.lang.Thread";
   private static final String UNSAFE = "jdk.internal.misc.Unsafe";
+
+  /// Stands in for a virtual thread. Only the program sees a difference from a platform thread.
+  private static final class Virtual extends Thread {
+    Virtual(String name, int flags, Runnable body) {
+      super(null, name, flags, body, 0);
+    }
+  }
 
   private ThreadHooks() {}
 
@@ -57,7 +65,8 @@ public final class ThreadHooks {
 
   @Hook(value = THREAD, when = "hasTask")
   public static Thread.State threadState(Thread thread) {
-    return Task.find(thread).state();
+    Task task = Task.find(thread);
+    return isVirtual(thread) && task.waitsForInput() ? Thread.State.WAITING : task.state();
   }
 
   @Hook(value = THREAD, when = "hasTask")
@@ -126,12 +135,29 @@ public final class ThreadHooks {
     }
   }
 
-  /// Every simulated thread is as cheap as a virtual one.
   @Hook("java.lang.ThreadBuilders")
   public static Thread newVirtualThread(Object scheduler, String name, int flags, Runnable body) {
-    Thread thread = new Thread(null, name == null ? "" : name, flags, body, 0);
+    Thread thread = new Virtual(name == null ? "" : name, flags, body);
     thread.setDaemon(true);
     return thread;
+  }
+
+  @Hook(value = THREAD, kind = Hook.Kind.CALL)
+  public static boolean isVirtual(Thread thread) {
+    return thread instanceof Virtual;
+  }
+
+  /// Removes the frames of the real thread from a stack trace.
+  @Hook(value = "java.lang.Throwable", name = "getOurStackTrace", kind = Hook.Kind.RESULT)
+  public static Object ownFrames(Object trace) {
+    StackTraceElement[] frames = (StackTraceElement[]) trace;
+    for (int i = frames.length - 1; i > 0; i--) {
+      if (frames[i].getMethodName().equals("run")
+          && frames[i].getClassName().equals(Task.class.getName())) {
+        return Arrays.copyOf(frames, i);
+      }
+    }
+    return frames;
   }
 
   @Hook(UNSAFE)

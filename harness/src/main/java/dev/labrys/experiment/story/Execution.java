@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +46,9 @@ final class Execution implements Observer {
 
   /// The names of the nodes that are not initial voters.
   final Set<String> newNodes = new TreeSet<>();
+
+  /// What a server lacks when it starts after a power loss.
+  final Map<Moment, String> losses = new LinkedHashMap<>();
 
   private final List<Moment> moments = new ArrayList<>();
   private final List<NodeCursor> nodes;
@@ -210,6 +214,7 @@ final class Execution implements Observer {
       case Output.Send send -> send(nanos, cursor, moment, send);
       case Output.Reply reply -> moment.replies.add(reply);
       case Output.Source(String location) -> moment.source = location;
+      case Output.Fields(String text) when has(Feature.PROCESS) -> losses.put(moment, text);
       case Output.Fields(String text) -> cursor.fields = text;
       case Output.Cause(long input) -> attribute(nanos, cursor, moment, input);
       case Output.Write write -> {

@@ -125,7 +125,7 @@ final class Illustration {
         .mapToObj(i ->
             latest[i] == null
                 ? observed(report.nodes().get(i).name(), line.nanos(), indexes.size())
-                : replica(latest[i], indexes))
+                : replica(latest[i], line.nanos(), indexes))
         .toList();
   }
 
@@ -308,14 +308,20 @@ final class Illustration {
         .toList();
   }
 
-  private Story.Replica replica(Moment moment, List<Long> indexes) {
+  private Story.Replica replica(Moment moment, long nanos, List<Long> indexes) {
     ReplicaState state = moment.after;
     ReplicaState.Log log = state.log();
     Event.Members members = state.members();
     boolean hasState = state.state() != null;
+    Optional<Story.Replica> polled =
+        Optional.of(moment)
+            .filter(_ -> !execution.has(Feature.STATE) && !hasState)
+            .map(_ -> observed(report.nodes().get(moment.node - 1).name(), nanos, 0));
     return new Story.Replica(
-        moment.isCrash() ? "down" : hasState ? Sentences.role(state.role()) : "",
-        hasState ? state.term() : -1,
+        moment.isCrash()
+            ? "down"
+            : hasState ? Sentences.role(state.role()) : polled.map(Story.Replica::role).orElse(""),
+        hasState ? state.term() : polled.map(Story.Replica::term).orElse(-1L),
         state.vote(),
         state.commitIndex(),
         execution.has(Feature.APPLY) ? state.applied() : -1,

@@ -134,7 +134,11 @@ public final class Stories {
 
     addMoments();
     addFaults();
-    if (execution.has(Feature.UNORDERED)) {
+    if (execution.has(Feature.PROCESS)) {
+      ServerDetails server = new ServerDetails(report, events, execution, violation);
+      lines.addAll(server.losses());
+      notes.addAll(server.notes());
+    } else if (execution.has(Feature.UNORDERED)) {
       notes.add(
           "The nodes share no clock: each of their events has the time at which it was read.");
     }
@@ -291,6 +295,7 @@ public final class Stories {
     addEnd();
     execution
         .lastActive()
+        .filter(_ -> !execution.has(Feature.PROCESS))
         .ifPresent(last -> {
           Cycle cycle = Cycle.of(execution, originNanos + from, report.run().nodes());
           cycle
@@ -375,7 +380,7 @@ public final class Stories {
   }
 
   private String describeCrash(Moment crash) {
-    if (execution.has(Feature.UNORDERED)) {
+    if (execution.has(Feature.UNORDERED) && !execution.has(Feature.PROCESS)) {
       return "n%d has been down; its last events may be missing.".formatted(crash.node);
     }
     String node = NodeId.numbered(crash.node).name();
@@ -394,7 +399,7 @@ public final class Stories {
     List<Line> core = lines.stream().filter(line -> line.rank() <= 2).toList();
     long from = core.stream().mapToLong(Line::nanos).min().orElseThrow();
     long end = core.stream().mapToLong(Line::nanos).max().orElseThrow();
-    boolean hasEvents = execution.lastActive().isPresent();
+    boolean hasEvents = execution.lastActive().isPresent() && !execution.has(Feature.PROCESS);
     if (!hasEvents || execution.has(Feature.UNORDERED)) {
       addTriggeredCrashes(from, end);
     }
@@ -445,7 +450,7 @@ public final class Stories {
       if (nanos <= end) {
         String text =
             FaultSentences.crash(events.faults(), fired.entry().node(), nanos)
-                + " after sending a message.";
+                + (execution.has(Feature.PROCESS) ? " and restarts." : " after sending a message.");
         lines.add(
             new Line(
                 nanos >= from - AFTERMATH_NANOS ? 2 : MAX_RANK,

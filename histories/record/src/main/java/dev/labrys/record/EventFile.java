@@ -43,6 +43,10 @@ final class EventFile implements Observer, Closeable {
 
   private final OutputStream out;
   private final LineWriter line;
+
+  /// Whether messages are packets and writes are blocks, which would explain nothing.
+  private final boolean hasPackets;
+
   private long lines;
 
   /// Creates the file.
@@ -53,6 +57,7 @@ final class EventFile implements Observer, Closeable {
             def.setLevel(Deflater.BEST_SPEED);
           }
         };
+    this.hasPackets = features.contains(Feature.PROCESS);
     this.line = new LineWriter(Channels.newChannel(out));
     end(OutputCodec.writeHello(features, line));
   }
@@ -63,6 +68,7 @@ final class EventFile implements Observer, Closeable {
         switch (input) {
           case Input.Start start ->
               new Input.Start(node, 0, start.members(), Map.of(), Collections.emptySortedMap());
+          case Input.Message _, Input.Synced _ when hasPackets -> new Input.Timer(0);
           case Input.Message(int from, _) -> new Input.Message(from, NO_DATA);
           case Input.Request(long id, byte[] data) -> new Input.Request(id, ifText(data));
           default -> input;
@@ -72,7 +78,9 @@ final class EventFile implements Observer, Closeable {
 
   @Override
   public void received(long nanos, Envelope envelope) {
-    write(nanos, "receive", envelope);
+    if (!hasPackets) {
+      write(nanos, "receive", envelope);
+    }
   }
 
   @Override
@@ -80,6 +88,8 @@ final class EventFile implements Observer, Closeable {
     Output stripped =
         switch (output) {
           case Output.SetTimer _, Output.CancelTimer _, Output.Print _ -> null;
+          case Output.Send _, Output.Write _, Output.Sync _, Output.Estimate _ when hasPackets ->
+              null;
           case Output.Send send -> strip(send);
           case Output.Write write -> new Output.Append(write.file(), NO_DATA);
           case Output.Reply(long id, Output.Result result, int leader, byte[] data) ->
@@ -98,7 +108,9 @@ final class EventFile implements Observer, Closeable {
 
   @Override
   public void dropped(long nanos, Envelope envelope) {
-    write(nanos, "drop", envelope);
+    if (!hasPackets) {
+      write(nanos, "drop", envelope);
+    }
   }
 
   @Override

@@ -1,15 +1,15 @@
 package jdk.internal.sim;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
-import java.util.List;
 
 /// The monitors of one process. Objects have no lock state: each thread lists its monitors, and
 /// only the few threads that are suspended with one can keep the running thread out.
 final class Monitors {
-  private final List<Task> holders = new ArrayList<>();
-  private final List<Task> contenders = new ArrayList<>();
-  private final List<Task> waiters = new ArrayList<>();
+  private final ArrayList<Task> holders = new ArrayList<>();
+  private final ArrayList<Task> contenders = new ArrayList<>();
+  private final ArrayList<Task> waiters = new ArrayList<>();
 
   void enter(Task task, Object lock) {
     while (owner(lock) != null) {
@@ -18,11 +18,14 @@ final class Monitors {
       task.block(Task.Wait.MONITOR, Scheduler.NEVER);
       contenders.remove(task);
     }
-    task.monitors.add(lock);
+    if (task.monitorCount == task.monitors.length) {
+      task.monitors = Arrays.copyOf(task.monitors, 2 * task.monitorCount);
+    }
+    task.monitors[task.monitorCount++] = lock;
   }
 
   void exit(Task task, Object lock) {
-    task.monitors.remove(task.indexOf(lock));
+    task.monitors[task.indexOf(lock)] = task.monitors[--task.monitorCount];
     for (int i = 0; i < contenders.size(); i++) {
       if (contenders.get(i).monitor == lock) {
         contenders.get(i).wake();
@@ -76,13 +79,13 @@ final class Monitors {
   }
 
   void suspended(Task task) {
-    if (!task.monitors.isEmpty()) {
+    if (task.monitorCount > 0) {
       holders.add(task);
     }
   }
 
   void resumed(Task task) {
-    if (!task.monitors.isEmpty()) {
+    if (task.monitorCount > 0) {
       holders.remove(task);
     }
   }

@@ -1,7 +1,5 @@
 package jdk.internal.sim;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,8 +29,10 @@ public final class Task {
   final Thread thread;
   final Machine machine;
 
-  /// The monitors that it has entered, with repetitions.
-  final List<Object> monitors = new ArrayList<>();
+  /// The monitors that it has entered, with repetitions. A list would be noticeably slower.
+  Object[] monitors = new Object[4];
+
+  int monitorCount;
 
   /// The monitor on which it is blocked or waiting.
   Object monitor;
@@ -253,11 +253,15 @@ public final class Task {
   }
 
   int indexOf(Object lock) {
-    int index = monitors.size() - 1;
-    while (index >= 0 && monitors.get(index) != lock) {
+    int index = monitorCount - 1;
+    while (index >= 0 && monitors[index] != lock) {
       index--;
     }
     return index;
+  }
+
+  public boolean waitsForInput() {
+    return wait == Wait.KERNEL && timeout == null;
   }
 
   public boolean isAlive() {

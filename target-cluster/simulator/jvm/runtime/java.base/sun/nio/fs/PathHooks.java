@@ -156,6 +156,16 @@ public final class PathHooks {
         attributes, offset("st_mtime_nsec"), inode.modifiedMillis() % 1000 * 1_000_000);
   }
 
+  /// Counted only on demand, since that is slow.
+  @Hook(value = "sun.nio.fs.UnixFileAttributes", when = "isOfVolume")
+  public static int nlink(Object attributes) {
+    return Machine.current().volume.links((int) ((UnixFileAttributes) attributes).ino());
+  }
+
+  public static boolean isOfVolume(Object attributes) {
+    return Calls.isSimulated() && ((UnixFileAttributes) attributes).dev() == 0;
+  }
+
   private static long offset(String field) {
     return Memory.UNSAFE.objectFieldOffset(UnixFileAttributes.class, field);
   }

@@ -151,7 +151,7 @@ public final class SimClient implements AsyncClient {
           && current.attempts % (simulation.size() + 1) != 0) {
         retry(current, reply, hint, 0);
       } else {
-        retry(current, reply, nextInTurn(), BACKOFF_NANOS);
+        retry(current, reply, nextInTurn(), backoffNanos());
       }
     }
   }
@@ -190,6 +190,13 @@ public final class SimClient implements AsyncClient {
               observer -> observer.completed(simulation.nowNanos(), attempt.node(), attempt.id()));
     }
     current.done.accept(new Response(reply, current.mayHaveTakenEffect));
+  }
+
+  /// A request costs a whole server much more than a library.
+  private long backoffNanos() {
+    return simulation.processes().isPresent()
+        ? Math.max(BACKOFF_NANOS, Math.min(timeoutNanos / 10, 4 * BACKOFF_NANOS))
+        : BACKOFF_NANOS;
   }
 
   private int nextInTurn() {

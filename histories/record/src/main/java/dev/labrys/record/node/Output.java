@@ -113,7 +113,8 @@ public sealed interface Output
   /// step. A violation among them is reported with it.
   record Source(String location) implements Output {}
 
-  /// Describes the payload of the next [Send], for reports.
+  /// Describes the payload of the next [Send], for reports. With [Feature#PROCESS], it lists what a
+  /// power loss has undone.
   record Fields(String text) implements Output {}
 
   /// Attributes the following outputs to a message or client request, for reports. This is for

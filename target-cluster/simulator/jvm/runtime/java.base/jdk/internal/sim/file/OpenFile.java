@@ -1,5 +1,6 @@
 package jdk.internal.sim.file;
 
+import java.io.IOException;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import jdk.internal.sim.Descriptor;
@@ -28,7 +29,7 @@ public final class OpenFile implements Descriptor {
   }
 
   @Override
-  public int read(long address, int length) throws FileError {
+  public int read(long address, int length) throws IOException {
     return copy(read(length), address);
   }
 
@@ -38,30 +39,30 @@ public final class OpenFile implements Descriptor {
     return data.length == 0 ? END_OF_FILE : data.length;
   }
 
-  public byte[] read(int limit) throws FileError {
+  public byte[] read(int limit) throws IOException {
     byte[] data = readAt(position, limit);
     position += data.length;
     return data;
   }
 
-  public byte[] readAt(long start, int limit) throws FileError {
-    FileError.Code.EISDIR.failIf(inode.isDirectory);
+  public byte[] readAt(long start, int limit) throws IOException {
+    FileError.Code.EISDIR.failTransferIf(inode.isDirectory);
     return inode.read(start, limit);
   }
 
   @Override
-  public int write(long address, int length) throws FileError {
+  public int write(long address, int length) throws IOException {
     write(Memory.read(address, length));
     return length;
   }
 
-  public void write(byte[] data) throws FileError {
+  public void write(byte[] data) throws IOException {
     position = target(position) + data.length;
     writeAt(position - data.length, data);
   }
 
-  public void writeAt(long start, byte[] data) throws FileError {
-    FileError.Code.EBADF.failIf(!options.contains(StandardOpenOption.WRITE));
+  public void writeAt(long start, byte[] data) throws IOException {
+    FileError.Code.EBADF.failTransferIf(!options.contains(StandardOpenOption.WRITE));
     volume.write(inode, target(start), data);
     if (options.contains(StandardOpenOption.SYNC)) {
       sync();
@@ -72,8 +73,12 @@ public final class OpenFile implements Descriptor {
     return options.contains(StandardOpenOption.APPEND) ? inode.size() : start;
   }
 
-  public void resize(long size) throws FileError {
-    FileError.Code.EINVAL.failIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
+  public void resize(long size) throws IOException {
+    FileError.Code.EINVAL.failTransferIf(size < 0 || !options.contains(StandardOpenOption.WRITE));
+    truncate(size);
+  }
+
+  void truncate(long size) {
     wasEmptied |= size == 0;
     volume.commit(new Change.Resize(inode.number, size));
   }

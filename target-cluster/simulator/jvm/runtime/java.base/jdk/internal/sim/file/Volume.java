@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,6 +105,13 @@ public final class Volume {
     return inode;
   }
 
+  public int links(int number) {
+    Inode file = inode(number);
+    return inodes.values().stream()
+        .mapToInt(directory -> Collections.frequency(directory.entries.values(), file))
+        .sum();
+  }
+
   public List<String> list(Object path) throws FileError {
     ENOTDIR.failIf(!get(path).isDirectory);
     return get(path).names();
@@ -118,7 +126,7 @@ public final class Volume {
     EISDIR.failIf(inode.isDirectory && options.contains(StandardOpenOption.WRITE));
     OpenFile file = new OpenFile(this, inode, options);
     if (!creates && options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
-      file.resize(0);
+      file.truncate(0);
     }
     return machine.open(file);
   }

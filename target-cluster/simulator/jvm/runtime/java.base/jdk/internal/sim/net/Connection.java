@@ -1,5 +1,6 @@
 package jdk.internal.sim.net;
 
+import java.io.IOException;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -122,9 +123,9 @@ public final class Connection {
     return data;
   }
 
-  public void write(byte[] data) throws SocketException {
+  public void write(byte[] data) throws IOException {
     if (isReset || hasOutputEnded) {
-      throw new SocketException("Broken pipe");
+      throw new IOException("Broken pipe");
     }
     if (data.length > 0) {
       written += data.length;

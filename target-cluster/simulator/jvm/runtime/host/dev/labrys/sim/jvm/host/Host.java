@@ -21,7 +21,7 @@ public final class Host {
   /// Counting polls, and not time, disregards stalls of the machine.
   private static final int MAX_STUCK_POLLS = Integer.getInteger("labrys.max-stuck-polls", 200);
 
-  private static final int MAX_FRAMES = 12;
+  private static final int MAX_FRAMES = 8;
 
   private Host() {}
 
@@ -50,7 +50,12 @@ public final class Host {
     }
     System.err.printf(
         "the thread '%s' is stuck in a call that is not simulated%n", Task.current().name());
-    Stream.of(main.getStackTrace())
+    StackTraceElement[] stack = main.getStackTrace();
+    Stream.of(stack)
+        .filter(frame ->
+            frame == stack[0]
+                || (frame.getModuleName() == null
+                    && !frame.getClassName().startsWith(Host.class.getPackageName())))
         .limit(MAX_FRAMES)
         .forEach(frame -> System.err.println("  at " + frame));
     Runtime.getRuntime().halt(1);

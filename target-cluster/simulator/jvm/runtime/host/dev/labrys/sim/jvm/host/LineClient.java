@@ -2,7 +2,7 @@ package dev.labrys.sim.jvm.host;
 
 import dev.labrys.record.node.Output;
 import dev.labrys.sim.jvm.Boot;
-import java.net.SocketException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -46,7 +46,7 @@ final class LineClient {
       terminated[line.length] = '\n';
       try {
         connection.write(terminated);
-      } catch (SocketException _) {
+      } catch (IOException _) {
         closed();
       }
     }
@@ -59,7 +59,7 @@ final class LineClient {
         } else if (data.length > 0) {
           received(new String(data, StandardCharsets.UTF_8));
         }
-      } catch (SocketException _) {
+      } catch (IOException _) {
         closed();
       }
     }

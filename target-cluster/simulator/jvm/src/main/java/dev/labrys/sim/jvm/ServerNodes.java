@@ -12,6 +12,7 @@ import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -111,6 +112,15 @@ public final class ServerNodes implements Nodes {
     host.close();
   }
 
+  /// Returns the latest known leader, or 0. A hint saves clients from asking every node.
+  private int leader() {
+    return servers.values().stream()
+        .filter(server -> server.status.filter(NodeStatus::isLeader).isPresent())
+        .max(Comparator.comparingLong(server -> server.status.orElseThrow().term()))
+        .map(server -> server.node)
+        .orElse(0);
+  }
+
   /// One process of a node.
   private final class Server {
     private final int node;
@@ -142,6 +152,10 @@ public final class ServerNodes implements Nodes {
         case Input.Transfer(long id, int target) -> call(id, "transfer n" + target, client);
         case Input.TakeSnapshot(long id) -> call(id, "snapshot", client);
         case Input.SetMembers change -> setMembers(change);
+        case Input.Stop _ -> {
+          status = Optional.empty();
+          inputs.add(input);
+        }
         default -> inputs.add(input);
       }
     }
@@ -248,16 +262,11 @@ public final class ServerNodes implements Nodes {
         case "ok" -> Output.Reply.ok(line.id(), rest);
         case "fail" ->
             rest.startsWith(LineConnection.NOT_LEADER)
-                ? Output.Reply.redirect(line.id(), nextNode())
+                ? Output.Reply.redirect(line.id(), leader())
                 : Output.Reply.fail(line.id(), rest);
         case "unknown" -> Output.Reply.unknown(line.id(), rest);
         default -> throw malformed(line, "ok|fail|unknown ...");
       };
-    }
-
-    /// Like a client of real processes, the caller tries the next node at once.
-    private int nextNode() {
-      return node % members.size() + 1;
     }
 
     private AdapterException malformed(Output.Reply reply, String syntax) {

@@ -21,6 +21,8 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
                   Feature.CONFIG_AT_APPLY,
                   Feature.FLEXIBLE,
                   Feature.UNORDERED,
+                  Feature.LEARNERS,
+                  Feature.CAMPAIGN,
                   Feature.PROCESS,
                   Feature.INEXACT)));
 
