@@ -50,6 +50,8 @@ public final class ServerNodes implements Nodes {
 
   /// The server that all nodes run.
   public interface Program {
+    /// Describes the process to start.
+    ///
     /// @param hasLostPower whether the node has lost power since its last start
     Boot boot(int node, List<Integer> members, boolean hasLostPower) throws IOException;
 
