@@ -58,7 +58,7 @@ record DrawnCluster(
 
   /// Returns whether a removed node must reach the others to rejoin, which rules out other faults.
   boolean rejoinsEmpty() {
-    return profile != Profile.SIMULATED && plan.program().rejoinsEmpty();
+    return !profile.isSimulated() && plan.program().rejoinsEmpty();
   }
 
   boolean allows(Fault fault) {

@@ -43,12 +43,12 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   }
 
   Experiment.Load load(Duration time, Duration timeout, Client.Routing routing) {
-    boolean isReal = cluster.profile() != Profile.SIMULATED;
+    boolean isReal = !cluster.profile().isSimulated();
     Choice choice = workload(isReal);
     int clients = (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20));
     double rate =
         switch (cluster.profile()) {
-          case SIMULATED -> simulatedRate(choice, time);
+          case SIMULATED, SERVERS -> simulatedRate(choice, time);
           // The processors are the limit, and are better spent on elections than on requests.
           case FAST -> draw.any(25, 25, 50, 100);
           case SLOW -> draw.any(50, 100, 300);
@@ -87,7 +87,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
     double drawn = (choice.isMostlyReads() ? 20 : draw.any(4, 10, 20)) / election;
     double min = (choice.isMostlyReads() ? 10 : 4) / election;
-    if (cluster.plan().runsServers()) {
+    if (cluster.profile() == Profile.SERVERS) {
       // A request costs a whole server as much as many timers.
       return Math.ceil(draw.chance(10) ? drawn : (choice.isMostlyReads() ? 5 : 3) / election);
     }

@@ -14,7 +14,7 @@ interface Need {
 
   /// Faults can follow each other faster than a real cluster could inject them.
   Need SIMULATION =
-      that(cluster -> cluster.profile() == Profile.SIMULATED, "it needs a simulated cluster");
+      that(cluster -> cluster.profile().isSimulated(), "it needs a simulated cluster");
 
   /// Returns why `cluster` does not meet this need, for users; empty if it does.
   Optional<String> unmetBy(DrawnCluster cluster);

@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// recover, so their runs have several phases, and more often end with a permanent fault.
 enum Profile {
   SIMULATED(1.7, 0, 50, 0, 85),
+  /// Simulated servers. Like real ones, they are mostly observed through their clients.
+  SERVERS(1.7, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.
   FAST(0, 65, 75, 35, 100),
   /// Any other real cluster.
@@ -66,7 +68,14 @@ enum Profile {
   /// @throws InvalidInputException if the settings of `cluster` conflict
   static Profile of(ClusterPlan cluster) {
     Profile real = cluster.electionTimeout().toNanos() <= SECOND ? FAST : SLOW;
-    return cluster.deployment() == Deployment.SIMULATION ? SIMULATED : real;
+    if (cluster.deployment() != Deployment.SIMULATION) {
+      return real;
+    }
+    return cluster.runsServers() ? SERVERS : SIMULATED;
+  }
+
+  boolean isSimulated() {
+    return this == SIMULATED || this == SERVERS;
   }
 
   static List<Integer> sizes(ClusterPlan cluster) {
@@ -83,11 +92,11 @@ enum Profile {
 
   Timing timing(Draw draw, DrawnCluster cluster) {
     long recovery = draw.nanos(10);
-    if (this == SIMULATED) {
+    if (isSimulated()) {
       long timeout = draw.nanos(draw.any(2, 5, 10));
       // Each step of a child process costs a round trip.
       double length = cluster.hasKeyValueClients() ? draw.any(6, 6, 10, 15) : draw.any(8, 15, 25);
-      if (cluster.plan().runsServers()) {
+      if (this == SERVERS) {
         recovery = Math.max(recovery, MIN_RECOVERY);
       }
       return new Timing(timeout, recovery + timeout, length, 1, Double.POSITIVE_INFINITY);

@@ -17,7 +17,8 @@ public record Scenario(
     List<Need> needs,
     Function<RunBuilder, Experiment> draw) {
 
-  /// How often a scenario is drawn with each [Profile], relative to the others.
+  /// How often a scenario is drawn with each [Profile], relative to the others. Simulated servers
+  /// draw a blend.
   record Weight(int simulated, int fast, int slow) {
     /// The weight of a scenario that is worth one run in every hunt, and few more.
     static final Weight LOW = new Weight(1, 1, 1);
@@ -32,6 +33,7 @@ public record Scenario(
     int of(Profile profile) {
       return switch (profile) {
         case SIMULATED -> simulated;
+        case SERVERS -> simulated + 2 * fast;
         case FAST -> fast;
         case SLOW -> slow;
       };

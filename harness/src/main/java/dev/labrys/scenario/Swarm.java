@@ -202,7 +202,7 @@ public final class Swarm {
     double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
     long[] counts = new long[weights.length];
     double firstPass =
-        Profile.of(cluster) == Profile.SIMULATED ? 1.0 / (MIN_FIRST_WEIGHT * SAMPLE_SIZE) : 0;
+        Profile.of(cluster).isSimulated() ? 1.0 / (MIN_FIRST_WEIGHT * SAMPLE_SIZE) : 0;
     IntToDoubleFunction pass =
         i -> counts[i] == 0 ? Math.min(firstPass, 0.5 / weights[i]) : counts[i] / weights[i];
     return Stream.generate(() -> {

@@ -8,7 +8,9 @@ import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.VariedSetting;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.hunt.Hunt;
@@ -149,11 +151,18 @@ final class HuntText {
   private static Optional<String> common(Hunt.Found found) {
     List<String> shared = new ArrayList<>(found.circumstances().faults());
     shared.removeIf(name -> Situation.named(name).isPresent());
+    ClusterPlan cluster = found.experiment().cluster();
+    List<String> varied =
+        cluster.tested().variedSettings(cluster.systemSettings()).stream()
+            .filter(setting -> setting.values().size() > 1)
+            .map(VariedSetting::name)
+            .toList();
     found
         .circumstances()
         .settings()
         .forEach((key, value) -> {
-          if (found.experiment().huntContext().drawnSettings().contains(key)) {
+          if (found.experiment().huntContext().drawnSettings().contains(key)
+              && varied.contains(key)) {
             shared.add(key + "=" + value);
           }
         });

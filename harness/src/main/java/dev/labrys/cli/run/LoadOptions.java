@@ -30,8 +30,8 @@ final class LoadOptions {
       paramLabel = "N",
       converter = CountArgument.class,
       description =
-          "Maximum operations per second across all clients, or 0 for no limit. Default:"
-              + " 1000; with --cluster, max-rate from the cluster file.")
+          "Maximum operations per second across all clients, or 0 for no limit. Default: 1000; for"
+              + " simulated Java servers, 30; with --cluster, max-rate from the cluster file.")
   private @Nullable Long rate;
 
   @Option(

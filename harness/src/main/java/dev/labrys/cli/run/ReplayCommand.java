@@ -144,7 +144,10 @@ public final class ReplayCommand implements Callable<Integer> {
     HuntContext context = saved.huntContext().knowing(_ -> isNew);
     Experiment experiment = saved.toBuilder().huntContext(context).build();
     List<Experiment> others = new ArrayList<>();
-    for (Experiment other : source.readOthers()) {
+    // The other runs are known to fail only where they ran.
+    boolean isMoved =
+        saved.cluster().deployment() != source.readExperiment().cluster().deployment();
+    for (Experiment other : isMoved ? List.<Experiment>of() : source.readOthers()) {
       others.add(original.authorize(other, terminal).toBuilder().huntContext(context).build());
     }
     int parallel =

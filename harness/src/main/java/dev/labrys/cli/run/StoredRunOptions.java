@@ -5,6 +5,7 @@ import dev.labrys.cli.terminal.DeploymentArgument;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -12,9 +13,12 @@ import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.UntrustedOptions;
+import dev.labrys.nemesis.Feasible;
+import dev.labrys.nemesis.Schedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -113,12 +118,39 @@ final class StoredRunOptions {
                     .knowing(entry -> !entry.hasExpired(SuiteCommand.today())))
             .build();
     try {
+      experiment = deployment == null ? experiment : portable(experiment, terminal);
       Run.check(experiment);
     } catch (InvalidInputException | UnsupportedOperationException e) {
       throw CommandFailure.unavailable(
           "the run cannot be repeated on this machine: " + Printable.line(Diagnosis.messageOf(e)));
     }
     return experiment;
+  }
+
+  /// Replaces a plan that only the simulator can follow with the faults that it injected.
+  private Experiment portable(Experiment experiment, Terminal terminal) throws IOException {
+    Capabilities capabilities = Run.capabilities(experiment.cluster());
+    if (Feasible.unsupported(experiment.nemesis().faults().all(), capabilities).isEmpty()) {
+      return experiment;
+    }
+    terminal.warn(
+        "labrys: this deployment can't follow the plan, so the recorded faults are injected at"
+            + " their times\n");
+    List<Schedule.Entry> possible = new ArrayList<>();
+    Set<String> omitted = new TreeSet<>();
+    for (Schedule.Entry entry : folder(terminal).injectedFaults().entries()) {
+      Feasible.unsupported(List.of(entry.fault()), capabilities).stream()
+          .findFirst()
+          .ifPresentOrElse(
+              fault -> omitted.add(entry.fault().kind() + ": " + fault.reason()),
+              () -> possible.add(entry));
+    }
+    omitted.forEach(fault -> terminal.warn("labrys: left out: " + fault + "\n"));
+    return experiment.toBuilder()
+        .nemesis(
+            new Experiment.NemesisPlan(
+                Faults.of(new Schedule(possible)), experiment.nemesis().recovery()))
+        .build();
   }
 
   private ClusterPlan cluster(ClusterPlan stored, Terminal terminal) throws IOException {

@@ -123,7 +123,8 @@ public final class SystemsCommand implements Callable<Integer> {
 
     @Option(
         names = "--simulated",
-        description = "Check the simulated system, if the file has both 'start' and 'simulate'.")
+        description =
+            "Check that it is deterministic in simulation, although it also runs on processes.")
     private boolean isSimulated;
 
     public Check(Terminal terminal) {

@@ -1,6 +1,7 @@
 package dev.labrys.experiment.spec;
 
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExperimentBuilder {
   private static final int DEFAULT_CLIENTS = 20;
   private static final int DEFAULT_RATE = 1_000;
+  private static final int SIMULATED_SERVER_RATE = 30;
   private static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
 
@@ -42,7 +44,13 @@ public final class ExperimentBuilder {
   ExperimentBuilder(ClusterPlan cluster) {
     this.cluster = cluster;
     this.clients = cluster.running().map(ClusterFile::maxClients).orElse(DEFAULT_CLIENTS);
-    this.rate = cluster.running().map(ClusterFile::maxRate).orElse(DEFAULT_RATE);
+    boolean simulatesServers =
+        cluster.deployment() == Deployment.SIMULATION && cluster.runsServers();
+    this.rate =
+        cluster
+            .running()
+            .map(ClusterFile::maxRate)
+            .orElse(simulatesServers ? SIMULATED_SERVER_RATE : DEFAULT_RATE);
   }
 
   public ExperimentBuilder name(String name) {

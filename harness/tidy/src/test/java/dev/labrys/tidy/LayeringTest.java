@@ -46,7 +46,7 @@ final class LayeringTest {
               may("checker.run", "history", "record", "checker"),
               may("cluster", "record", "history", "sim.api", "org.snakeyaml.engine.v2.."),
               may("sim.api", "record"),
-              may("sim.jvm", "record", "keyvalue", "sim.api"),
+              may("sim.jvm", "record", "keyvalue.line", "sim.api"),
               may("sim.protocol", "record", "cluster", "sim", "sim.api"),
               may(
                   "raft.sim",

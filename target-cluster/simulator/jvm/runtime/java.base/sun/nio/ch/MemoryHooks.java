@@ -118,6 +118,7 @@ public final class MemoryHooks {
 
   @Hook(QUEUE)
   public static Object remove(ReferenceQueue<?> queue, long millis) throws InterruptedException {
+    // The collector never enqueues a reference of a simulated process.
     Thread.sleep(millis == 0 ? Long.MAX_VALUE : millis);
     return queue.poll();
   }

@@ -93,9 +93,18 @@ public enum Situation {
 
   /// Says what an adapter with the `declared` features needs in order to reach it.
   public String need(Set<Feature> declared) {
+    if (declared.contains(Feature.PROCESS)
+        && (features.contains(MESSAGES) || this == BROKEN_CONNECTION)) {
+      return "it can't be observed, because the messages of servers are not decoded";
+    }
+    // A polled status shows only who leads which term.
+    boolean needsEvents =
+        this == SPLIT_VOTE || this == CHALLENGED_LEADER || this == SUPERSEDED_LEADER;
+
     List<String> missing =
         features.stream()
-            .filter(feature -> !feature.isAvailableWith(declared))
+            .filter(feature ->
+                !(needsEvents ? declared.contains(feature) : feature.isAvailableWith(declared)))
             .map(feature -> "'" + word(feature) + "'")
             .toList();
     if (!missing.isEmpty()) {

@@ -153,7 +153,7 @@ record LostWrite(Operation write, Operation read) {
         .formatted(
             write.function(),
             write.input().isNil() ? "" : " " + write.input().brief(),
-            node.isEmpty() ? "" : " by " + node,
+            node.isEmpty() ? "" : " through " + node,
             Timed.seconds(write.returnTime()),
             read.output().brief());
   }

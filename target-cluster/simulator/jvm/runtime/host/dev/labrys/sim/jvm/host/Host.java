@@ -10,7 +10,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import jdk.internal.sim.Task;
 
@@ -45,7 +44,12 @@ public final class Host {
   private static void watch(Thread main) {
     long switches = 0;
     for (int polls = 0; polls < MAX_STUCK_POLLS; switches = Task.switches()) {
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+      try {
+        // Polling keeps the thread switches free of synchronization.
+        Thread.sleep(POLL_INTERVAL);
+      } catch (InterruptedException _) {
+        return;
+      }
       polls = Task.current() != null && Task.switches() == switches ? polls + 1 : 0;
     }
     System.err.printf(

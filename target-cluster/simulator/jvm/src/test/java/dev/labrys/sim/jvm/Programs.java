@@ -26,7 +26,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// The programs that the tests simulate.
@@ -78,7 +77,7 @@ final class Programs {
   }
 
   /// n1 sends numbers to n2, which then waits for the connection to end, and reconnects.
-  private static void stream() throws IOException {
+  private static void stream() throws IOException, InterruptedException {
     if (Integer.getInteger("node") == 1) {
       DataOutputStream out =
           new DataOutputStream(
@@ -89,7 +88,8 @@ final class Programs {
       out.flush();
       return;
     }
-    LockSupport.parkNanos(1_000_000_000);
+    // In virtual time, n1 is certain to listen by then.
+    Thread.sleep(1_000);
     DataInputStream in =
         new DataInputStream(new BufferedInputStream(new Socket("n1", PORT).getInputStream()));
     int next = 0;
