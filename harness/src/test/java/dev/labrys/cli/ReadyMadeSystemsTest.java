@@ -2,10 +2,21 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.Status;
+import dev.labrys.checker.finding.Conclusion;
 import dev.labrys.cli.terminal.CommandLineResult;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.experiment.spec.Faults;
+import dev.labrys.nemesis.Schedule;
+import dev.labrys.sim.Trace;
 import dev.labrys.system.file.SystemFiles;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Builds every system that `labrys systems` lists, and runs it briefly. There are no faults,
-/// because these would expose the known bugs of some systems.
+/// Builds every system that `labrys systems` lists, and runs it briefly. There are hardly any
+/// faults, because these would expose the known bugs of some systems.
 @Tag("full")
 final class ReadyMadeSystemsTest {
   private static final int INCONCLUSIVE = 4;
@@ -51,6 +63,38 @@ final class ReadyMadeSystemsTest {
 
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
     assertThat(run.out()).containsPattern("\\b[1-9][\\d,]* ok\\b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ratis", "zookeeper", "jraft", "jgroups-raft"})
+  @Timeout(600)
+  void javaServerSurvivesAKillInSimulationAndRepeatsItInAnotherJvm(String system)
+      throws IOException {
+    ClusterPlan cluster = new ClusterPlan(system, Deployment.SIMULATION, 3, List.of());
+    Experiment experiment =
+        Experiment.builder(cluster)
+            .workload("register")
+            .seed(1)
+            .rate(10)
+            .time(Duration.ofSeconds(15))
+            .nemesis(
+                new Experiment.NemesisPlan(
+                    Faults.of(Schedule.parse("5s..8s kill:target=leader")), Duration.ofSeconds(20)))
+            .build();
+
+    List<Trace.Line> first = traceOfValidRun(experiment);
+
+    assertThat(traceOfValidRun(experiment)).isEqualTo(first);
+  }
+
+  private static List<Trace.Line> traceOfValidRun(Experiment experiment) throws IOException {
+    List<Trace.Line> trace = new ArrayList<>();
+    Conclusion conclusion =
+        Trial.observed(experiment, simulation -> simulation.observe(new Trace(trace::add)))
+            .conclusion();
+    experiment.cluster().simulated().orElseThrow().stopIdleProcesses();
+    assertThat(conclusion.status()).as("%s", conclusion.reasons()).isEqualTo(Status.VALID);
+    return trace;
   }
 
   private CommandLineResult run(String system) {
