@@ -1,60 +1,68 @@
 package dev.labrys.scenario;
 
-import dev.labrys.nemesis.Fault;
-import java.util.List;
-import java.util.ArrayList;
-import dev.labrys.record.node.Situation;
-import dev.labrys.experiment.spec.Experiment;
-import dev.labrys.nemesis.Condition;
-import dev.labrys.nemesis.Plan.Step;
-import static dev.labrys.record.node.Situation.VOTERS_CHANGED;
-import static dev.labrys.record.node.Situation.UNCOMMITTED_CONFIGURATION;
-import static dev.labrys.record.node.Situation.SNAPSHOT_INSTALLED;
-import static dev.labrys.record.node.Situation.SNAPSHOT_SENT;
-import static dev.labrys.record.node.Situation.TRUNCATION;
-import static dev.labrys.record.node.Situation.NEW_LEADER;
-import static dev.labrys.record.node.Situation.HANDOVER;
-import static dev.labrys.record.node.Situation.CHALLENGED_LEADER;
+import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
+import static dev.labrys.nemesis.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
+import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
-import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
-import static dev.labrys.nemesis.FaultKind.REMOVE;
-import static dev.labrys.nemesis.FaultKind.ISOLATE;
-import static dev.labrys.nemesis.FaultKind.TRANSFER;
-import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
+import static dev.labrys.record.node.Situation.CHALLENGED_LEADER;
+import static dev.labrys.record.node.Situation.HANDOVER;
+import static dev.labrys.record.node.Situation.NEW_LEADER;
+import static dev.labrys.record.node.Situation.SNAPSHOT_INSTALLED;
+import static dev.labrys.record.node.Situation.SNAPSHOT_SENT;
+import static dev.labrys.record.node.Situation.TRUNCATION;
+import static dev.labrys.record.node.Situation.UNCOMMITTED_CONFIGURATION;
+import static dev.labrys.record.node.Situation.VOTERS_CHANGED;
+
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Condition;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.record.node.Situation;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A short run whose last faults interrupt one operation. Further faults would hide a node that is
 /// left stuck, because the next election or restart usually frees it.
 final class Interruption {
- static final Scenario SCENARIO = new Scenario("interruption", "Faults interrupt one election, catch-up or admin operation, and nothing follows",
-  new Scenario.Weight(80, 1, 1), List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ISOLATE.on(LEADER))), Interruption::draw);
+  static final Scenario SCENARIO =
+      new Scenario(
+          "interruption",
+          "The last faults interrupt one election, catch-up or admin operation",
+          new Scenario.Weight(80, 1, 1),
+          List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ISOLATE.on(LEADER))),
+          Interruption::draw);
 
- private static final List<Operation> OPERATIONS = List.of(
-  new Operation(CAMPAIGN.on(ONE), List.of(CHALLENGED_LEADER)),
-  new Operation(TRANSFER.on(ONE), List.of(HANDOVER, CHALLENGED_LEADER)),
-  new Operation(ISOLATE.on(LEADER), List.of(CHALLENGED_LEADER, NEW_LEADER, TRUNCATION)),
-  new Operation(ISOLATE.on(ONE), List.of(SNAPSHOT_SENT, SNAPSHOT_INSTALLED)),
-  new Operation(REMOVE.on(ONE), List.of(UNCOMMITTED_CONFIGURATION, VOTERS_CHANGED)));
+  private static final List<Operation> OPERATIONS =
+      List.of(
+          new Operation(CAMPAIGN.on(ONE), List.of(CHALLENGED_LEADER)),
+          new Operation(TRANSFER.on(ONE), List.of(HANDOVER, CHALLENGED_LEADER)),
+          new Operation(ISOLATE.on(LEADER), List.of(CHALLENGED_LEADER, NEW_LEADER, TRUNCATION)),
+          new Operation(ISOLATE.on(ONE), List.of(SNAPSHOT_SENT, SNAPSHOT_INSTALLED)),
+          new Operation(REMOVE.on(ONE), List.of(UNCOMMITTED_CONFIGURATION, VOTERS_CHANGED)));
 
- /// A fault that starts an operation, and the situations in which that can be interrupted.
- private record Operation(Fault start, List<Situation> stages) {}
+  /// A fault that starts an operation, and the situations in which that can be interrupted.
+  private record Operation(Fault start, List<Situation> stages) {}
 
- private Interruption() {}
+  private Interruption() {}
 
- private static Experiment draw(RunBuilder run) {
-  Draw draw = run.draw();
-  double start = run.cluster().profile().warmUp;
-  double end = start + 6;
-  Operation operation = draw.anyOf(OPERATIONS.stream().filter(each -> run.cluster().allows(each.start())).toList());
-  List<Step> steps = new ArrayList<>(run.steps().occasionalDelays(end));
-  steps.add(Bursts.burst(run).when(Condition.of(draw.anyOf(operation.stages()))));
-  steps.add(run.steps().after(0.1, Steps.briefly(operation.start(), draw.exactly(1.5))));
-  if (operation.stages().contains(SNAPSHOT_SENT) && run.cluster().allows(SNAPSHOT.on(ALL))) {
-    steps.add(run.steps().after(1.2, Steps.begin(SNAPSHOT.on(ALL))));
+  private static Experiment draw(RunBuilder run) {
+    Draw draw = run.draw();
+    double start = run.cluster().profile().warmUp;
+    double end = start + 6;
+    Operation operation =
+        draw.anyOf(OPERATIONS.stream().filter(each -> run.cluster().allows(each.start())).toList());
+    List<Step> steps = new ArrayList<>(run.steps().occasionalDelays(end));
+    steps.add(Bursts.burst(run).when(Condition.of(draw.anyOf(operation.stages()))));
+    steps.add(run.steps().after(0.1, Steps.briefly(operation.start(), draw.exactly(1.5))));
+    if (operation.stages().contains(SNAPSHOT_SENT) && run.cluster().allows(SNAPSHOT.on(ALL))) {
+      steps.add(run.steps().after(1.2, Steps.begin(SNAPSHOT.on(ALL))));
+    }
+    // A run without a failover is vacuous.
+    Step failover = run.steps().depose(ISOLATE.on(LEADER), Steps.delay(draw.upTo(0.2)));
+    return run.healed(List.of(failover.at(draw.nanos(start)), Steps.batch(steps)), end);
   }
-  // A run without a failover is vacuous.
-  Step failover = run.steps().depose(ISOLATE.on(LEADER), Steps.delay(draw.upTo(0.2)));
-  return run.healed(List.of(failover.at(draw.nanos(start)), Steps.batch(steps)), end);
- }
 }

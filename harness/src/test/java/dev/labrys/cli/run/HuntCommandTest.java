@@ -26,8 +26,8 @@ final class HuntCommandTest {
 
   @Test
   void countsTheRunsOfSelectedScenarios() {
-    assertThat(hunt("--scenario idle,failover --runs 2 --seed 1 --for 10m").out())
-        .containsPattern("scenario +runs +findings\n +idle +1 +0\n +failover +1 +0\n\n")
+    assertThat(hunt("--scenario stale-leader,failover --runs 2 --seed 1 --for 10m").out())
+        .containsPattern("scenario +runs +findings\n +stale-leader +1 +0\n +failover +1 +0\n\n")
         .containsPattern("new-leader +[1-9]")
         .containsPattern("broken-connection +0  it needs .* an adapter that sends with 'via'");
   }

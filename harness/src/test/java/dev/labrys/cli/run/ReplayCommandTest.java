@@ -121,7 +121,9 @@ final class ReplayCommandTest {
 
   @Test
   void testsAFixOnAllRunsOfAFindingAndOnNewSeeds() throws IOException {
-    labrys("hunt --set mutant=applies-twice --nodes 3 --runs 4 --seed 1 --no-shrink -o a");
+    labrys(
+        "hunt --set mutant=applies-twice --nodes 3 --scenario mixed --runs 4 --seed 1 --no-shrink"
+            + " -o a");
     String replay = "replay a/%s --seeds 3 -o b".formatted(only("a").name());
 
     CommandLineResult unfixed = labrys(replay);
