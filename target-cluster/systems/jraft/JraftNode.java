@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -53,15 +54,16 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
       NodeOptions options,
       Path data,
       Reads reads,
-      EventFile events) {
+      EventFile events)
+      throws IOException {
     this.reads = reads;
     this.events = events;
     this.all = all;
     options.setInitialConf(all.copy());
     options.setFsm(this);
     options.setLogUri(data.resolve("log").toString());
-    options.setRaftMetaUri(data.resolve("meta").toString());
-    options.setSnapshotUri(data.resolve("snapshots").toString());
+    options.setRaftMetaUri(createDirectory(data.resolve("meta")));
+    options.setSnapshotUri(createDirectory(data.resolve("snapshots")));
     // The default server would listen on all interfaces.
     RpcServer server =
         new BoltRpcServer(
@@ -73,6 +75,13 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     if (!node.init(options) || !server.init(null)) {
       throw new IllegalStateException("the node failed to start");
     }
+  }
+
+  /// The library would create the directory without syncing its parent.
+  private static String createDirectory(Path directory) throws IOException {
+    Files.createDirectories(directory);
+    KeyValues.sync(directory.getParent());
+    return directory.toString();
   }
 
   /// @param args the peer host and port, the client host and port, the data directory, the read
