@@ -25,6 +25,7 @@ start:
   - -Dzookeeper.fastleader.maxNotificationInterval=1000
   - "-Dzookeeper.snapCount={snap-count}"
   - "-Dzookeeper.preAllocSize={preallocation}"
+  - "-Dzookeeper.snapshot.trust.empty={trust-empty-snapshot}"
   - -cp
   - "{classpath}:{build}"
   - ZookeeperNode
@@ -50,10 +51,16 @@ settings:
   commit-log-count: 500
   # In kilobytes.
   preallocation: 65536
+  # Whether a server starts although a power loss has emptied all its snapshots.
+  trust-empty-snapshot: false
+  file-system: ext4
 vary:
   snap-count: [30, 100000]
   commit-log-count: [10, 500, 500]
   preallocation: [16]
+  trust-empty-snapshot: [false, true, true, true]
+  # ZooKeeper never syncs a directory, so with posix, lost files would hide all other findings.
+  file-system: [ext4]
 verify:
   - expect: valid
   - {set: reads=local, faults: "latency:target=n1,delay=1s,direction=inbound", expect: invalid}
