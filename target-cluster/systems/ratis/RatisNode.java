@@ -85,6 +85,12 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   ///   threshold, the sizes of preallocation and of the write buffer, the event file, and
   ///   `NAME=HOST:PORT` for each node
   static void main(String... args) throws IOException {
+    // The library's threads would keep the process alive after a failed start.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, e) -> {
+          e.printStackTrace();
+          Runtime.getRuntime().halt(1);
+        });
     RaftProperties properties = new RaftProperties();
     properties.set("raft.grpc.server.host", args[1]);
     properties.set("raft.grpc.server.port", args[2]);

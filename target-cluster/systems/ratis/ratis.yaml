@@ -53,11 +53,14 @@ settings:
   preallocation: 4MB
   # An entry, or a batch for a follower, may have half of this size.
   write-buffer: 8MB
+  file-system: ext4
 vary:
   max-election-timeout: [1000]
   snapshot-threshold: [0, 20, 50]
   preallocation: [16KB]
   write-buffer: [2MB]
+  # Ratis never syncs a directory, so with posix, lost files would hide other findings.
+  file-system: [ext4]
 verify:
   - expect: valid
   - {set: reads=default, faults: "pause:target=leader,interval=1s,duration=3s", expect: invalid}
