@@ -13,7 +13,8 @@ import java.util.random.RandomGenerator;
 /// Decides which changes survive a power loss.
 public enum Durability {
   /// ext4 with default options. Changes of metadata survive in order, and any sync commits them
-  /// all. Each file keeps a prefix of its unsynced writes.
+  /// all. Each file keeps a prefix of its unsynced writes, and a page that a committed truncation
+  /// has cut in two.
   EXT4,
 
   /// A sync covers one file or directory. Each directory, and each page of a file, keeps a prefix
@@ -27,6 +28,10 @@ public enum Durability {
   private record Sequence(int inode, long page) {
     Sequence(int inode) {
       this(inode, -1);
+    }
+
+    static Sequence pageAt(int inode, long position) {
+      return new Sequence(inode, position / Inode.PAGE_BYTES);
     }
   }
 
@@ -55,6 +60,7 @@ public enum Durability {
   private BitSet durable(List<Change> journal) {
     BitSet durable = new BitSet();
     BitSet synced = new BitSet();
+    Set<Sequence> cutPages = new HashSet<>();
     // The syncs that have ended, but not begun, as the journal is read backwards.
     Deque<Change.Sync> running = new ArrayDeque<>();
     for (int i = journal.size() - 1; i >= 0; i--) {
@@ -69,11 +75,18 @@ public enum Durability {
       if (isCommitted && change instanceof Change.Replace) {
         synced.set(change.inode());
       }
+      if (isCommitted
+          && change instanceof Change.Resize resize
+          && resize.size() % Inode.PAGE_BYTES != 0) {
+        cutPages.add(Sequence.pageAt(resize.inode(), resize.size()));
+      }
       durable.set(
           i,
           isCommitted
               || synced.get(Change.ALL)
               || synced.get(change.inode())
+              || (change instanceof Change.Write write
+                  && cutPages.contains(Sequence.pageAt(write.inode(), write.position())))
               || (change instanceof Change.Rename rename && synced.get(rename.from().inode())));
     }
     return durable;
@@ -83,10 +96,7 @@ public enum Durability {
     Sequence own = new Sequence(change.inode());
     return switch (change) {
       case Change.Write write ->
-          List.of(
-              this == EXT4
-                  ? own
-                  : new Sequence(write.inode(), write.position() / Inode.PAGE_BYTES));
+          List.of(this == EXT4 ? own : Sequence.pageAt(write.inode(), write.position()));
       case Change.Rename rename ->
           this == EXT4 ? List.of(METADATA) : List.of(own, new Sequence(rename.from().inode()));
       case Change.Link _, Change.Unlink _, Change.Resize _, Change.Replace _ ->

@@ -40,7 +40,7 @@ final class OperatingSystemTest {
 
   /// Returns the files that survive in each of many runs.
   private static Set<String> survivors(Boot.DiskModel model) throws IOException {
-    Set<String> always = new TreeSet<>(List.of("mapped", "synced", "unlinked", "unsynced"));
+    Set<String> always = new TreeSet<>(List.of("cut", "mapped", "synced", "unlinked", "unsynced"));
     for (int seed = 0; seed < 20; seed++) {
       try (TestCluster cluster = start(1, seed, model, "files", "-")) {
         String written = cluster.await("files");
@@ -66,8 +66,8 @@ final class OperatingSystemTest {
   }
 
   @Test
-  void aSyncOnExt4AlsoCoversDirectoryEntries() throws IOException {
-    assertThat(survivors(Boot.DiskModel.EXT4)).containsExactly("synced", "unlinked");
+  void aSyncOnExt4AlsoCoversDirectoryEntriesAndTruncatedPages() throws IOException {
+    assertThat(survivors(Boot.DiskModel.EXT4)).containsExactly("cut", "synced", "unlinked");
   }
 
   @Test

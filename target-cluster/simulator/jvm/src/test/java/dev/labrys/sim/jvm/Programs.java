@@ -59,6 +59,12 @@ final class Programs {
   /// Writes files in several ways at the first start, and then lists those that are intact.
   private static void files() throws IOException {
     if (Files.notExists(Path.of("synced"))) {
+      RandomAccessFile cut = new RandomAccessFile("cut", "rw");
+      cut.writeBytes("--");
+      cut.getFD().sync();
+      cut.seek(0);
+      cut.write('x');
+      cut.setLength(1);
       Files.writeString(Path.of("unsynced"), "x");
       Files.writeString(Path.of("synced"), "x", StandardOpenOption.CREATE, StandardOpenOption.SYNC);
       RandomAccessFile mapped = new RandomAccessFile("mapped", "rw");
