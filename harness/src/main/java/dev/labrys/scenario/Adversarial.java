@@ -3,19 +3,27 @@ package dev.labrys.scenario;
 import static dev.labrys.nemesis.FaultKind.ADVERSARY;
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
+import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
+import static dev.labrys.nemesis.FaultKind.DISK_STALL;
+import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultOption.CHANCE;
+import static dev.labrys.nemesis.FaultOption.DELAY;
 import static dev.labrys.nemesis.FaultOption.ELECTION_TIMEOUT;
 import static dev.labrys.nemesis.FaultOption.TACTIC;
+import static dev.labrys.nemesis.Target.Role.ACTOR;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.scenario.Steps.begin;
 
 import dev.labrys.cluster.Tactic;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Percentage;
+import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.record.node.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,6 +47,19 @@ final class Adversarial {
           new Scenario.Weight(50, 1, 1),
           SCENARIO.needs(),
           Adversarial::drawDivergence);
+
+  /// Independent stalls rarely last from a write until the next leader overrules it.
+  static final Scenario PENDING_WRITES =
+      new Scenario(
+          "pending-writes",
+          "Leaders change while entries and snapshots wait for a slow disk",
+          new Scenario.Weight(80, 1, 1),
+          List.of(
+              Need.SIMULATION,
+              Need.SPARE_NODE,
+              Need.fault(ADVERSARY.on(ALL)),
+              Need.fault(DISK_STALL.on(ONE))),
+          Adversarial::drawPendingWrites);
 
   private Adversarial() {}
 
@@ -69,6 +90,11 @@ final class Adversarial {
                 adversary.with(TACTIC, Tactic.Kind.REQUESTS),
                 mostly.with(TACTIC, Tactic.Kind.PARTIAL_REPLICATION),
                 mostly.with(TACTIC, Tactic.Kind.CHOSEN_CANDIDATES)));
+    if (run.draw().chance(50)) {
+      faults.add(mostly.with(TACTIC, Tactic.Kind.OLD_APPENDS));
+      faults.add(mostly.with(TACTIC, Tactic.Kind.LATE_FOLLOWERS));
+      faults.add(mostly.with(TACTIC, Tactic.Kind.HIDDEN_COMMITS));
+    }
     if (run.cluster().hasKeyValueClients()) {
       faults.add(CUT_CLIENTS.on(ALL));
     }
@@ -76,6 +102,40 @@ final class Adversarial {
         run.cluster().possible(faults).stream().map(Steps::begin).toList(),
         run.cluster().profile().warmUp,
         20);
+  }
+
+  private static Experiment drawPendingWrites(RunBuilder run) {
+    Draw draw = run.draw();
+    double end = draw.any(7, 10);
+    List<Step> steps =
+        new ArrayList<>(
+            tactics(
+                run,
+                Tactic.Kind.SHORT_TERMS,
+                Tactic.Kind.REQUESTS,
+                Tactic.Kind.PARTIAL_REPLICATION,
+                Tactic.Kind.SLOW_SNAPSHOTS));
+    // Unlike a stall, a slow disk also delays the batch that has built up behind the first write.
+    Fault disk =
+        draw.anyOf(
+            run.cluster()
+                .possible(
+                    List.of(
+                        DISK_STALL.on(ACTOR), DISK_SLOW.on(ACTOR).with(DELAY, draw.duration(1)))));
+    for (Situation write : List.of(Situation.NEW_LEADER, Situation.SNAPSHOT_INSTALLED)) {
+      steps.add(
+          Steps.inject(disk, draw.range(1, 2))
+              .when(Condition.of(write))
+              .until(draw.nanos(end), draw.range(0.05, 0.3)));
+    }
+    if (draw.chance(70) && run.cluster().allows(SNAPSHOT.on(ALL))) {
+      steps.add(begin(SNAPSHOT.on(ALL)).until(draw.nanos(end), draw.range(0.3, 1)));
+    }
+    // A permanent fault would excuse a replica that is stuck.
+    return run.build(
+        new Plan(
+            List.of(Steps.batch(steps).at(draw.nanos(run.cluster().profile().warmUp))),
+            new Plan.Ending(draw.nanos(end), List.of(), Plan.Ending.UNTIL_RECOVERED)));
   }
 
   /// Draws the steps that start some of these tactics; none if the cluster allows none.
@@ -98,13 +158,14 @@ final class Adversarial {
     return switch (tactic) {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
+      case HIDDEN_COMMITS -> draw.percentage(0, 0, 50);
       case LATE_FOLLOWERS -> draw.percentage(0, 0, 80);
       case HANDOVERS -> draw.percentage(0, 0, 30, 80);
       case STALE_LEADERS -> draw.percentage(0, 0, 20, 70);
       case HELD_VOTES -> draw.percentage(0, 0, 0, 50, 80);
       case HELD_REPLIES -> draw.percentage(0, 0, 10, 30);
       case REPLAYS -> draw.percentage(0, 0, 30, 80);
-      case SLOW_SNAPSHOTS -> draw.percentage(0, 70);
+      case OLD_APPENDS, SLOW_SNAPSHOTS -> draw.percentage(0, 70);
       case VOTER_RESTARTS -> draw.percentage(0, 100);
       case LEADER_RESTARTS -> draw.percentage(0, 0, 30);
       case CHOSEN_CANDIDATES -> draw.percentage(0, 20, 80, 80);

@@ -107,6 +107,7 @@ final class Bursts {
           RESUMED_LEADER,
           ELECTED_DURING_SYNC,
           REMOVED_LEADER,
+          BLOCKED_CANDIDATE,
           LOST_TAIL,
           SOLE_VOTER,
           SNAPSHOT_MEETS_LONGER_LOG,

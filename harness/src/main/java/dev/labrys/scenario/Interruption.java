@@ -1,13 +1,16 @@
 package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
+import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
+import static dev.labrys.nemesis.Target.Role.ACTOR;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.Target.Role.PEER;
 import static dev.labrys.record.node.Situation.CHALLENGED_LEADER;
 import static dev.labrys.record.node.Situation.HANDOVER;
 import static dev.labrys.record.node.Situation.NEW_LEADER;
@@ -17,6 +20,7 @@ import static dev.labrys.record.node.Situation.TRUNCATION;
 import static dev.labrys.record.node.Situation.UNCOMMITTED_CONFIGURATION;
 import static dev.labrys.record.node.Situation.VOTERS_CHANGED;
 
+import dev.labrys.cluster.Tactic;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
@@ -32,7 +36,7 @@ final class Interruption {
       new Scenario(
           "interruption",
           "The last faults interrupt one election, catch-up or admin operation",
-          new Scenario.Weight(80, 1, 1),
+          new Scenario.Weight(140, 1, 1),
           List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ISOLATE.on(LEADER))),
           Interruption::draw);
 
@@ -56,13 +60,35 @@ final class Interruption {
     Operation operation =
         draw.anyOf(OPERATIONS.stream().filter(each -> run.cluster().allows(each.start())).toList());
     List<Step> steps = new ArrayList<>(run.steps().occasionalDelays(end));
-    steps.add(Bursts.burst(run).when(Condition.of(draw.anyOf(operation.stages()))));
+    Situation stage = draw.anyOf(operation.stages());
+    steps.add(interrupt(run, stage).when(Condition.of(stage)));
     steps.add(run.steps().after(0.1, Steps.briefly(operation.start(), draw.exactly(1.5))));
     if (operation.stages().contains(SNAPSHOT_SENT) && run.cluster().allows(SNAPSHOT.on(ALL))) {
+      steps.addAll(Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS));
       steps.add(run.steps().after(1.2, Steps.begin(SNAPSHOT.on(ALL))));
     }
     // A run without a failover is vacuous.
     Step failover = run.steps().depose(ISOLATE.on(LEADER), Steps.delay(draw.upTo(0.2)));
     return run.healed(List.of(failover.at(draw.nanos(start)), Steps.batch(steps)), end);
+  }
+
+  /// Draws a burst or, more often, withholds what the stage needs next: the messages of a
+  /// candidate, or a write until the leader has changed.
+  private static Step interrupt(RunBuilder run, Situation stage) {
+    Draw draw = run.draw();
+    boolean hasCandidate = stage == CHALLENGED_LEADER || stage == HANDOVER;
+    Fault fault = hasCandidate ? ISOLATE.on(PEER) : DISK_STALL.on(ACTOR);
+    if (draw.chance(35) || !run.cluster().allows(fault)) {
+      return Bursts.burst(run);
+    }
+    if (hasCandidate) {
+      return Steps.inject(fault, draw.range(0.5, 2));
+    }
+    Fault change =
+        draw.anyOf(run.cluster().possible(List.of(ISOLATE.on(LEADER), TRANSFER.on(ONE))));
+    return Steps.inject(
+        fault,
+        draw.exactly(2.5),
+        run.steps().after(draw.between(0.1, 0.8), Steps.briefly(change, draw.exactly(1.2))));
   }
 }

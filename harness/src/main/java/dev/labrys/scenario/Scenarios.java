@@ -27,6 +27,7 @@ public final class Scenarios {
           StalledLeader.SCENARIO,
           Adversarial.SCENARIO,
           Adversarial.DIVERGENCE,
+          Adversarial.PENDING_WRITES,
           Storm.SCENARIO,
           Churn.SCENARIO,
           FewVoters.SCENARIO,

@@ -6,6 +6,7 @@ import static dev.labrys.nemesis.FaultOption.AFTER;
 import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
 import static dev.labrys.nemesis.FaultOption.DROP;
 import static dev.labrys.nemesis.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.FaultOption.LOSS;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.scenario.Steps.begin;
@@ -47,11 +48,13 @@ final class Storm {
             .with(DUPLICATE, Percentage.of(0))
             .with(DELAY_RANGE, draw.upTo(draw.any(0.05, 0.15, 0.4)));
     steps.add(begin(lossy));
+    Fault afterVote = CRASH.on(ALL).with(AFTER, CrashTrigger.After.VOTE);
     List<Fault> crashes =
         run.cluster()
             .possible(
                 List.of(
-                    CRASH.on(ALL).with(AFTER, CrashTrigger.After.VOTE),
+                    afterVote.with(LOSS, CrashTrigger.Loss.POWER_LOSS),
+                    afterVote,
                     CRASH.on(ONE).with(AFTER, CrashTrigger.After.SEND)));
     if (!crashes.isEmpty() && draw.chance(50)) {
       steps.add(

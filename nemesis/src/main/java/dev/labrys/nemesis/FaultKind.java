@@ -314,7 +314,7 @@ public enum FaultKind {
           .effectIf(
               fault -> fault.get(TACTIC) == Tactic.Kind.SHORT_TERMS, FaultEffect.MAY_DEPOSE_LEADER)
           .hazardIf(fault -> fault.get(TACTIC) == Tactic.Kind.CHOSEN_CANDIDATES, Hazard.CLOCK)
-          .hazardIf(fault -> fault.get(TACTIC) == Tactic.Kind.REPLAYS, Hazard.DUPLICATES)
+          .hazardIf(fault -> fault.get(TACTIC).duplicatesMessages(), Hazard.DUPLICATES)
           .resolvedBy(TargetResolver::allNodes)
           .state((fault, state) ->
               state.use(

@@ -10,10 +10,12 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     SHORT_TERMS("deposes leaders by dropping their appends"),
     PARTIAL_REPLICATION("lets leaders reach only some followers"),
     LATE_FOLLOWERS("lets a leader reach a diverged follower only after its first commit"),
+    HIDDEN_COMMITS("drops the appends of a leader from its first commit on"),
     STALE_LEADERS("hides later terms from deposed leaders"),
     HELD_VOTES("holds and reorders vote messages"),
     HELD_REPLIES("holds replies across changes of leader"),
     REPLAYS("delivers messages again after a change of leader"),
+    OLD_APPENDS("repeats the earlier appends of a leader that is elected again"),
     SLOW_SNAPSHOTS("delays and drops snapshots"),
     VOTER_RESTARTS("restarts nodes after a contested vote"),
     LEADER_RESTARTS("restarts the leaders that it deposes"),
@@ -30,6 +32,10 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     /// Returns what the adversary does, as the predicate of a sentence.
     public String action() {
       return action;
+    }
+
+    public boolean duplicatesMessages() {
+      return this == REPLAYS || this == OLD_APPENDS;
     }
 
     public boolean restartsNodes() {

@@ -4,6 +4,7 @@ import static dev.labrys.cluster.Tactic.Kind.CHOSEN_CANDIDATES;
 import static dev.labrys.cluster.Tactic.Kind.HANDOVERS;
 import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
 import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
+import static dev.labrys.cluster.Tactic.Kind.HIDDEN_COMMITS;
 import static dev.labrys.cluster.Tactic.Kind.LATE_FOLLOWERS;
 import static dev.labrys.cluster.Tactic.Kind.LEADER_RESTARTS;
 import static dev.labrys.cluster.Tactic.Kind.PARTIAL_REPLICATION;
@@ -66,6 +67,7 @@ final class Adversary {
     private final long term;
     private List<Integer> unreachable = List.of();
     private List<Integer> late = List.of();
+    private boolean hidesCommit;
     private boolean isDeposed;
 
     private Reign(int leader, long term) {
@@ -151,10 +153,7 @@ final class Adversary {
       return true;
     }
     Reign reign = isReplication(message) ? reigns.get(message.term()) : null;
-    if (reign != null
-        && reign.late.contains(receiver)
-        && tactics.has(LATE_FOLLOWERS)
-        && !situations.state(reign.leader).hasCommittedInTerm()) {
+    if (reign != null && isWithheld(receiver, reign)) {
       return true;
     }
     if (reign == null || horizons.containsKey(receiver)) {
@@ -168,6 +167,12 @@ final class Adversary {
             || (tactics.has(PARTIAL_REPLICATION) && reign.unreachable.contains(receiver)));
   }
 
+  private boolean isWithheld(int receiver, Reign reign) {
+    return situations.state(reign.leader).hasCommittedInTerm()
+        ? reign.hidesCommit && tactics.has(HIDDEN_COMMITS)
+        : reign.late.contains(receiver) && tactics.has(LATE_FOLLOWERS);
+  }
+
   private static boolean isReplication(Summary message) {
     return message.kind() == Summary.Kind.APPEND_REQUEST
         || message.kind() == Summary.Kind.SNAPSHOT_REQUEST;
@@ -176,6 +181,7 @@ final class Adversary {
   /// Decides whom a leader reaches, how many entries it gets, and how long it lasts.
   private void begin(Reign reign) {
     reigns.put(reign.term, reign);
+    held.repeatAppends(reign.leader);
     // Followers with conflicting entries come last, so that those survive.
     List<Integer> followers =
         others(
@@ -196,6 +202,7 @@ final class Adversary {
       reign.late =
           followers.stream().filter(node -> hasOtherEntries(node, reign.leader)).limit(1).toList();
     }
+    reign.hidesCommit = reign.late.isEmpty() && tactics.takes(HIDDEN_COMMITS);
     nodes.forEach(node -> setSpeed(node, node == reign.leader ? LEADER_SPEED : 1));
     double length =
         (reached == 0 ? 0.15 : 1.2) / (tactics.has(CHOSEN_CANDIDATES) ? LEADER_SPEED : 1);

@@ -2,6 +2,7 @@ package dev.labrys.sim;
 
 import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
 import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
+import static dev.labrys.cluster.Tactic.Kind.OLD_APPENDS;
 import static dev.labrys.cluster.Tactic.Kind.REPLAYS;
 import static dev.labrys.cluster.Tactic.Kind.SLOW_SNAPSHOTS;
 
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// The messages that the [Adversary] holds back. Times are in election timeouts.
 final class HeldMessages {
@@ -24,6 +26,9 @@ final class HeldMessages {
   /// Whether the votes of each term pass unhindered, so that some elections succeed.
   private final Map<Long, Boolean> calmTerms = new HashMap<>();
 
+  /// The last append request of each node, by its receiver.
+  private final Map<Integer, Map<Integer, Runnable>> lastAppends = new HashMap<>();
+
   private record Held(long number, int receiver, Tactic.Kind tactic, Runnable pass) {}
 
   HeldMessages(Tactics tactics) {
@@ -33,6 +38,10 @@ final class HeldMessages {
   void route(Envelope envelope, Runnable pass, Runnable drop) {
     Summary message = envelope.message().summary();
     int receiver = envelope.message().to();
+    if (message.isRequest() && message.index() > 0 && tactics.takes(SLOW_SNAPSHOTS)) {
+      // The receiver gets this request while it is still installing the snapshot.
+      to(receiver, SLOW_SNAPSHOTS).forEach(this::release);
+    }
     boolean isVote =
         message.kind() == Summary.Kind.VOTE_REQUEST || message.kind() == Summary.Kind.VOTE_RESPONSE;
     if (isVote
@@ -51,7 +60,9 @@ final class HeldMessages {
           message.isRequest() ? 2 : 6);
     } else {
       pass.run();
-      if (!message.isRequest() && tactics.takes(REPLAYS)) {
+      if (message.kind() == Summary.Kind.APPEND_REQUEST) {
+        lastAppends.computeIfAbsent(envelope.from(), _ -> new TreeMap<>()).put(receiver, pass);
+      } else if (!message.isRequest() && tactics.takes(REPLAYS)) {
         Held copy = new Held(envelope.number(), receiver, REPLAYS, pass);
         held.add(copy);
         tactics.after(1, 4, () -> held.remove(copy));
@@ -85,6 +96,16 @@ final class HeldMessages {
     for (int i = 0; i < replies.size(); i++) {
       Held reply = replies.get(i);
       tactics.after(i * SPACING, i * SPACING, () -> release(reply));
+    }
+  }
+
+  /// Repeats the requests that a new leader sent in an earlier term. The answers carry its current
+  /// term, so it can't discard them as outdated.
+  void repeatAppends(int leader) {
+    for (Runnable pass : lastAppends.getOrDefault(leader, Map.of()).values()) {
+      if (tactics.takes(OLD_APPENDS)) {
+        pass.run();
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.labrys.sim;
 
+import static dev.labrys.record.node.Situation.BLOCKED_CANDIDATE;
 import static dev.labrys.record.node.Situation.BROKEN_CONNECTION;
 import static dev.labrys.record.node.Situation.CHALLENGED_LEADER;
 import static dev.labrys.record.node.Situation.DIVERGENT_TAIL;
@@ -47,6 +48,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Detects [Situation]s by comparing the state of a node before and after each step with the states
 /// of the others.
@@ -231,6 +233,7 @@ final class Situations implements Observer {
 
   private void compareRoles(Replica replica, ReplicaState before, ReplicaState now) {
     boolean isNewRole = now.term() != before.term() || now.role() != before.role();
+    countIf(isNewRole && isBlocked(now), BLOCKED_CANDIDATE, replica);
     if (isNewRole && now.isLeader()) {
       elected(replica);
     } else if (isNewRole && now.role() == Event.Role.CANDIDATE) {
@@ -256,6 +259,23 @@ final class Situations implements Observer {
       latestCommitTerm = now.term();
       countFirst(SUPERSEDED_LEADER, replica, other -> precedes(other, replica));
     }
+  }
+
+  private boolean isBlocked(ReplicaState candidate) {
+    Event.Members members = candidate.members();
+    if (members == null || candidate.isLeader() || candidate.role() == Event.Role.FOLLOWER) {
+      return false;
+    }
+    List<Integer> refusing =
+        replicas.stream()
+            .filter(
+                each -> !each.now.hasVoter(each.number) && candidate.log().isBehind(each.now.log()))
+            .map(each -> each.number)
+            .toList();
+    return Stream.of(members.voters(), members.outgoing())
+        .anyMatch(voters ->
+            !voters.isEmpty()
+                && 2 * voters.stream().filter(refusing::contains).count() >= voters.size());
   }
 
   private void elected(Replica leader) {

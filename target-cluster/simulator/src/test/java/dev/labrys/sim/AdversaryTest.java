@@ -67,6 +67,44 @@ final class AdversaryTest {
   }
 
   @Test
+  void keepsALeaderFromAnnouncingItsFirstCommit() {
+    use(Tactic.Kind.HIDDEN_COMMITS);
+    system.emit(1, new Event.Entry(1, 2, 0), new Event.State(2, 1, Event.Role.LEADER, 0));
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 2, "entry");
+    system.emit(1, new Event.State(2, 1, Event.Role.LEADER, 1));
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 2, "commit");
+
+    assertThat(system.messages()).containsExactly("entry");
+  }
+
+  @Test
+  void repeatsTheLastAppendOfALeaderThatIsElectedAgain() {
+    use(Tactic.Kind.OLD_APPENDS);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "first");
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "last");
+    send(3, 2, Summary.Kind.APPEND_REQUEST, 2, "other");
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 3, "new");
+
+    assertThat(system.messages()).containsExactly("first", "last", "other", "last", "new");
+  }
+
+  @Test
+  void deliversAHeldSnapshotRightBeforeTheNextEntries() {
+    use(Tactic.Kind.SLOW_SNAPSHOTS);
+    send(1, 2, Summary.Kind.SNAPSHOT_REQUEST, 1, "snapshot");
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "heartbeat");
+    system.emit(
+        1,
+        new Output.Send(
+            2,
+            ScriptedSystem.bytes("entries"),
+            new Summary(Summary.Kind.APPEND_REQUEST, 1, 9, 1, false)));
+    system.run(2 * MILLI);
+
+    assertThat(system.messages()).containsExactly("heartbeat", "snapshot", "entries");
+  }
+
+  @Test
   void restartsAVoterOnlyInAContestedTerm() {
     List<NodeId> restarted = new ArrayList<>();
     system.cluster.onTriggeredCrash(restarted::add);

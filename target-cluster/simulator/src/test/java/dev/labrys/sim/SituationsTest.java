@@ -75,4 +75,20 @@ final class SituationsTest {
 
     assertThat(calls).containsExactly("n1 n2");
   }
+
+  @Test
+  void aCandidateIsBlockedOnlyIfItNeedsTheFormerVoter() {
+    system.emit(1, follower(1), entry(1, 1), new Event.Members(List.of(2), List.of()));
+    system.emit(
+        2,
+        new Event.Members(List.of(2), List.of(1, 2, 3)),
+        new Event.State(2, 2, Event.Role.CANDIDATE, 0));
+    assertThat(system.simulation.reached()).doesNotContainKey("blocked-candidate");
+
+    system.emit(
+        2,
+        new Event.Members(List.of(2), List.of(1, 2)),
+        new Event.State(3, 2, Event.Role.CANDIDATE, 0));
+    assertThat(system.simulation.reached()).containsEntry("blocked-candidate", 1L);
+  }
 }

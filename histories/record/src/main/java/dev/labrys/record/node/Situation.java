@@ -60,6 +60,12 @@ public enum Situation {
   MIXED_CONFIGURATIONS(
       "A node campaigns while one of its voters has other voters", "", STATE, MEMBERS),
   REMOVED_LEADER("A leader ceases to be a voter", "lets a leader remove itself", STATE, MEMBERS),
+  BLOCKED_CANDIDATE(
+      "A candidate needs votes from former voters whose logs are ahead of its own",
+      "",
+      STATE,
+      LOG,
+      MEMBERS),
   SOLE_VOTER("A node is elected as the only voter", "supports a single voter", STATE),
   HANDOVER("A leader is asked to transfer leadership", "", STATE, TRANSFER),
   BROKEN_CONNECTION("A connection of a leader breaks or is refused", "sends with 'via'", STATE);
