@@ -32,6 +32,8 @@ settings:
   writes: blocking
   # With async, the longest time until committed entries are applied.
   apply-delay-ms: 1
+  # Sometimes take no Ready until the next tick, so that one covers many inputs.
+  busy-ticks: "false"
   # Send on ordered connections, report peers as unreachable, and forward proposals.
   streams: "false"
   # Repeat an unanswered ReadIndex with the same context.
@@ -51,7 +53,8 @@ vary:
   max-committed-size: [1, 128, 1048576]
   max-uncommitted-size: [256, 1048576]
   step-down-on-removal: ["true", "false"]
-  writes: [blocking, overlapping, async]
+  writes: [blocking, overlapping, async, async]
+  busy-ticks: ["true", "true", "false"]
   apply-delay-ms: [1, 100, 400]
   streams: ["true", "false", "false"]
   retry-reads: ["true", "false"]
@@ -73,7 +76,7 @@ verify:
 known:
   - finding: linearizable-reads
     set: {step-down-on-removal: "false"}
-    faults: [removed-leader, sole-voter, superseded-leader]
+    faults: [removed-leader, superseded-leader]
     issue: docs/findings/etcd-raft-removed-leader.md
   - finding: linearizable-reads
     faults: [sole-voter, read-at-new-leader]
@@ -83,7 +86,7 @@ known:
     faults: [elected-during-sync]
     issue: docs/findings/etcd-raft-async-term.md
   - finding: no-recovery
-    faults: [removed-leader]
+    faults: [blocked-candidate]
     issue: docs/findings/etcd-raft-two-voters.md
   - finding: crash
     at: "ApplyConfChange: can leave non joint config"
@@ -92,6 +95,24 @@ known:
     issue: docs/findings/etcd-raft-stale-conf-change.md
   - finding: crash
     at: "ApplyConfChange: can leave non joint config"
+    set: {writes: async}
+    faults: [snapshot-installed]
+    issue: docs/findings/etcd-raft-stale-conf-change.md
+  - finding: crash
+    at: "ApplyConfChange: config is already joint"
+    set: {writes: overlapping}
+    faults: [snapshot-installed]
+    issue: docs/findings/etcd-raft-stale-conf-change.md
+  - finding: current-voters
+    set: {writes: overlapping}
+    faults: [snapshot-installed]
+    issue: docs/findings/etcd-raft-stale-conf-change.md
+  - finding: crash
+    at: "ApplyConfChange: config is already joint"
+    set: {writes: async}
+    faults: [snapshot-installed]
+    issue: docs/findings/etcd-raft-stale-conf-change.md
+  - finding: current-voters
     set: {writes: async}
     faults: [snapshot-installed]
     issue: docs/findings/etcd-raft-stale-conf-change.md

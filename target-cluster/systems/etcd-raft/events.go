@@ -96,7 +96,7 @@ func (n *node) reportEntries(entries []Entry) {
 		}
 		n.terms = append(n.terms[:offset], get(entry.Term))
 		n.env.ReportEntry(get(entry.Index), get(entry.Term), hashEntry(entry))
-		if get(entry.Type) != pb.EntryNormal {
+		if isConfChange(entry) {
 			n.env.ReportConfig(get(entry.Index), nil, nil)
 		}
 	}

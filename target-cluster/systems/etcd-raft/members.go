@@ -68,6 +68,8 @@ func membership(id uint64, voters, learners []uint64) pb.ConfChangeType {
 	return pb.ConfChangeRemoveNode
 }
 
+func isConfChange(entry Entry) bool { return get(entry.Type) != pb.EntryNormal }
+
 func (n *node) applyConfChange(entry Entry) {
 	var change pb.ConfChangeI
 	if get(entry.Type) == pb.EntryConfChange {

@@ -45,6 +45,8 @@ type node struct {
 	// The work for the disk and for the state machine. The first write is in progress.
 	writes  []write
 	applies []Message
+	// Whether the next Ready must wait for a tick.
+	isBusy bool
 
 	// The requests that wait for their entry, for their read index, and for it to be applied.
 	proposals map[uint64]func(result string)
@@ -95,6 +97,7 @@ func (n *node) tick() {
 	n.env.SetTimer(tickTimer, tickInterval)
 	*n.libraryTimeout = n.electionTimeout
 	n.raw.Tick()
+	n.isBusy = n.busyTicks && n.env.Rand.Intn(5) == 0
 	n.handOverIfRemoved()
 	for _, id := range slices.Sorted(maps.Keys(n.reads)) {
 		if n.reads[id].ticks++; n.reads[id].ticks == maxReadTicks {
@@ -106,7 +109,10 @@ func (n *node) tick() {
 }
 
 func (n *node) OnMessage(_ uint64, data []byte) {
-	n.step(unmarshal[pb.Message](data))
+	message := unmarshal[pb.Message](data)
+	n.step(message)
+	// Snapshots are too rare to coincide with a busy tick by chance.
+	n.isBusy = n.isBusy || n.busyTicks && get(message.Type) == pb.MsgSnap
 	n.process()
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -16,7 +17,7 @@ type write struct {
 // process handles everything that the library has ready, in the order that it documents.
 func (n *node) process() {
 	n.observe()
-	for (n.writeMode == asyncWrites || len(n.writes) == 0) && n.raw.HasReady() {
+	for !n.isBusy && (n.writeMode == asyncWrites || len(n.writes) == 0) && n.raw.HasReady() {
 		ready := n.raw.Ready()
 		n.readable = append(n.readable, ready.ReadStates...)
 		if n.writeMode == asyncWrites {
@@ -52,8 +53,9 @@ func (n *node) dispatch(ready raft.Ready) {
 	for _, message := range ready.Messages {
 		switch get(message.To) {
 		case raft.LocalAppendThread:
-			ready.MustSync = ready.MustSync && !n.sendBeforeSync
-			n.enqueue(write{ready, func() { n.send(message.Responses...) }})
+			update := requestedUpdate(message)
+			update.MustSync = ready.MustSync && !n.sendBeforeSync
+			n.enqueue(write{update, func() { n.send(message.Responses...) }})
 		case raft.LocalApplyThread:
 			if n.applies = append(n.applies, message); len(n.applies) == 1 {
 				n.scheduleApply()
@@ -62,6 +64,15 @@ func (n *node) dispatch(ready raft.Ready) {
 			n.send(message)
 		}
 	}
+}
+
+// requestedUpdate returns what a MsgStorageAppend asks to store.
+func requestedUpdate(m Message) raft.Ready {
+	update := raft.Ready{HardState: held(&pb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}), Entries: m.Entries}
+	if m.Snapshot != nil {
+		update.Snapshot = held(m.Snapshot)
+	}
+	return update
 }
 
 func (n *node) enqueue(w write) {
@@ -100,10 +111,13 @@ func (n *node) finishWrite() {
 	}
 }
 
-// scheduleApply makes one batch in ten slow. If all were, the node could not keep up.
+// scheduleApply makes one batch in ten slow. If all were, the node could not keep up. A follower
+// is often slow to change its configuration, so that the leader gets further changes ahead.
 func (n *node) scheduleApply() {
 	delay := n.upTo(n.applyDelay)
-	if n.env.Rand.Intn(10) > 0 {
+	if !n.isLeader() && slices.ContainsFunc(n.applies[0].Entries, isConfChange) && n.env.Rand.Intn(2) == 0 {
+		delay = n.applyDelay
+	} else if n.env.Rand.Intn(10) > 0 {
 		delay /= 100
 	}
 	n.env.SetTimer(applyTimer, delay)
@@ -119,9 +133,8 @@ func (n *node) applyQueued() {
 
 func (n *node) apply(entries []Entry) {
 	for _, entry := range entries {
-		n.applied, n.appliedTerm = get(entry.Index), get(entry.Term)
 		n.env.ReportApply(get(entry.Index), hashEntry(entry))
-		if get(entry.Type) != pb.EntryNormal {
+		if isConfChange(entry) {
 			n.applyConfChange(entry)
 		} else if len(entry.Data) > 0 {
 			id, result := binary.BigEndian.Uint64(entry.Data), ""
@@ -133,6 +146,8 @@ func (n *node) apply(entries []Entry) {
 				done(result)
 			}
 		}
+		// ApplyConfChange may ask for a snapshot, which still has the previous configuration.
+		n.applied, n.appliedTerm = get(entry.Index), get(entry.Term)
 	}
 	if len(entries) > 0 {
 		n.env.ReportDigest(n.applied, n.store.Digest())

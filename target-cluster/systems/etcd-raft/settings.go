@@ -18,6 +18,7 @@ const blockingWrites, overlappingWrites, asyncWrites = "blocking", "overlapping"
 type settings struct {
 	writeMode, confChange                                             string
 	parallelWrite, followerReads, retryReads, streams, sendBeforeSync bool
+	busyTicks                                                         bool
 	snapshotEntries                                                   uint64
 	applyDelay                                                        time.Duration
 }
@@ -29,6 +30,7 @@ func readSettings(env *labrys.Env) settings {
 		parallelWrite:   boolSetting(env, "parallel-write"),
 		followerReads:   boolSetting(env, "follower-reads"),
 		retryReads:      boolSetting(env, "retry-reads"),
+		busyTicks:       boolSetting(env, "busy-ticks"),
 		streams:         boolSetting(env, "streams"),
 		sendBeforeSync:  boolSetting(env, "send-before-sync"),
 		snapshotEntries: numberSetting(env, "snapshot-entries"),

@@ -98,6 +98,9 @@ impl Node {
         }
         while let Some(entry) = self.unapplied.pop_front() {
             self.apply_entry(&entry);
+            // `apply_conf_change` may ask for a snapshot, which still has the old configuration.
+            let applied = &mut self.raw.mut_store().applied;
+            (applied.index, applied.term) = (entry.index, entry.term);
         }
         self.advance_apply();
 
@@ -117,7 +120,6 @@ impl Node {
     fn apply_entry(&mut self, entry: &Entry) {
         let (log, index) = (self.raw.mut_store(), entry.index);
         self.env.report(Event::Apply { index, hash: report::hash(entry) });
-        (log.applied.index, log.applied.term) = (index, entry.term);
         if entry.entry_type != EntryType::EntryNormal {
             return self.apply_conf_change(entry);
         }
