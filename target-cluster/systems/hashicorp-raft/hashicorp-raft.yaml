@@ -75,6 +75,10 @@ known:
   - finding: stuck-replica
     faults: [divergent-tail]
     issue: docs/findings/hashicorp-raft.md#a-follower-rejects-the-entries-after-its-own-snapshot
+  - finding: no-recovery
+    set: {trailing-logs: 0}
+    faults: [divergent-tail, snapshot-sent]
+    issue: docs/findings/hashicorp-raft.md#a-follower-rejects-the-entries-after-its-own-snapshot
   - finding: monotone-term
     set: {heartbeat-fast-path: "true"}
     issue: docs/findings/hashicorp-raft.md#a-heartbeat-races-with-the-main-loop

@@ -97,3 +97,7 @@ known:
   - finding: log-durability
     set: {batch-append: "true", send-before-sync: "false"}
     issue: docs/findings/raft-rs-batch-append.md
+  - finding: crash
+    at: "conflict with committed entry"
+    set: {batch-append: "true", send-before-sync: "false"}
+    issue: docs/findings/raft-rs-batch-append.md
