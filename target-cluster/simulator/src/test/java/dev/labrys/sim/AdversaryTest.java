@@ -91,7 +91,10 @@ final class AdversaryTest {
   @Test
   void deliversAHeldSnapshotRightBeforeTheNextEntries() {
     use(Tactic.Kind.SLOW_SNAPSHOTS);
-    send(1, 2, Summary.Kind.SNAPSHOT_REQUEST, 1, "snapshot");
+    // Some snapshots are dropped.
+    for (int i = 0; i < 3; i++) {
+      send(1, 2, Summary.Kind.SNAPSHOT_REQUEST, 1, "snapshot");
+    }
     send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "heartbeat");
     system.emit(
         1,
@@ -101,7 +104,7 @@ final class AdversaryTest {
             new Summary(Summary.Kind.APPEND_REQUEST, 1, 9, 1, false)));
     system.run(2 * MILLI);
 
-    assertThat(system.messages()).containsExactly("heartbeat", "snapshot", "entries");
+    assertThat(system.messages()).startsWith("heartbeat").endsWith("snapshot", "entries");
   }
 
   @Test
