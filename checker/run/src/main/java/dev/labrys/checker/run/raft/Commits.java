@@ -238,8 +238,9 @@ final class Commits {
       Map<Long, Observation> seen, NodeView node, long index, long hash, String evidence) {
     Observation first = seen.putIfAbsent(index, new Observation(node, hash));
     if (first != null && first.hash() != hash) {
+      String other = first.node() + (first.node().equals(node) ? " (earlier)" : "");
       throw Invariant.STATE_MACHINE_SAFETY
-          .violated(evidence.formatted(node, first.node(), index), node, first.node())
+          .violated(evidence.formatted(node, other, index), node, first.node())
           .about(index);
     }
   }

@@ -110,6 +110,10 @@ final class InvariantsTest {
             "differ after entry 1",
             COMMITTED + "1: digest 1 5\n2: digest 1 6"),
         new Violation(
+            Invariant.STATE_MACHINE_SAFETY,
+            "n1 and n1 (earlier) differ",
+            COMMITTED + "1: digest 1 5\n1: digest 1 6"),
+        new Violation(
             Invariant.STATE_MACHINE_SAFETY, "has a snapshot at", COMMITTED + "3: snapshot 1 2"),
         new Violation(
             Invariant.COMMITMENT,
