@@ -47,7 +47,8 @@ public final class JdkRewriter {
   /// The classes that may block, or call the program, while they hold a monitor.
   private static final Pattern SIMULATED_MONITORS =
       Pattern.compile(
-          "(java/(util/(?!zip|jar)|io/|net/|nio/channels/|nio/file/)|sun/nio/(ch/|cs/Stream)|sun/net/www/http/).*");
+          "(java/(lang/Throwable|util/(?!zip|jar)|io/|net/|nio/channels/|nio/file/)"
+              + "|sun/nio/(ch/|cs/Stream)|sun/net/www/http/).*");
 
   /// The methods that end a run with an error, because they would reach the real operating system.
   private static final Map<String, String> UNSUPPORTED =

@@ -70,6 +70,18 @@ final class MonitorCases {
     task.join();
   }
 
+  /// An exception holds its monitor while it is serialized, which may block.
+  @Case
+  static void monitorExcludesMethodsOfAnException(Path folder) throws Exception {
+    var failure = new IOException();
+    Task task;
+    synchronized (failure) {
+      task = Task.start(() -> failure.addSuppressed(new IOException()));
+      task.await(BLOCKED);
+    }
+    task.join();
+  }
+
   @Case
   static void monitorExcludesJdkCode(Path folder) throws Exception {
     List<String> list = Collections.synchronizedList(new ArrayList<>());
