@@ -61,6 +61,36 @@ vary:
   write-buffer: [2MB]
   # Ratis never syncs a directory, so with posix, lost files would hide other findings.
   file-system: [ext4]
+known:
+  - finding: stale-read
+    set: {reads: linearizable}
+    faults: [read-at-deposed-leader]
+    issue: docs/findings/ratis-linearizable-reads.md
+  - finding: election-safety
+    faults: [crash]
+    issue: docs/findings/ratis-lost-votes.md
+  - finding: election-safety
+    faults: [power-loss]
+    issue: docs/findings/ratis-lost-votes.md
+  - finding: crash
+    at: "KeyValues.load: EOFException"
+    faults: [snapshot-installed]
+    issue: docs/findings/ratis-unsynced-files.md
+  - finding: crash
+    at: SegmentedRaftLogCache.validateAdding
+    issue: docs/findings/ratis-unsynced-files.md
+  - finding: stuck-replica
+    faults: [divergent-tail]
+    issue: docs/findings/ratis-slow-catch-up.md
+  - finding: no-recovery
+    faults: [divergent-tail]
+    issue: docs/findings/ratis-slow-catch-up.md
+  - finding: stuck-replica
+    faults: [snapshot-installed]
+    issue: docs/findings/ratis-queued-appends.md
+  - finding: no-recovery
+    faults: [snapshot-installed]
+    issue: docs/findings/ratis-queued-appends.md
 verify:
   - expect: valid
   - {set: reads=default, faults: "pause:target=leader,interval=1s,duration=3s", expect: invalid}
