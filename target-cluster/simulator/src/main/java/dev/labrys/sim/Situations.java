@@ -204,7 +204,7 @@ final class Situations implements Observer {
     Replica replica = replica(node);
     if (replica.isRecovering) {
       replica.isRecovering =
-          replica.now.state() == null && simulation.features().contains(Feature.STATE);
+          replica.now.state() == null && Feature.STATE.isAvailableWith(simulation.features());
       countIf(
           !replica.isRecovering
               && simulation.features().contains(Feature.LOG)

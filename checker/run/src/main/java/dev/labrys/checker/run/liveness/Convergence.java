@@ -34,7 +34,9 @@ final class Convergence {
   /// @param fromNanos the time from which no fault was active
   /// @param electionNanos the maximum election timeout
   /// @param nanos how long the cluster must be observed before it can fail
-  record Requirement(Set<String> nodes, long fromNanos, long electionNanos, long nanos) {}
+  /// @param mustRespond whether a node without a status is stuck; a real one may only lack CPU time
+  record Requirement(
+      Set<String> nodes, long fromNanos, long electionNanos, long nanos, boolean mustRespond) {}
 
   /// Checks a cluster from its snapshots, which are in chronological order.
   static LivenessVerdict judge(Requirement requirement, List<ClusterSnapshot> snapshots) {
@@ -141,7 +143,18 @@ final class Convergence {
         .flatMap(node -> describeUnapplied(node, earlierLog).stream())
         .findFirst()
         .map(reason -> new Violated(LivenessFailure.COMMIT_WITHOUT_APPLY, reason))
+        .or(this::diagnoseUnresponsiveNode)
         .orElseGet(() -> new Violated(LivenessFailure.CLIENT_STUCK, describeUnanswered(leader)));
+  }
+
+  private Optional<Violated> diagnoseUnresponsiveNode() {
+    return requirement.nodes().stream()
+        .filter(node -> requirement.mustRespond() && latest(node).isEmpty())
+        .findFirst()
+        .map(node ->
+            new Violated(
+                LivenessFailure.UNRESPONSIVE_NODE,
+                node + " is running, but no longer reports its status"));
   }
 
   /// Describes the entries that were committed in `earlierLog` but that `node` has not applied.

@@ -12,6 +12,8 @@ enum LivenessFailure {
   LEADER_WITHOUT_COMMIT,
   /// Entries are committed, but not applied by all nodes.
   COMMIT_WITHOUT_APPLY,
+  /// A running node does not report its status.
+  UNRESPONSIVE_NODE,
   /// Entries are committed and applied, but clients receive no responses.
   CLIENT_STUCK;
 

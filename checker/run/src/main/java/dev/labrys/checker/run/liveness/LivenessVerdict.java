@@ -13,7 +13,8 @@ sealed interface LivenessVerdict {
     /// Returns whether there is a stable leader, and yet a node does not catch up.
     boolean isReplicationFailure() {
       return failure == LivenessFailure.COMMIT_WITHOUT_APPLY
-          || failure == LivenessFailure.LEADER_WITHOUT_COMMIT;
+          || failure == LivenessFailure.LEADER_WITHOUT_COMMIT
+          || failure == LivenessFailure.UNRESPONSIVE_NODE;
     }
 
     String describe() {

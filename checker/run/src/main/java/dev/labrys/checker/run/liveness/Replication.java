@@ -148,7 +148,11 @@ final class Replication {
     return Optional.of(
         Convergence.judge(
             new Convergence.Requirement(
-                running, fromNanos, setup.electionNanos(), elections * setup.electionNanos()),
+                running,
+                fromNanos,
+                setup.electionNanos(),
+                elections * setup.electionNanos(),
+                setup.isSimulated()),
             snapshots));
   }
 

@@ -6,9 +6,12 @@ import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.Setup;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +71,36 @@ final class ReplicationTest {
         .singleElement()
         .asString()
         .contains("leader without commit", reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void reportsUnresponsiveNodeOnlyInSimulation(boolean isSimulated, int violations) {
+    Setup base = RunScript.setup(List.of("n1", "n2"), "register", true, Map.of());
+    RunScript silent =
+        new RunScript(
+            new Setup(
+                base.nodes(),
+                base.checks(),
+                isSimulated,
+                base.recoveryNanos(),
+                base.electionNanos(),
+                base.faultSource(),
+                Map.of(),
+                true,
+                false));
+    silent.status("n2", status(false, 1, 9, 9));
+    silent.record(new Entry.Polled("n2", NodeState.RUNNING, Optional.empty()));
+    silent.phase(Entry.Phase.QUIET);
+    for (int i = 0; i < 60; i++) {
+      silent.after(0.1).status("n1", status(true, 1, 9, 9));
+    }
+    silent.phase(Entry.Phase.FINAL_READS);
+    silent.finish();
+
+    assertThat(silent.findings("replicas"))
+        .hasSize(violations)
+        .allMatch(finding -> finding.reason().contains("unresponsive node: n2"));
   }
 
   @Test
