@@ -154,10 +154,19 @@ public final class ThreadHooks {
     for (int i = frames.length - 1; i > 0; i--) {
       if (frames[i].getMethodName().equals("run")
           && frames[i].getClassName().equals(Task.class.getName())) {
-        return Arrays.copyOf(frames, i);
+        return Arrays.copyOfRange(frames, loaderFrames(frames), i);
       }
     }
     return frames;
+  }
+
+  /// The JVM remembers that a class is missing, so only the first process would see these frames.
+  private static int loaderFrames(StackTraceElement[] frames) {
+    int count = 0;
+    while (frames[count].getMethodName().equals("loadClass")) {
+      count++;
+    }
+    return count;
   }
 
   @Hook(UNSAFE)

@@ -8,6 +8,9 @@ public final class Calls {
   /// The initialized [Statics] of the running process, by the number of their class.
   public static Object[] statics;
 
+  /// An exit whose cause has this text is not a finding; see `ExitCause`.
+  static final String NOT_SUPPORTED = ", which the simulation does not support";
+
   static Task current;
 
   /// The backward jumps that the running thread may still make before it must let time pass.
@@ -89,7 +92,7 @@ public final class Calls {
   /// Ends the run without a verdict if a simulated thread needs something that is not simulated.
   public static void unsupported(String feature) {
     if (isSimulated()) {
-      throw current.abort("uses " + feature + ", which the simulation does not support");
+      throw current.abort("uses " + feature + NOT_SUPPORTED);
     }
   }
 }

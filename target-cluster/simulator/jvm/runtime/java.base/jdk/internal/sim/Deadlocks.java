@@ -59,9 +59,9 @@ final class Deadlocks {
     };
   }
 
-  /// Programs also use their threads as ordinary monitors.
+  /// Programs also use their threads as ordinary monitors, and join themselves to sleep forever.
   private static boolean isJoining(Task task) {
-    return LockSupport.getBlocker(task.thread) == task.monitor;
+    return LockSupport.getBlocker(task.thread) == task.monitor && task.monitor != task.thread;
   }
 
   private static Object lock(Task task) {

@@ -86,7 +86,12 @@ public final class Machine {
   /// Returns a new file descriptor. Numbers are not reused, and are beyond those of real files.
   public int open(Descriptor descriptor) {
     descriptors.add(descriptor);
-    return FIRST_DESCRIPTOR + descriptors.size() - 1;
+    return firstDescriptor() + descriptors.size() - 1;
+  }
+
+  /// It differs between processes, which exposes a descriptor that a cache of the JDK has leaked.
+  private int firstDescriptor() {
+    return FIRST_DESCRIPTOR + Math.floorMod(seed, FIRST_DESCRIPTOR / 2);
   }
 
   public static boolean isDescriptor(long number) {
@@ -94,7 +99,11 @@ public final class Machine {
   }
 
   public static Descriptor descriptor(int number) {
-    return current().descriptors.get(number - FIRST_DESCRIPTOR);
+    int index = number - current().firstDescriptor();
+    if (index < 0 || index >= current().descriptors.size()) {
+      Calls.unsupported("a file or socket that the JDK has cached for another node");
+    }
+    return current().descriptors.get(index);
   }
 
   /// Returns this process's copy of something that the JDK has once per JVM.

@@ -4,13 +4,19 @@ import static jdk.internal.sim.Hook.Kind.STATIC_FIELD;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.foreign.Linker;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileLock;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.ZipFile;
+import sun.net.www.http.KeepAliveCache;
 
 /// Gives each process its own clocks, environment, and copy of the JDK's global state.
 public final class ProcessHooks {
@@ -130,7 +136,14 @@ public final class ProcessHooks {
 
   @Hook("java.lang.ProcessBuilder")
   public static Process start(ProcessBuilder builder, Object redirects) throws IOException {
-    throw new IOException("a simulated process can't start " + builder.command());
+    throw new IOException(refuse("the child process " + builder.command()));
+  }
+
+  /// Logs a call that fails only in simulation, since the program may exit without saying why.
+  private static String refuse(String feature) {
+    String message = "the program uses " + feature + Calls.NOT_SUPPORTED;
+    Machine.current().hardware.print("labrys: " + message);
+    return message;
   }
 
   public static boolean isFromProgram(Runtime runtime, Class<?> caller) {
@@ -143,7 +156,7 @@ public final class ProcessHooks {
       name = {"load0", "loadLibrary0"},
       when = "isFromProgram")
   public static void load(Runtime runtime, Class<?> caller, String library) {
-    throw new UnsatisfiedLinkError(caller.getName() + " can't load " + library + " in simulation");
+    throw new UnsatisfiedLinkError(refuse("the native code of " + library));
   }
 
   @Hook("java.util.Timer")
@@ -182,5 +195,39 @@ public final class ProcessHooks {
     return Calls.isSimulated()
         ? Machine.current().global(FileLock.class, ConcurrentHashMap::new)
         : real;
+  }
+
+  @Hook(value = "java.util.zip.ZipFile$Source", name = "files", kind = STATIC_FIELD)
+  public static Object openZipFiles(Object real) {
+    return Calls.isSimulated() ? Machine.current().global(ZipFile.class, HashMap::new) : real;
+  }
+
+  @Hook(value = "sun.net.www.http.HttpClient", name = "kac", kind = STATIC_FIELD)
+  public static Object idleConnections(Object real) {
+    return Calls.isSimulated()
+        ? Machine.current().global(KeepAliveCache.class, KeepAliveCache::new)
+        : real;
+  }
+
+  @Hook(
+      value = "sun.nio.ch.SimpleAsynchronousFileChannelImpl$DefaultExecutorHolder",
+      kind = STATIC_FIELD)
+  public static Object defaultExecutor(Object real) {
+    return Calls.isSimulated()
+        ? Machine.current()
+            .global(AsynchronousFileChannel.class, Executors::newVirtualThreadPerTaskExecutor)
+        : real;
+  }
+
+  /// All processes share the loggers, so these keep writing to the console.
+  @Hook(
+      value = "java.util.logging.Logger",
+      name = {"addHandler", "removeHandler"},
+      kind = Hook.Kind.CALL)
+  public static void keepHandlers(Object logger, Object handler) {}
+
+  @Hook(value = "java.lang.foreign.Linker", kind = Hook.Kind.CALL)
+  public static Linker nativeLinker() {
+    throw new UnsupportedOperationException(refuse("native code"));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import jdk.internal.access.SharedSecrets;
 
 /// Derives all randomness from the seed, and fixes the orders that differ between JVMs.
 public final class RandomHooks {
@@ -85,6 +86,12 @@ public final class RandomHooks {
   @Hook(value = "java.lang.Class", kind = OVERRIDE)
   public static int hashCode(Class<?> type) {
     return type.isHidden() ? 1 : type.getName().hashCode();
+  }
+
+  /// Hashing a class initializes `ArraysSupport` so early in the boot that this field stays null.
+  @Hook(value = "jdk.internal.util.ArraysSupport", name = "JLA", kind = STATIC_FIELD)
+  public static Object langAccess(Object unset) {
+    return SharedSecrets.getJavaLangAccess();
   }
 
   @Hook(value = "java.lang.Enum", when = "always")

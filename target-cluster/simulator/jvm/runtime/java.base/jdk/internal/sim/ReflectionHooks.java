@@ -122,7 +122,7 @@ public final class ReflectionHooks {
     return type;
   }
 
-  private static Optional<Field> moved(Field field) throws NoSuchMethodException {
+  static Optional<Field> moved(Field field) throws NoSuchMethodException {
     Optional<Method> getter = getter(field.getDeclaringClass());
     return Cache.MOVED_FIELDS.computeIfAbsent(
         field,
@@ -180,15 +180,29 @@ public final class ReflectionHooks {
         statics(field.getDeclaringClass()));
   }
 
+  @Hook(value = LOOKUP, when = "takesMoved")
+  public static MethodHandle unreflectGetter(MethodHandles.Lookup lookup, Field field)
+      throws Throwable {
+    return unreflectVarHandle(lookup, field).toMethodHandle(VarHandle.AccessMode.GET);
+  }
+
+  static Field field(Class<?> owner, String name) throws NoSuchFieldException {
+    try {
+      return owner.getDeclaredField(name);
+    } catch (NoSuchFieldException _) {
+      return owner.getField(name);
+    }
+  }
+
   public static boolean namesMoved(Object lookup, Class<?> owner, String name)
       throws ReflectiveOperationException {
-    return isInProgram(owner) && isMoved(owner.getDeclaredField(name));
+    return isInProgram(owner) && isMoved(field(owner, name));
   }
 
   @Hook(value = LOOKUP, when = "namesMoved")
   public static VarHandle findStaticVarHandle(
       MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type) throws Throwable {
-    return unreflectVarHandle(lookup, owner.getDeclaredField(name));
+    return unreflectVarHandle(lookup, field(owner, name));
   }
 
   @Hook(value = LOOKUP, when = "namesMoved")

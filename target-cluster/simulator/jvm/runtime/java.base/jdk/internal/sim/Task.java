@@ -134,8 +134,10 @@ public final class Task {
   private void dispatch(Throwable uncaught) {
     Stream.iterate(uncaught, Objects::nonNull, Throwable::getCause)
         .limit(MAX_FRAMES)
-        .filter(UnsatisfiedLinkError.class::isInstance)
-        .forEach(error -> Calls.unsupported("native code (" + error.getMessage() + ")"));
+        .filter(error ->
+            error instanceof UnsatisfiedLinkError
+                || String.valueOf(error.getMessage()).contains(Calls.NOT_SUPPORTED))
+        .forEach(error -> abort("fails only in simulation, with " + error));
     try {
       thread.getUncaughtExceptionHandler().uncaughtException(thread, uncaught);
     } catch (Throwable _) {

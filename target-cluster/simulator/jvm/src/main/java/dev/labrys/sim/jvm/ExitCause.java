@@ -12,7 +12,17 @@ final class ExitCause {
   /// An earlier stack trace is probably unrelated.
   private static final int MAX_LINES_AFTER_TRACE = 3;
 
+  private static final Pattern GAP =
+      Pattern.compile(
+          "the simulation does not support|UnsatisfiedLinkError|IPv6 not"
+              + " available|InstanceNotFoundException: java\\.");
+
   private ExitCause() {}
+
+  /// Returns whether a cause names something that fails only in simulation.
+  static boolean isGapInModel(String cause) {
+    return GAP.matcher(cause).find();
+  }
 
   /// Returns the last stack trace, shortened, or else the last line. Tabs separate its lines.
   static String of(List<String> log) {

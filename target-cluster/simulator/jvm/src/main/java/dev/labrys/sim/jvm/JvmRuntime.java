@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /// The simulated operating system, built for the JDK that runs Labrys.
 ///
-/// @param folder has the patch of `java.base`, and the classes of the host
+/// @param folder has the patches of the JDK, and the classes of the host
 public record JvmRuntime(Path folder) {
   private static final int JDK = 25;
   private static final String BASE = "java.base";
@@ -95,9 +95,10 @@ public record JvmRuntime(Path folder) {
         sources,
         HOST,
         Stream.concat(
-                EXPORTS.stream(), Stream.of(patch(), "-cp", System.getProperty("java.class.path")))
+                EXPORTS.stream(),
+                Stream.of(patch(BASE), "-cp", System.getProperty("java.class.path")))
             .toList());
-    JdkRewriter.patch(folder.resolve(BASE));
+    JdkRewriter.patch(folder);
   }
 
   private void compile(Path sources, String part, List<String> options) throws IOException {
@@ -124,8 +125,10 @@ public record JvmRuntime(Path folder) {
 
   /// Returns the command of a child process that hosts a [rewritten][#rewrite] program.
   public List<String> command(JavaCommand program, Path rewritten) {
-    List<String> command =
-        new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", patch()));
+    List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+    JdkRewriter.MODULES.stream().map(this::patch).forEach(command::add);
+    command.add(
+        "--add-exports=java.base/jdk.internal.sim=" + String.join(",", JdkRewriter.MODULES));
     Stream.of(EXPORTS, OPTIONS, program.options()).forEach(command::addAll);
     String classPath =
         Stream.concat(
@@ -141,7 +144,7 @@ public record JvmRuntime(Path folder) {
     return command;
   }
 
-  private String patch() {
-    return "--patch-module=java.base=" + folder.resolve(BASE);
+  private String patch(String module) {
+    return "--patch-module=" + module + "=" + folder.resolve(module);
   }
 }

@@ -292,8 +292,8 @@ public final class ServerNodes implements Nodes {
     private void exited(int code) {
       String cause = ExitCause.of(List.copyOf(tail));
       outputs.accept(
-          code == 0
-              ? new Output.Abort("n%d exited with code 0: %s".formatted(node, cause))
+          code == 0 || ExitCause.isGapInModel(cause)
+              ? new Output.Abort("n%d exited with code %d: %s".formatted(node, code, cause))
               : new Output.Crash(cause + "\tthe process exited with code " + code));
     }
   }

@@ -170,4 +170,34 @@ final class OperatingSystemTest {
 
     assertAborts("real-block", pipe, "the thread 'main' is stuck", "Programs.main");
   }
+
+  @Test
+  void otherGapsInTheModelAreNotFindings() throws IOException {
+    assertAborts("child", Path.of("-"), "code 1", "the child process [hostname]");
+    assertAborts("foreign", Path.of("-"), "native code");
+    assertAborts("log-file", Path.of("-"), "FileHandler");
+  }
+
+  @Test
+  void aThreadThatJoinsItselfIsNotADeadlock() throws IOException {
+    try (TestCluster cluster = start(1, "join-self")) {
+      cluster.simulation.run(60 * SECOND);
+
+      assertThat(cluster.lines).isEmpty();
+    }
+  }
+
+  private static List<String> jvmState() throws IOException {
+    try (TestCluster cluster = start(1, "jvm-state")) {
+      cluster.await("done");
+      return cluster.lines;
+    }
+  }
+
+  @Test
+  void aProcessSeesNothingOfEarlierOnes() throws IOException {
+    List<String> first = jvmState();
+
+    assertThat(jvmState()).isEqualTo(first);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.labrys.sim.jvm;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.labrys.sim.jvm.conformance.Conformance;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -8,8 +9,12 @@ import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Linker;
+import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +32,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.FileHandler;
+import java.util.logging.Logger;
 
 /// The programs that the tests simulate.
 final class Programs {
@@ -49,6 +57,11 @@ final class Programs {
       case "deadlock" -> deadlock();
       case "exception" -> throw new IllegalStateException("broken");
       case "native" -> System.loadLibrary("rocksdbjni");
+      case "foreign" -> System.out.println(Linker.nativeLinker());
+      case "child" -> child();
+      case "log-file" -> new FileHandler("log").close();
+      case "join-self" -> Thread.currentThread().join();
+      case "jvm-state" -> jvmState();
       case "real-file" -> Files.writeString(Path.of(args[1]), "harm");
       case "real-block" -> Files.readString(Path.of(args[1]));
       default -> throw new IllegalArgumentException(args[0]);
@@ -143,5 +156,31 @@ final class Programs {
     synchronized (monitor) {
       lock.unlock();
     }
+  }
+
+  private static void child() {
+    try {
+      new ProcessBuilder("hostname").start();
+    } catch (IOException _) {
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  /// Prints what an earlier process in the same JVM could have changed.
+  private static void jvmState() throws IOException {
+    Logger.getGlobal().addHandler(new ConsoleHandler());
+    System.out.println(Logger.getGlobal().getHandlers().length);
+    System.out.println(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
+    try {
+      // Only the classes of the tests are on the simulated class path.
+      System.out.println(Boot.class);
+    } catch (NoClassDefFoundError e) {
+      e.printStackTrace(System.out);
+    }
+    HttpServer server = HttpServer.create(new InetSocketAddress(PORT), 0);
+    server.createContext("/", exchange -> exchange.sendResponseHeaders(204, -1));
+    server.start();
+    URI.create("http://n1:" + PORT + "/").toURL().openStream().close();
+    System.out.println("done");
   }
 }

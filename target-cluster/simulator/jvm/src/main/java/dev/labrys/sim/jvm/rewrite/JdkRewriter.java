@@ -34,13 +34,24 @@ import java.lang.reflect.AccessFlag;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Applies the hooks of the runtime to the running JDK's `java.base`, for `--patch-module`.
+/// Applies the hooks of the runtime to the running JDK, for `--patch-module`.
 public final class JdkRewriter {
+  /// The modules to patch.
+  public static final List<String> MODULES =
+      List.of(
+          "java.base",
+          "java.logging",
+          "java.management",
+          "java.net.http",
+          "jdk.httpserver",
+          "jdk.management");
+
   /// A native method can't get a body, so its callers use a static method with this suffix.
   static final String BRIDGE = "$simulated";
 
@@ -48,7 +59,7 @@ public final class JdkRewriter {
   private static final Pattern SIMULATED_MONITORS =
       Pattern.compile(
           "(java/(lang/Throwable|util/(?!zip|jar)|io/|net/|nio/channels/|nio/file/)"
-              + "|sun/nio/(ch/|cs/Stream)|sun/net/www/http/).*");
+              + "|sun/nio/(ch/|cs/Stream)|sun/net/(www/http|httpserver)/|jdk/internal/net/http/).*");
 
   /// The methods that end a run with an error, because they would reach the real operating system.
   private static final Map<String, String> UNSUPPORTED =
@@ -57,7 +68,7 @@ public final class JdkRewriter {
           "sun/nio/ch/UnixDomainSockets.socket", "Unix domain sockets",
           "java/nio/channels/spi/AsynchronousChannelProvider.provider",
               "asynchronous socket channels",
-          "java/nio/channels/AsynchronousFileChannel.open", "asynchronous file channels",
+          "java/util/logging/FileHandler.openFiles", "a FileHandler of java.util.logging",
           "java/nio/file/Files.createSymbolicLink", "symbolic links",
           "sun/nio/fs/LinuxFileSystem.newWatchService", "a WatchService",
           "sun/nio/fs/UnixNativeDispatcher.chown", "file owners",
@@ -65,24 +76,28 @@ public final class JdkRewriter {
           "sun/nio/fs/UnixNativeDispatcher.fsetxattr", "extended attributes");
 
   private final Hooks hooks;
-  private final Map<String, ClassModel> classes;
+  private final Map<String, ClassModel> classes = new HashMap<>();
 
-  private JdkRewriter(Hooks hooks, Map<String, ClassModel> classes) {
-    this.classes = classes;
+  private JdkRewriter(Hooks hooks) {
     this.hooks = hooks;
   }
 
-  /// Adds the changed classes to the folder of the compiled runtime.
+  /// Adds the changed classes to the compiled runtime, which has a folder for each module.
   public static void patch(Path runtime) throws IOException {
-    JdkRewriter rewriter =
-        new JdkRewriter(
-            new Hooks(ClassFiles.read(runtime).values()),
-            ClassFiles.read(Path.of(URI.create("jrt:/java.base"))));
-    for (ClassModel type : rewriter.classes.values()) {
-      if (rewriter.affects(type)) {
-        Path file = runtime.resolve(type.thisClass().asInternalName() + ClassFiles.SUFFIX);
+    JdkRewriter rewriter = new JdkRewriter(new Hooks(ClassFiles.read(runtime).values()));
+    for (String module : MODULES) {
+      rewriter.patchModule(module, runtime.resolve(module));
+    }
+  }
+
+  private void patchModule(String module, Path folder) throws IOException {
+    Map<String, ClassModel> own = ClassFiles.read(Path.of(URI.create("jrt:/" + module)));
+    classes.putAll(own);
+    for (ClassModel type : own.values()) {
+      if (affects(type)) {
+        Path file = folder.resolve(type.thisClass().asInternalName() + ClassFiles.SUFFIX);
         Files.createDirectories(file.resolveSibling(""));
-        Files.write(file, rewriter.rewrite(type));
+        Files.write(file, rewrite(type));
       }
     }
   }

@@ -9,13 +9,14 @@ import java.util.TreeMap;
 
 /// Behavior of the JDK on Linux that the simulated operating system must reproduce.
 ///
-/// The suite runs as the simulated program, so it uses only `java.base`. Cases of static state
-/// expect freshly initialized classes: run each case at most once per process.
+/// The suite runs as the simulated program, so it uses only the JDK. Cases of static state expect
+/// freshly initialized classes: run each case at most once per process.
 public final class Conformance {
   private static final List<Class<?>> GROUPS =
       List.of(
           ClassCases.class,
           FileCases.class,
+          LibraryCases.class,
           MonitorCases.class,
           SocketCases.class,
           TimerCases.class);
