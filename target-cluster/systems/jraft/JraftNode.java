@@ -49,12 +49,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   }
 
   private JraftNode(
-      PeerId self,
-      Configuration all,
-      NodeOptions options,
-      Path data,
-      Reads reads,
-      EventFile events)
+      PeerId self, Configuration all, NodeOptions options, Path data, Reads reads, EventFile events)
       throws IOException {
     this.reads = reads;
     this.events = events;

@@ -185,7 +185,10 @@ public final class ProcessHooks {
         : real;
   }
 
-  @Hook(value = "java.util.concurrent.CompletableFuture", name = "ASYNC_POOL", kind = STATIC_FIELD)
+  @Hook(
+      value = {"java.util.concurrent.CompletableFuture", "jdk.internal.net.http.HttpClientImpl"},
+      name = "ASYNC_POOL",
+      kind = STATIC_FIELD)
   public static Object asyncPool(Object real) {
     return common(real);
   }

@@ -77,11 +77,22 @@ public final class Scheduler {
       if (!alarms.isEmpty() && alarms.first().nanos <= nowNanos) {
         alarms.pollFirst().action.run();
       } else {
-        Collections.swap(runnable, random.nextInt(runnable.size()), runnable.size() - 1);
-        nowNanos += SWITCH_NANOS;
-        runnable.removeLast().resume();
+        runThread();
       }
     }
+  }
+
+  /// Runs the threads that can run, but fires no alarm.
+  public void runThreadsUntil(long limitNanos) {
+    while (!isHalted && !runnable.isEmpty() && nowNanos <= limitNanos) {
+      runThread();
+    }
+  }
+
+  private void runThread() {
+    Collections.swap(runnable, random.nextInt(runnable.size()), runnable.size() - 1);
+    nowNanos += SWITCH_NANOS;
+    runnable.removeLast().resume();
   }
 
   /// Schedules an action, which runs on no thread and must not block.

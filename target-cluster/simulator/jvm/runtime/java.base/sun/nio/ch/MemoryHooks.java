@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.sim.Calls;
@@ -30,6 +31,7 @@ public final class MemoryHooks {
   private static final String QUEUE = "java.lang.ref.ReferenceQueue";
   private static final String UNSAFE = "sun.misc.Unsafe";
   private static final int MIN_LAZY_BYTES = 1 << 17;
+  private static final long MAX_DIRECT_BYTES = 4L << 30;
   private static final int MAP_PRIVATE = 2;
 
   private MemoryHooks() {}
@@ -49,6 +51,10 @@ public final class MemoryHooks {
 
   @Hook(value = BUFFER, when = "isLarge")
   public static ByteBuffer allocateDirect(int bytes) throws IOException {
+    if (Machine.current().global(ByteBuffer.class, AtomicLong::new).addAndGet(bytes)
+        > MAX_DIRECT_BYTES) {
+      Calls.unsupported("more than 4 GiB of direct buffers over its lifetime");
+    }
     return SharedSecrets.getJavaNioAccess().newDirectByteBuffer(reserve(bytes), bytes);
   }
 

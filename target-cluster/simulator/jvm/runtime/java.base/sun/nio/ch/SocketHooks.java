@@ -156,7 +156,11 @@ public final class SocketHooks {
   }
 
   @Hook(IO)
-  public static void configureBlocking(FileDescriptor fd, boolean isBlocking) {}
+  public static void configureBlocking(FileDescriptor fd, boolean isBlocking) {
+    if (DescriptorHooks.isSimulated(fd) && DescriptorHooks.of(fd) instanceof TcpSocket socket) {
+      socket.setBlocking(isBlocking);
+    }
+  }
 
   /// Closing a descriptor already wakes the threads that wait for it.
   @Hook("sun.nio.ch.NativeThread")
@@ -168,6 +172,7 @@ public final class SocketHooks {
     listener.bind(InetAddress.getLoopbackAddress(), 0);
     listener.listen();
     TcpSocket sink = new TcpSocket();
+    sink.setBlocking(isBlocking);
     sink.connect(listener.local().getAddress(), listener.local().getPort());
     long source = Machine.current().open(listener.accept());
     listener.close();

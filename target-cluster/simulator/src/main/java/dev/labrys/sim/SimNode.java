@@ -301,6 +301,11 @@ public final class SimNode {
   }
 
   private void perform(Output output) {
+    if (output instanceof Output.Replace survivors && simulation.processes().isPresent()) {
+      // The driver applies a power loss, which no other fault can interrupt.
+      disk.write(survivors);
+      return;
+    }
     if (output instanceof Output.Write && disk.isFailing()) {
       // Nodes get no error codes. They behave like a Raft that exits when a write fails.
       kill();

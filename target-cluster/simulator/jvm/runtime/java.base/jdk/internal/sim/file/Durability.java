@@ -80,14 +80,19 @@ public enum Durability {
           && resize.size() % Inode.PAGE_BYTES != 0) {
         cutPages.add(Sequence.pageAt(resize.inode(), resize.size()));
       }
+      // A durable rename needs the earlier changes of both its directories.
+      if (change instanceof Change.Rename rename
+          && (synced.get(rename.inode()) || synced.get(rename.from().inode()))) {
+        synced.set(rename.inode());
+        synced.set(rename.from().inode());
+      }
       durable.set(
           i,
           isCommitted
               || synced.get(Change.ALL)
               || synced.get(change.inode())
               || (change instanceof Change.Write write
-                  && cutPages.contains(Sequence.pageAt(write.inode(), write.position())))
-              || (change instanceof Change.Rename rename && synced.get(rename.from().inode())));
+                  && cutPages.contains(Sequence.pageAt(write.inode(), write.position()))));
     }
     return durable;
   }

@@ -212,7 +212,10 @@ public final class Volume {
 
   /// Adds the stores to mapped files to the journal, so that they survive a kill.
   public void saveMappings() {
-    mapped.forEach(file -> store(file.mappedChanges()));
+    // The order of the stores is unknown, so a crash must keep all of them or none.
+    List<Change> changes = new ArrayList<>();
+    mapped.forEach(file -> changes.addAll(file.mappedChanges()));
+    store(changes);
   }
 
   void commit(Change... changes) {

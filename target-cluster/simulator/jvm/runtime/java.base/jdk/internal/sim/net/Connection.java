@@ -66,11 +66,10 @@ public final class Connection {
     return this;
   }
 
-  Connection accept(Segment request) {
+  void accept(Segment request) {
     peer = request.from();
     received = 1;
     send(Kind.ACCEPT, Segment.NO_DATA);
-    return this;
   }
 
   /// Sets what to call when [#readiness] may have changed.
@@ -147,7 +146,7 @@ public final class Connection {
   }
 
   /// Like Linux, it resets the connection if there is unread data.
-  void close() {
+  public void close() {
     isClosed = true;
     if (available > 0 || !isEstablished()) {
       abort();
@@ -207,8 +206,12 @@ public final class Connection {
 
   private void restartTimer() {
     scheduler.cancel(retransmission);
-    retransmission =
-        unacknowledged.isEmpty() ? null : scheduler.after(RETRANSMIT_NANOS, this::retransmit);
+    if (!unacknowledged.isEmpty()) {
+      retransmission = scheduler.after(RETRANSMIT_NANOS, this::retransmit);
+    } else if (writable() == 0) {
+      // Otherwise, a writer would never learn that the reader has lost power.
+      retransmission = scheduler.after(RETRANSMIT_NANOS, this::probe);
+    }
   }
 
   private void retransmit() {
@@ -232,17 +235,21 @@ public final class Connection {
     }
     if (segment.kind() != Kind.ACKNOWLEDGE) {
       if (isRemote() && acknowledgment == null) {
-        acknowledgment =
-            scheduler.after(
-                ACKNOWLEDGE_NANOS,
-                () -> network.send(host, segment(Kind.ACKNOWLEDGE, Segment.NO_DATA)));
+        acknowledgment = scheduler.after(ACKNOWLEDGE_NANOS, this::acknowledge);
       }
       reassemble(segment);
+    }
+    if (segment.kind() == Kind.ACCEPT) {
+      acknowledge();
     }
     if (isClosed && available > 0) {
       abort();
     }
     onChange.run();
+  }
+
+  private void acknowledge() {
+    network.send(host, segment(Kind.ACKNOWLEDGE, Segment.NO_DATA));
   }
 
   private void reassemble(Segment segment) {

@@ -132,7 +132,7 @@ public final class Network {
       if (accepted.add(segment.from())) {
         tcpPorts
             .get(segment.toPort())
-            .arrive(open(host, segment.toPort(), segment.fromPort()).accept(segment));
+            .admit(open(host, segment.toPort(), segment.fromPort()), segment);
       }
     } else if (connection != null && connection.expects(segment)) {
       connection.receive(segment);

@@ -8,7 +8,7 @@ import jdk.internal.sim.Machine;
 import jdk.internal.sim.Scheduler;
 import jdk.internal.sim.Task;
 
-/// A descriptor that threads can wait for. Its operations never block: the JDK calls `poll`
+/// A descriptor that threads can wait for. Its operations hardly ever block: the JDK calls `poll`
 /// whenever one would, even on a blocking socket.
 public abstract sealed class Pollable implements Descriptor permits Endpoint, Epoll, EventFlag {
   // The event bits of Linux.

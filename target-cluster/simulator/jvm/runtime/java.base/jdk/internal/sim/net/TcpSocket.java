@@ -12,6 +12,7 @@ public final class TcpSocket extends Endpoint {
   private final Deque<Connection> backlog = new ArrayDeque<>();
   private Connection connection;
   private boolean isListening;
+  private boolean isBlocking = true;
 
   public TcpSocket() {}
 
@@ -28,9 +29,22 @@ public final class TcpSocket extends Endpoint {
     return isListening;
   }
 
-  void arrive(Connection incoming) {
-    backlog.add(incoming);
-    changed();
+  /// Answers a request, and queues its connection once the handshake is complete.
+  void admit(Connection incoming, Segment request) {
+    incoming.onChange(() -> {
+      incoming.onChange(() -> {});
+      if (isClosed()) {
+        incoming.abort();
+      } else if ((incoming.readiness() & ERROR) == 0) {
+        backlog.add(incoming);
+        changed();
+      }
+    });
+    incoming.accept(request);
+  }
+
+  public void setBlocking(boolean isBlocking) {
+    this.isBlocking = isBlocking;
   }
 
   /// Returns the next incoming connection, or null.
@@ -76,11 +90,17 @@ public final class TcpSocket extends Endpoint {
     return data.length == 0 ? WOULD_BLOCK : data.length;
   }
 
+  /// The JDK polls only if nothing was written, and leaves the rest of a blocking write to the
+  /// kernel.
   @Override
   public int write(long address, int length) throws IOException {
-    int count = Math.min(length, connection.writable());
-    connection.write(Memory.read(address, count));
-    return count == 0 ? WOULD_BLOCK : count;
+    int done = 0;
+    do {
+      int count = Math.min(length - done, connection.writable());
+      connection.write(Memory.read(address + done, count));
+      done += count;
+    } while (isBlocking && done < length && (poll(OUT, -1) & ERROR) == 0);
+    return done == 0 ? WOULD_BLOCK : done;
   }
 
   @Override

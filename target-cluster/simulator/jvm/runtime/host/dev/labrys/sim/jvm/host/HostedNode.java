@@ -62,7 +62,12 @@ final class HostedNode implements Node, Hardware {
   }
 
   private void run(long nowNanos) {
-    machine.scheduler.runUntil(nowNanos + LOOKAHEAD_NANOS);
+    if (timerNanos < nowNanos - LOOKAHEAD_NANOS) {
+      // After a pause or during a stall, the simulator decides when overdue timers fire.
+      machine.scheduler.runThreadsUntil(nowNanos + LOOKAHEAD_NANOS);
+    } else {
+      machine.scheduler.runUntil(nowNanos + LOOKAHEAD_NANOS);
+    }
     machine.flush();
     if (timerNanos != machine.scheduler.nextNanos()) {
       timerNanos = machine.scheduler.nextNanos();
@@ -72,7 +77,9 @@ final class HostedNode implements Node, Hardware {
 
   private void boot(Input.Start start, long nowNanos) {
     Boot boot = Boot.fromSettings(start.settings());
-    machine = new Machine(start.node(), start.seed(), nowNanos, classes, this);
+    // The previous process may have run ahead, and clocks must not go back.
+    machine =
+        new Machine(start.node(), start.seed(), nowNanos + 2 * LOOKAHEAD_NANOS, classes, this);
     List<Change> journal = Journal.decode(start.files().getOrDefault(JOURNAL, new byte[0]));
     boot.powerLoss()
         .ifPresentOrElse(

@@ -13,6 +13,8 @@ import jdk.internal.sim.net.Connection;
 
 /// Passes lines to the client port of a program, and its answers back. It needs no threads.
 final class LineClient {
+  private static final int MAX_IDLE_SESSIONS = 20;
+
   private final Machine machine;
   private final Consumer<Output> replies;
   private final Deque<Session> idle = new ArrayDeque<>();
@@ -72,6 +74,9 @@ final class LineClient {
         finish(Output.Reply.ok(id, answer.toString().strip()));
         answer.setLength(0);
         idle.push(this);
+        if (idle.size() > MAX_IDLE_SESSIONS) {
+          idle.removeLast().connection.close();
+        }
       }
     }
 

@@ -15,7 +15,7 @@ final class ExitCause {
   private static final Pattern GAP =
       Pattern.compile(
           "the simulation does not support|UnsatisfiedLinkError|IPv6 not"
-              + " available|InstanceNotFoundException: java\\.");
+              + " available|direct buffer memory|InstanceNotFoundException: java\\.");
 
   private ExitCause() {}
 

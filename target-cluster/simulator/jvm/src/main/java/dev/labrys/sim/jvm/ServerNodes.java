@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 public final class ServerNodes implements Nodes {
   private static final int POLL_TIMER = Boot.TIMER + 1;
   private static final long POLL_INTERVAL_NANOS = 100_000_000;
-  private static final long STATUS_TIMEOUT_NANOS = 3 * POLL_INTERVAL_NANOS;
+  private static final long STATUS_LIFETIME_NANOS = 3 * POLL_INTERVAL_NANOS;
+  private static final long STATUS_TIMEOUT_NANOS = 10 * POLL_INTERVAL_NANOS;
   private static final int TAIL_LINES = 100;
 
   private final Nodes host;
@@ -85,7 +86,7 @@ public final class ServerNodes implements Nodes {
   @Override
   public Optional<NodeStatus> status(int node, long nowNanos) {
     return Optional.ofNullable(servers.get(node))
-        .filter(server -> nowNanos - server.statusNanos < STATUS_TIMEOUT_NANOS)
+        .filter(server -> nowNanos - server.statusNanos < STATUS_LIFETIME_NANOS)
         .flatMap(server -> server.status);
   }
 
@@ -213,7 +214,7 @@ public final class ServerNodes implements Nodes {
 
     private void polled(Output.Reply reply) {
       Optional<Event.State> before = state();
-      statusNanos = pollNanos;
+      statusNanos = nowNanos;
       status =
           Optional.of(reply)
               .filter(_ -> reply.result() == Output.Result.OK)

@@ -109,6 +109,34 @@ final class OperatingSystemTest {
     }
   }
 
+  @Test
+  void aBlockedWriterLearnsOfARestart() throws IOException {
+    try (TestCluster cluster = start(2, "flood")) {
+      cluster.await("accepted");
+      cluster.simulation.run(5 * SECOND);
+      cluster.simulation.node(1).losePower();
+      cluster.simulation.node(1).start();
+
+      assertThat(cluster.await("crash")).contains("Broken pipe");
+    }
+  }
+
+  @Test
+  void aOneWayLinkEstablishesNoConnection() throws IOException {
+    try (TestCluster cluster = start(2, "flood")) {
+      DirectedLink replies =
+          new DirectedLink(
+              new Party.Member(NodeId.numbered(1)), new Party.Member(NodeId.numbered(2)));
+      new SimCluster(cluster.simulation)
+          .network(
+              Map.of(
+                  replies, new LinkState.Unreliable(new LinkState.Chances(1_000_000, 0, 0), 0, 0)));
+      cluster.simulation.run(5 * SECOND);
+
+      assertThat(cluster.lines).isEmpty();
+    }
+  }
+
   private static List<String> race(long seed) throws IOException {
     try (TestCluster cluster = start(1, seed, Boot.DiskModel.EXT4, "race", "-")) {
       return List.of(cluster.await("order"), cluster.await("values"));

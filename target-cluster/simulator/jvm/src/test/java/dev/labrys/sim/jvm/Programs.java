@@ -53,6 +53,7 @@ final class Programs {
       }
       case "files" -> files();
       case "stream" -> stream();
+      case "flood" -> flood();
       case "race" -> race();
       case "deadlock" -> deadlock();
       case "exception" -> throw new IllegalStateException("broken");
@@ -93,6 +94,17 @@ final class Programs {
       }
     }
     System.out.println("files " + String.join(" ", intact));
+  }
+
+  /// n2 writes to n1, which never reads.
+  private static void flood() throws IOException, InterruptedException {
+    if (Integer.getInteger("node") == 1) {
+      System.out.println("accepted " + new ServerSocket(PORT).accept());
+      return;
+    }
+    // In virtual time, n1 is certain to listen by then.
+    Thread.sleep(1_000);
+    new Socket("n1", PORT).getOutputStream().write(new byte[1 << 20]);
   }
 
   /// n1 sends numbers to n2, which then waits for the connection to end, and reconnects.

@@ -63,17 +63,22 @@ public final class JdkRewriter {
 
   /// The methods that end a run with an error, because they would reach the real operating system.
   private static final Map<String, String> UNSUPPORTED =
-      Map.of(
-          "sun/nio/ch/Net.join4", "multicast",
-          "sun/nio/ch/UnixDomainSockets.socket", "Unix domain sockets",
-          "java/nio/channels/spi/AsynchronousChannelProvider.provider",
-              "asynchronous socket channels",
-          "java/util/logging/FileHandler.openFiles", "a FileHandler of java.util.logging",
-          "java/nio/file/Files.createSymbolicLink", "symbolic links",
-          "sun/nio/fs/LinuxFileSystem.newWatchService", "a WatchService",
-          "sun/nio/fs/UnixNativeDispatcher.chown", "file owners",
-          "sun/nio/fs/UnixNativeDispatcher.lchown", "file owners",
-          "sun/nio/fs/UnixNativeDispatcher.fsetxattr", "extended attributes");
+      Map.ofEntries(
+          Map.entry("sun/nio/ch/Net.join4", "multicast"),
+          Map.entry("sun/nio/ch/UnixDomainSockets.socket", "Unix domain sockets"),
+          Map.entry(
+              "java/nio/channels/spi/AsynchronousChannelProvider.provider",
+              "asynchronous socket channels"),
+          Map.entry(
+              "java/util/logging/FileHandler.openFiles", "a FileHandler of java.util.logging"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.symlink", "symbolic links"),
+          Map.entry("sun/nio/fs/LinuxFileSystem.newWatchService", "a WatchService"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.chown", "file owners"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.lchown", "file owners"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.fsetxattr", "extended attributes"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.fremovexattr", "extended attributes"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.mknod", "device files"),
+          Map.entry("sun/nio/fs/UnixNativeDispatcher.fchmodat", "the permissions of links"));
 
   private final Hooks hooks;
   private final Map<String, ClassModel> classes = new HashMap<>();

@@ -263,6 +263,16 @@ final class SocketCases {
   }
 
   @Case
+  static void blockingWriteIsNeverShort(Path folder) throws Exception {
+    try (Connection tcp = Connection.open()) {
+      int size = 1 << 20;
+      Task reader = Task.start(() -> tcp.server.socket().getInputStream().skipNBytes(size));
+      expect(size, tcp.client.write(allocate(size)));
+      reader.join();
+    }
+  }
+
+  @Case
   static void largeWriteBlocksUntilPeerReads(Path folder) throws Exception {
     try (Connection tcp = Connection.open()) {
       tcp.client.socket().setSendBufferSize(65536);
