@@ -83,6 +83,11 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   ///   mode, the maximum election timeout in milliseconds, the snapshot interval in seconds, the
   ///   event file, and `HOST:PORT` for each node
   static void main(String... args) throws IOException {
+    // The library's threads would keep the process alive after a failed start.
+    Thread.currentThread().setUncaughtExceptionHandler((_, e) -> {
+      e.printStackTrace();
+      System.exit(1);
+    });
     Configuration all = new Configuration();
     Arrays.stream(args).skip(9).map(PeerId::parsePeer).forEach(all::addPeer);
     PeerId self = new PeerId(args[0], Integer.parseInt(args[1]));
