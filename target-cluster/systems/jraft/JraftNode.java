@@ -84,10 +84,11 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   ///   event file, and `HOST:PORT` for each node
   static void main(String... args) throws IOException {
     // The library's threads would keep the process alive after a failed start.
-    Thread.currentThread().setUncaughtExceptionHandler((_, e) -> {
-      e.printStackTrace();
-      System.exit(1);
-    });
+    Thread.currentThread()
+        .setUncaughtExceptionHandler((_, e) -> {
+          e.printStackTrace();
+          System.exit(1);
+        });
     Configuration all = new Configuration();
     Arrays.stream(args).skip(9).map(PeerId::parsePeer).forEach(all::addPeer);
     PeerId self = new PeerId(args[0], Integer.parseInt(args[1]));

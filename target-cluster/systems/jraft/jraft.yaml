@@ -57,3 +57,7 @@ tolerates: [membership-changes]
 verify:
   - expect: valid
   - {set: reads=local, expect: invalid}
+known:
+  - finding: crash
+    at: "becomeLeader: IllegalArgumentException Illegal state STATE_FOLLOWER"
+    issue: docs/findings/jraft-closed-connection.md
