@@ -34,8 +34,8 @@ record Recovery(
     long firstRequest = service.nextRequestTime(quietStart);
     if (firstRequest == RecordedFault.NEVER) {
       return inconclusive(
-          "no requests after healing",
-          "clients sent no requests %s: raise their rate, or make the run longer"
+          "no writes after healing",
+          "clients sent no writes %s: raise their rate, or make the run longer"
               .formatted(afterHealing()));
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());

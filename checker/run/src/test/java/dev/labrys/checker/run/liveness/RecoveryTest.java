@@ -76,7 +76,7 @@ final class RecoveryTest {
     startQuietPeriod();
     run.at(20);
 
-    assertThat(verdict(Status.INCONCLUSIVE)).contains("clients sent no requests");
+    assertThat(verdict(Status.INCONCLUSIVE)).contains("clients sent no writes");
   }
 
   /// A single client alternates between writes and reads, each of which takes a second.
