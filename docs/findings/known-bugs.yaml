@@ -21,4 +21,4 @@ systems:
   # Ratis 3.3.0, no known fix: a server forgets its vote after a power loss (ratis-lost-votes.md).
   - {system: ratis, nodes: 3, set: {version: 3.3.0}, expect: violation}
   # ZOOKEEPER-4925, fixed in 3.9.4: servers miss committed writes (zookeeper-lost-writes.md).
-  - {system: zookeeper, nodes: 5, set: {version: 3.9.3}, expect: violation}
+  - {system: zookeeper, nodes: 5, set: {version: 3.9.3, trust-empty-snapshot: true}, expect: violation}

@@ -11,6 +11,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.quorum.LeaderZooKeeperServer;
@@ -186,11 +187,16 @@ final class ZookeeperNode {
     @Override
     public String status() throws Exception {
       long epoch = server.getCurrentEpoch();
-      boolean isLeader = runningServer() instanceof LeaderZooKeeperServer;
+      ZooKeeperServer active = runningServer();
+      boolean isLeader = active instanceof LeaderZooKeeperServer;
+      // ZooKeeper records no digest while its tree is ahead because of a fuzzy snapshot.
+      DataTree.ZxidDigest last = active.getZKDatabase().getDataTree().getLastProcessedZxidDigest();
       if (epoch != server.getCurrentEpoch()) {
         throw new LineServer.Refused("in an election");
       }
-      return (isLeader ? "leader " : "follower ") + epoch;
+      return (isLeader ? "leader " : "follower ")
+          + epoch
+          + (last == null ? "" : " applied=%d hash=%x".formatted(last.getZxid(), last.getDigest()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.experiment.Trial;
@@ -16,6 +17,7 @@ import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.scenario.Scenario;
 import dev.labrys.scenario.Swarm;
 import java.io.IOException;
@@ -86,7 +88,11 @@ public final class Hunt {
 
   /// Identifies a finding. Violations of one kind are kept apart if only some match a report, so
   /// that an old bug does not hide a new one.
-  public record Key(Violation.Id id, Optional<KnownFinding> known, Optional<KnownFinding> report) {}
+  public record Key(
+      Violation.Id id,
+      Optional<KnownFinding> known,
+      Optional<KnownFinding> report,
+      Optional<String> fileSystem) {}
 
   /// A kind of violation.
   ///
@@ -96,16 +102,18 @@ public final class Hunt {
   /// @param times the number of runs that showed it
   /// @param scenarios the scenarios of those runs
   /// @param circumstances what all those runs have in common
+  /// @param fileSystem that of simulated servers, if the runs have faults that cut the power
   public record Found(
       Violation violation,
       Optional<KnownFinding> known,
       Optional<KnownFinding> report,
+      Optional<String> fileSystem,
       SortedMap<Swarm.Slot, Experiment> runs,
       long times,
       Set<Scenario> scenarios,
       Circumstances circumstances) {
     public Key key() {
-      return new Key(violation.id(), known, report);
+      return new Key(violation.id(), known, report, fileSystem);
     }
 
     public Swarm.Slot slot() {
@@ -134,7 +142,17 @@ public final class Hunt {
               .filter(entry ->
                   known.isEmpty() && entry.matches(context.system(), violation, circumstances))
               .findFirst();
-      return new Found(violation, known, report, runs, 1, Set.of(slot.scenario()), circumstances);
+      // A missing sync has many symptoms, and would hide other causes of them.
+      boolean cutsPower =
+          trial.record().events().faults().stream()
+              .anyMatch(fault ->
+                  fault.has(FaultEffect.LOSES_UNSYNCED_DATA)
+                      && fault.overlaps(0, violation.timeNanos()));
+      Optional<String> fileSystem =
+          Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
+              .filter(_ -> cutsPower && experiment.cluster().deployment() == Deployment.SIMULATION);
+      return new Found(
+          violation, known, report, fileSystem, runs, 1, Set.of(slot.scenario()), circumstances);
     }
 
     private Found merge(Found other) {
@@ -147,6 +165,7 @@ public final class Hunt {
           first.firstKey().equals(slot()) ? violation : other.violation,
           known,
           report,
+          fileSystem,
           first,
           times + other.times,
           Stream.concat(scenarios.stream(), other.scenarios.stream())

@@ -22,6 +22,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
 
   private static final Choice READS = new Choice("register:reads=85", true);
   private static final Choice REGISTER = new Choice("register");
+  private static final Choice MANY_KEYS = new Choice("register:keys=50,skew=0");
   private static final Choice CAS = new Choice("cas-register");
   private static final Choice APPEND = new Choice("append");
   private static final List<Choice> ALL_WORKLOADS =
@@ -67,6 +68,10 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     SystemUnderTest system = cluster.system();
     if (!system.workloads().isEmpty()) {
       return new Choice(draw.anyOf(system.workloads()));
+    }
+    // Without events, a write that one node lacks shows only until its key is written again.
+    if (cluster.profile() == Profile.SERVERS && draw.chance(50)) {
+      return MANY_KEYS;
     }
     if (system.defaultWorkload().equals(REGISTER.workload())) {
       // The system may not support compare-and-set.

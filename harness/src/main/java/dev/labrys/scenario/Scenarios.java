@@ -34,7 +34,8 @@ public final class Scenarios {
           Growth.SCENARIO,
           Bursts.AT_STEPS,
           Bursts.IN_SITUATIONS,
-          Interruption.SCENARIO);
+          Interruption.SCENARIO,
+          LostQuorum.SCENARIO);
 
   private Scenarios() {}
 

@@ -16,6 +16,9 @@ public interface SimulatedSystem {
   /// The setting that is `true` while the coverage of the system's code is measured.
   String COVERAGE_SETTING = "coverage";
 
+  /// The setting that determines what the power loss of a simulated server may lose.
+  String FILE_SYSTEM_SETTING = "file-system";
+
   /// Returns the optional parts of the protocol that its nodes implement.
   ///
   /// @throws IOException if the adapter can't be built or started

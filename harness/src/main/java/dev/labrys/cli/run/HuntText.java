@@ -8,6 +8,7 @@ import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
@@ -67,6 +68,9 @@ final class HuntText {
                   runs(found.times()),
                   saved.isEmpty() ? "" : ": " + saved.getFirst()));
       saved.stream().skip(1).forEach(shrunk -> lines.add("    shrunk: " + shrunk));
+      found
+          .fileSystem()
+          .ifPresent(name -> lines.add("    with power losses, and file-system=" + name));
       common(found).ifPresent(lines::add);
       found
           .report()
@@ -155,6 +159,7 @@ final class HuntText {
     List<String> varied =
         cluster.tested().variedSettings(cluster.systemSettings()).stream()
             .filter(setting -> setting.values().size() > 1)
+            .filter(setting -> !setting.name().equals(SimulatedSystem.FILE_SYSTEM_SETTING))
             .map(VariedSetting::name)
             .toList();
     found

@@ -291,13 +291,17 @@ public record Experiment(
       SystemUnderTest tested = tested();
       require(
           deployment == Deployment.RUNNING || tested.deployments().contains(deployment),
-          "%s can be deployed as %s, not as %s"
+          "%s can be deployed as %s, not as %s%s"
               .formatted(
                   system(),
                   tested.deployments().stream()
                       .map(Deployment::toString)
                       .collect(Collectors.joining(" or ")),
-                  deployment));
+                  deployment,
+                  deployment == Deployment.SIMULATION
+                      ? ", which needs a system file with 'simulate', or with a 'start' that runs"
+                            + " 'java' directly"
+                      : ""));
       for (Credentials.Kind kind : credentials().kinds()) {
         require(
             tested.supportedCredentials().contains(kind),

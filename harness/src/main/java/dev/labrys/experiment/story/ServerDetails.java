@@ -1,6 +1,7 @@
 package dev.labrys.experiment.story;
 
 import dev.labrys.checker.finding.Violation;
+import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunEvents;
 import dev.labrys.report.RunReport;
@@ -25,7 +26,7 @@ record ServerDetails(RunReport report, RunEvents events, Execution execution, Vi
     return execution.losses.entrySet().stream()
         .map(loss ->
             new Line(
-                violation.nodes().contains("n" + loss.getKey().node) ? 1 : 3,
+                violation.nodes().contains("n" + loss.getKey().node) ? 1 : 2,
                 loss.getKey().nanos - events.origin().monotonicNanos(),
                 0,
                 Story.Kind.FAULT,
@@ -44,7 +45,8 @@ record ServerDetails(RunReport report, RunEvents events, Execution execution, Vi
       return "No unsynced change was lost, so the file system does not matter.";
     }
     return events.entries(Entry.Configured.class).stream()
-            .anyMatch(system -> "posix".equals(system.settings().get("file-system")))
+            .anyMatch(system ->
+                "posix".equals(system.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING)))
         ? "These losses are allowed by POSIX, but may not occur on ext4. To find out, replay with"
             + " --set file-system=ext4."
         : "These losses follow the model of ext4 with default options.";

@@ -416,15 +416,7 @@ public final class Stories {
       boolean isRecent =
           faultEnd >= from - (fault.has(FaultEffect.INSTANTANEOUS) ? 0 : AFTERMATH_NANOS);
       // The nodes' own events show their crashes and restarts, unless they are not in the slice.
-      boolean isShown =
-          hasEvents
-              && FaultSentences.stopsProcess(fault)
-              && lines.stream()
-                  .anyMatch(line ->
-                      line.moment() != null
-                          && line.rank() <= MAX_RANK
-                          && line.nanos() == sentence.nanos()
-                          && (line.moment().isCrash() || line.moment().isStart()));
+      boolean isShown = FaultSentences.stopsProcess(fault) && showsCrashOrStart(sentence.nanos());
       if (sentence.nanos() <= end && !isShown && (isRecent || isOnlyFault || !hasEvents)) {
         int rank = isOnlyFault ? -1 : isActive ? 2 : isRecent ? 4 : MAX_RANK;
         lines.add(
@@ -444,10 +436,20 @@ public final class Stories {
   }
 
   /// Adds the crashes that a proxy triggered, whose times the nodes can't report.
+  private boolean showsCrashOrStart(long nanos) {
+    return execution.lastActive().isPresent()
+        && lines.stream()
+            .anyMatch(line ->
+                line.moment() != null
+                    && line.rank() <= MAX_RANK
+                    && line.nanos() == nanos
+                    && (line.moment().isCrash() || line.moment().isStart()));
+  }
+
   private void addTriggeredCrashes(long from, long end) {
     for (Timed<Entry.TriggerFired> fired : events.all(Entry.TriggerFired.class)) {
       long nanos = fired.nanos();
-      if (nanos <= end) {
+      if (nanos <= end && !(execution.has(Feature.PROCESS) && showsCrashOrStart(nanos))) {
         String text =
             FaultSentences.crash(events.faults(), fired.entry().node(), nanos)
                 + (execution.has(Feature.PROCESS) ? " and restarts." : " after sending a message.");

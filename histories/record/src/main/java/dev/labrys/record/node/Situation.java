@@ -117,7 +117,9 @@ public enum Situation {
       return "the adapter must declare " + String.join(" and ", missing);
     }
     return "it needs more runs, other scenarios or other settings"
-        + (behavior.isEmpty() ? "" : ", with an adapter that " + behavior);
+        + (behavior.isEmpty() || declared.contains(Feature.PROCESS)
+            ? ""
+            : ", with an adapter that " + behavior);
   }
 
   /// Returns the name in plans and summaries, such as `split-vote`.

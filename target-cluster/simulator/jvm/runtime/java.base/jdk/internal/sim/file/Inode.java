@@ -3,6 +3,7 @@ package jdk.internal.sim.file;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -134,7 +135,10 @@ public final class Inode {
   /// Returns what the program has stored through mappings since the last call.
   List<Change> mappedChanges() {
     List<Change> changes = new ArrayList<>();
-    for (long start = 0; start < Math.min(size, writableBytes); start += PAGE_BYTES) {
+    BitSet touched =
+        PageMap.touched(mapping, (int) Math.ceilDiv(Math.min(size, writableBytes), PAGE_BYTES));
+    for (int i = touched.nextSetBit(0); i >= 0; i = touched.nextSetBit(i + 1)) {
+      long start = (long) i * PAGE_BYTES;
       byte[] saved = page(start);
       int from =
           ArraysSupport.vectorizedMismatch(

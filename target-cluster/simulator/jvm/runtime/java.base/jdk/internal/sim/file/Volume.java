@@ -80,7 +80,7 @@ public final class Volume {
   private Entry entry(Object path) throws FileError {
     Path absolute = normalize(path);
     if (!absolute.startsWith(MOUNT_POINT)) {
-      Calls.unsupported("write access to " + path + ", outside its data directory");
+      Calls.unsupported("a writable or relative path outside its data directory (" + path + ")");
     }
     Entry entry = new Entry(inode(ROOT), "");
     for (int i = 1; i < absolute.getNameCount(); i++) {

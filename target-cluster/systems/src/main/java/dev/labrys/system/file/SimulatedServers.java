@@ -37,7 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 record SimulatedServers(SystemFile file, Map<String, List<String>> values, DescribedProgram program)
     implements SimulatedSystem, ServerNodes.Program {
   static final VariedSetting FILE_SYSTEM =
-      VariedSetting.of("file-system", "ext4", "ext4", "ext4", "posix");
+      VariedSetting.of(FILE_SYSTEM_SETTING, "ext4", "ext4", "ext4", "posix");
 
   private static final int PEER_PORT = 6000;
   private static final int PROBE_NODES = 3;

@@ -261,6 +261,15 @@ final class FileCases {
   }
 
   @Case
+  static void storeToLargeMappingReachesTheFile(Path folder) throws Exception {
+    try (var file = new RandomAccessFile(folder.resolve("large").toFile(), "rw")) {
+      file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 64 << 20).put(50_000_000, (byte) 7);
+      file.seek(50_000_000);
+      expect(7, file.read());
+    }
+  }
+
+  @Case
   static void unlinkedFileStaysUsable(Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "abcdef");
     try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
