@@ -16,6 +16,10 @@ interface Need {
   Need SIMULATION =
       that(cluster -> cluster.profile().isSimulated(), "it needs a simulated cluster");
 
+  /// Libraries reach the same states sooner under the adversary.
+  Need SIMULATED_SERVERS =
+      that(cluster -> cluster.profile() == Profile.SERVERS, "it needs simulated servers");
+
   /// Returns why `cluster` does not meet this need, for users; empty if it does.
   Optional<String> unmetBy(DrawnCluster cluster);
 

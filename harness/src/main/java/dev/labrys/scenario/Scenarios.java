@@ -35,7 +35,8 @@ public final class Scenarios {
           Bursts.AT_STEPS,
           Bursts.IN_SITUATIONS,
           Interruption.SCENARIO,
-          LostQuorum.SCENARIO);
+          LostQuorum.SCENARIO,
+          StaggeredReturn.SCENARIO);
 
   private Scenarios() {}
 

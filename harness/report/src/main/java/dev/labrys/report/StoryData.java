@@ -59,6 +59,7 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
     json.writeStringField("role", replica.role());
     json.writeNumberField("term", replica.term());
     json.writeNumberField("commit", replica.commit());
+    json.writeNumberField("applied", replica.applied());
     json.writeStringField("text", DisplayText.text(replica.describe(), LIMIT));
     arrays.numbers("log", replica.log(), Long::longValue);
   }

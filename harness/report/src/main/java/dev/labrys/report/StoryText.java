@@ -93,6 +93,7 @@ public final class StoryText {
     if (term < 0) {
       return term == Story.Replica.COMPACTED ? " ##" : "";
     }
-    return story.indexes().get(column) <= replica.commit() ? "[" + term + "]" : "(" + term + ")";
+    long committed = replica.commit() < 0 ? replica.applied() : replica.commit();
+    return story.indexes().get(column) <= committed ? "[" + term + "]" : "(" + term + ")";
   }
 }

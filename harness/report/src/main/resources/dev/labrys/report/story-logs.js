@@ -18,7 +18,7 @@ function drawLogs(indexes, step, previous, width) {
     svg.append(shape("text", { class: "name" + (step.node === n + 1 ? " acting" : ""), x: 0, y: y + (indexes.length ? 17 : 13) }, "n" + (n + 1)));
     replica.log.forEach((term, i) => {
       const hasChanged = previous !== undefined && previous.replicas[n].log[i] !== term;
-      const style = term === ABSENT ? "absent" : term === COMPACTED ? "compacted" : termClass(term) + (indexes[i] > replica.commit ? " uncommitted" : "");
+      const style = term === ABSENT ? "absent" : term === COMPACTED ? "compacted" : termClass(term) + (indexes[i] > (replica.commit < 0 ? replica.applied : replica.commit) ? " uncommitted" : "");
       svg.append(shape("rect", { class: `box ${style}${hasChanged ? " changed" : ""}`, x: xs[i] + 1, y, width: boxWidth - 2, height: boxHeight, rx: 3 }));
       if (term !== ABSENT) centered("term", xs[i] + boxWidth / 2, y + 17, term === COMPACTED ? "S" : term);
       if (followsGap[i] && (term !== ABSENT || replica.log[i - 1] >= 0)) centered("index", xs[i] - gapWidth / 2, y + 16, "…");
