@@ -70,7 +70,7 @@ final class HuntText {
       saved.stream().skip(1).forEach(shrunk -> lines.add("    shrunk: " + shrunk));
       found
           .fileSystem()
-          .ifPresent(name -> lines.add("    with power losses, and file-system=" + name));
+          .ifPresent(name -> lines.add("    with power-loss faults, and file-system=" + name));
       common(found).ifPresent(lines::add);
       found
           .report()

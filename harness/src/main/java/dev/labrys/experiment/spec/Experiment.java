@@ -300,7 +300,7 @@ public record Experiment(
                   deployment,
                   deployment == Deployment.SIMULATION
                       ? ", which needs a system file with 'simulate', or with a 'start' that runs"
-                            + " 'java' directly"
+                          + " 'java' directly"
                       : ""));
       for (Credentials.Kind kind : credentials().kinds()) {
         require(
