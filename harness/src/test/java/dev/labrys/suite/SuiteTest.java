@@ -101,7 +101,7 @@ final class SuiteTest {
             "etcd-watch/3",
             "nats/3",
             "ratis version=3.3.0/3",
-            "zookeeper version=3.9.3/5");
+            "zookeeper version=3.9.3 trust-empty-snapshot=true/5");
   }
 
   @Test

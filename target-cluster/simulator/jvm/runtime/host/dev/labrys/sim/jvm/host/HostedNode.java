@@ -89,6 +89,9 @@ final class HostedNode implements Node, Hardware {
         .filter(HostedNode::isVisible)
         .sorted()
         .forEach(name -> machine.properties.put(name, System.getProperty(name)));
+    // The first entry has all classes. Others may be temporary, and programs log this property.
+    machine.properties.put(
+        "java.class.path", System.getProperty("java.class.path").split(":", 2)[0]);
     machine.properties.putAll(boot.properties());
     machine.environment.putAll(boot.environment());
     client = new LineClient(machine, reply -> outputs.accept(reply));
