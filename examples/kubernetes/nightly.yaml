@@ -61,7 +61,7 @@ spec:
           shareProcessNamespace: true
           containers:
             - name: labrys
-              # Your image of Labrys and the systems under test: see "Container image" in docs/guide/nightly.md.
+              # Your image of Labrys and the systems under test: see "Container image" in docs/how-to/nightly.md.
               image: localhost/labrys:dev
               imagePullPolicy: IfNotPresent
               command: [sh, /suite/night.sh]

@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: etcd-raft
 description: the Raft library of etcd, in simulation
 library:

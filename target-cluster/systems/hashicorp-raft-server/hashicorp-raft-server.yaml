@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: hashicorp-raft-server
 description: HashiCorp's Raft library, with its TCP transport, on real processes
 library:

@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: hashicorp-raft
 description: HashiCorp's Raft library, behind Consul, Nomad and Vault, in simulation
 library:

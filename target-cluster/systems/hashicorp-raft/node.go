@@ -1,4 +1,4 @@
-// A key/value store on hashicorp/raft. See docs/guide/go-libraries.md.
+// A key/value store on hashicorp/raft. See docs/how-to/write-an-adapter.md.
 package main
 
 import (

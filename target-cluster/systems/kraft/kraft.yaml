@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: kraft
 description: KRaft, the Raft library of Apache Kafka (simulated)
 library:

@@ -1,5 +1,5 @@
 # A tree of the MIT labs. Labrys replaces the words in capitals with what it finds in the tree.
-# See docs/guide/labs.md.
+# See docs/tutorials/labs.md.
 name: lab
 description: a Raft from the MIT 6.824 or 6.5840 labs
 needs:

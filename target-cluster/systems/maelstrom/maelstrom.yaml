@@ -1,4 +1,4 @@
-# Nodes written for Maelstrom, unmodified: see docs/guide/other-systems.md.
+# Nodes written for Maelstrom, unmodified: see docs/reference/systems.md.
 name: maelstrom
 description: "a node written for Maelstrom's workload lin-kv: --bin 'python3 raft.py'"
 needs:

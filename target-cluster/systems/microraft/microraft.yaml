@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: microraft
 description: MicroRaft, a Raft library in Java (simulated)
 library:

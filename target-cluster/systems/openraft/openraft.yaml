@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: openraft
 description: the async Rust library openraft, in simulation (Linux only)
 library:

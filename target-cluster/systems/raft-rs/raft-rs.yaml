@@ -1,4 +1,4 @@
-# See docs/guide/other-systems.md.
+# See docs/reference/systems.md.
 name: raft-rs
 description: the Raft library of TiKV, in simulation
 library:

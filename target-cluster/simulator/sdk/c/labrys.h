@@ -1,4 +1,4 @@
-/* Runs a node that is written in C in the Labrys simulator (see docs/simulator-protocol.md).
+/* Runs a C node in the Labrys simulator (see docs/reference/simulator-protocol.md).
  *
  * One process hosts all nodes, and calls one handler at a time. The functions below act on the node
  * whose handler is running. A node must be deterministic: don't use threads, system clocks, real

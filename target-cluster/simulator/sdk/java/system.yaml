@@ -1,4 +1,4 @@
-# See docs/guide/simulation.md in the Labrys repository.
+# See docs/how-to/write-an-adapter.md in the Labrys repository.
 name: @NAME@
 # To use libraries, list them under "maven", and add {classpath} to both class paths.
 build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/RaftNode.java"

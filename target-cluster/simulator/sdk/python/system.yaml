@@ -1,4 +1,4 @@
-# See docs/guide/simulation.md in the Labrys repository.
+# See docs/how-to/write-an-adapter.md in the Labrys repository.
 name: @NAME@
 needs: {python3: install Python 3.8 or newer}
 simulate: python3 -B {here}/node.py

@@ -1,5 +1,5 @@
 // Package labrys implements version 1 of the Labrys simulator protocol. You don't need to change it.
-// docs/simulator-protocol.md in Labrys defines every input and output.
+// docs/reference/simulator-protocol.md in Labrys defines every input and output.
 package labrys
 
 import (

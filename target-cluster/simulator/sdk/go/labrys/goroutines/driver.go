@@ -1,6 +1,6 @@
 // Package goroutines runs a node that uses goroutines, timers and blocking calls. Each start of a node
 // is a separate process, so a crash ends all of its goroutines. The program must be built as described
-// in docs/guide/go-libraries.md in Labrys.
+// in docs/how-to/write-an-adapter.md in Labrys.
 package goroutines
 
 import (

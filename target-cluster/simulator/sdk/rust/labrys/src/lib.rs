@@ -1,6 +1,6 @@
 //! Connects a Raft implementation to the Labrys simulator: implement [`Node`], and call [`serve`].
 //!
-//! `docs/simulator-protocol.md` in Labrys defines every input and output. For a library that runs
+//! `docs/reference/simulator-protocol.md` in Labrys defines the protocol. For a library that runs
 //! on tokio, use the crate `labrys-tokio`.
 
 mod env;

@@ -12,7 +12,7 @@
 /// The rest builds on these. [dev.labrys.checker.special] decides common cases without a search,
 /// [dev.labrys.checker.evidence] narrows down operations of unknown outcome, [Explainer] builds
 /// counterexamples, and [StreamingChecker] checks a history while it is being recorded. See
-/// `docs/guide/checker.md` for an overview.
+/// `docs/background/checker.md` for an overview.
 @NullMarked
 package dev.labrys.checker;
 

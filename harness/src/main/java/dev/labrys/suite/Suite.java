@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// A suite file: combinations of systems, workloads and faults. The fields are documented in
-/// `docs/guide/nightly.md`.
+/// `docs/how-to/nightly.md`.
 ///
 /// @param text the whole file
 /// @param budget the time for all runs; empty to perform each combination once

@@ -42,7 +42,7 @@ final class YamlExamplesTest {
 
   @TestFactory
   List<DynamicTest> everyExampleIsValid() throws IOException {
-    List<String> clusters = examples(ROOT.resolve("docs/guide/running-cluster.md"));
+    List<String> clusters = examples(ROOT.resolve("docs/how-to/existing-cluster.md"));
     Files.writeString(folder.resolve("staging.yaml"), clusters.getFirst());
     Files.writeString(folder.resolve("mystore.yaml"), complete("", Map.of(), SYSTEM));
     List<DynamicTest> tests = new ArrayList<>();

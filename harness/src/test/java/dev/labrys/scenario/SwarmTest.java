@@ -137,7 +137,7 @@ final class SwarmTest {
                         each.weight().slow()))
             .collect(Collectors.joining());
 
-    assertThat(Path.of("../docs/guide/hunting.md")).content().contains("--:|\n" + rows + "\n");
+    assertThat(Path.of("../docs/how-to/hunt.md")).content().contains("--:|\n" + rows + "\n");
     assertThat(Scenarios.ALL).extracting(Scenario::name).doesNotHaveDuplicates();
   }
 

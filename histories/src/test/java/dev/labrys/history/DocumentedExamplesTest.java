@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that the examples in `docs/history-format.md` parse.
+/// Checks that the examples in `docs/reference/history-format.md` parse.
 final class DocumentedExamplesTest {
   // Maven runs tests in the module's directory.
-  private static final Path PAGE = Path.of("..", "docs", "history-format.md");
+  private static final Path PAGE = Path.of("..", "docs", "reference", "history-format.md");
   private static final Pattern EXAMPLE = Pattern.compile("```[a-z]*\\n(.*?)```", Pattern.DOTALL);
 
   @Test

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Its behavior is determined by the plan, a seed, and the observed states of the cluster. A plan
 /// without conditions is equivalent to a [Schedule].
 ///
-/// The text form is YAML; see `docs/guide/faults.md`.
+/// The text form is YAML; see `docs/reference/faults.md`.
 public record Plan(List<Step> steps, Ending ending) {
 
   /// The maximum number of faults that a plan may inject.

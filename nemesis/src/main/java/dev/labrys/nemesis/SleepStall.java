@@ -13,7 +13,7 @@ import java.util.List;
 /// A leader commits entries of earlier terms only together with one of its own (Raft §5.4.2).
 /// Unless it appends a no-op entry (§8), the command stays uncommitted until the clients return.
 /// That is a bug only in a system that claims to tolerate idle periods. See
-/// `docs/guide/sleep-stall.md`.
+/// `docs/background/sleep-stall.md`.
 ///
 /// @param length the duration of the stall
 /// @param electionTimeout the maximum election timeout of the system

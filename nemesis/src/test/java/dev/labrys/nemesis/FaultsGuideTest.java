@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that every example in the fault guide parses.
 final class FaultsGuideTest {
-  private static final Path GUIDE = Path.of("..", "docs", "guide", "faults.md");
+  private static final Path GUIDE = Path.of("..", "docs", "reference", "faults.md");
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\n(.*?)^```$");
   private static final Pattern PLAN = Pattern.compile("(?ms)^```yaml\\n(.*?)^```$");
   private static final Pattern FAULT = Pattern.compile("(?m)^\\| `([a-z-]+:[^`]*)` \\|");

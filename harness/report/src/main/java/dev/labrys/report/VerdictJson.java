@@ -15,7 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Writes a check result as a JSON object, in the schema of `docs/verdict-schema.md`.
+/// Writes a check result as a JSON object, in the schema of `docs/reference/verdict-schema.md`.
 ///
 /// Operations are referenced by their index in the history. Those in a counterexample are also
 /// written in full, so that it can be read without the history.

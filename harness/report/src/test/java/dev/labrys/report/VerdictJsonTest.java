@@ -28,7 +28,7 @@ final class VerdictJsonTest {
 
   @Test
   void outputMatchesDocumentedExample() throws IOException {
-    String document = Files.readString(Path.of("../../docs/verdict-schema.md"));
+    String document = Files.readString(Path.of("../../docs/reference/verdict-schema.md"));
 
     String example =
         document.substring(document.indexOf("```json") + 7, document.lastIndexOf("```"));

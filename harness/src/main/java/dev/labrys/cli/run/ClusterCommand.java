@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
     header = "Inspect a cluster that is already running.",
     description =
         "A cluster file describes how to reach the nodes of an existing cluster, so"
-            + " that 'labrys run --cluster' can test it. See docs/guide/running-cluster.md.",
+            + " that 'labrys run --cluster' can test it. See docs/how-to/existing-cluster.md.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n")
 public final class ClusterCommand {

@@ -31,7 +31,7 @@ final class ClusterOptions {
       paramLabel = "FILE",
       description =
           "Test the running cluster described in FILE instead of starting one. Cannot be combined"
-              + " with other cluster options except --set. See docs/guide/running-cluster.md.")
+              + " with other cluster options except --set. See docs/how-to/existing-cluster.md.")
   private @Nullable String running;
 
   @Option(
@@ -40,7 +40,7 @@ final class ClusterOptions {
       completionCandidates = SystemNames.class,
       description =
           "System to test: one of ${COMPLETION-CANDIDATES}, or the path to a YAML system"
-              + " file (see docs/guide/test-your-raft.md). Default: "
+              + " file (see docs/tutorials/server.md). Default: "
               + SystemUnderTest.DEFAULT
               + ".")
   private @Nullable String system;

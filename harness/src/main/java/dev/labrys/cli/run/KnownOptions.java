@@ -23,7 +23,7 @@ final class KnownOptions {
       paramLabel = "FILE",
       description =
           "YAML file, such as a suite, whose 'known' list describes findings that are counted, but"
-              + " do not fail the hunt. See docs/guide/hunting.md.")
+              + " do not fail the hunt. See docs/how-to/hunt.md.")
   private @Nullable String file;
 
   @Option(

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
     header = "Run the tests of an MIT Raft lab many times, in virtual time.",
     description =
         "Prints the passes and failures of each test in your tree, and commands that replay the"
-            + " failures. This runs the tree's code with your rights. See docs/guide/labs.md.",
+            + " failures. This runs the tree's code with your rights. See docs/tutorials/labs.md.",
     footer = {"  # Run each test of part 3B 1,000 times", "  labrys lab ~/6.5840 3B --runs 1000"})
 public final class LabCommand implements Callable<Integer> {
   /// The tool adds this to the exit code of a result, to distinguish it from its own failures.

@@ -33,7 +33,7 @@ final class NemesisOptions {
       paramLabel = "FILE",
       description =
           "Inject the faults from this schedule or plan instead of random ones. See"
-              + " docs/guide/faults.md.")
+              + " docs/reference/faults.md.")
   private @Nullable String schedule;
 
   @Option(

@@ -56,7 +56,7 @@ public final class NewSystemCommand implements Callable<Integer> {
       names = "--simulated",
       description =
           "Create a small Raft implementation that runs in the simulator. See"
-              + " docs/guide/simulation.md.")
+              + " docs/how-to/write-an-adapter.md.")
   private boolean isSimulated;
 
   public NewSystemCommand(Terminal terminal) {

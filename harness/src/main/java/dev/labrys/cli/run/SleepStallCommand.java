@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
           + " The stall is then repeated with each possible fix. This takes a few minutes.",
       "",
       "With a system or --set, runs the same plan on that system and reports whether it is"
-          + " affected. Each run is saved under runs/. See docs/guide/sleep-stall.md."
+          + " affected. Each run is saved under runs/. See docs/background/sleep-stall.md."
     },
     footer = {
       "  # Reproduce the stall and try each fix",

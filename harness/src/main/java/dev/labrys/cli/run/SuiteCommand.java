@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
     description =
         "A suite file lists systems, workloads and faults. Labrys tests every"
             + " combination, compares the results with earlier runs of the suite, and writes"
-            + " an HTML report of new and known violations. See docs/guide/nightly.md.",
+            + " an HTML report of new and known violations. See docs/how-to/nightly.md.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n",
     footer = {

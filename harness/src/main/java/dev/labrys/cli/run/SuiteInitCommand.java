@@ -40,7 +40,7 @@ public final class SuiteInitCommand implements Callable<Integer> {
     Files.writeString(
         path,
         """
-        # See docs/guide/nightly.md. Run it with: labrys suite run %s
+        # See docs/how-to/nightly.md. Run it with: labrys suite run %s
         suite: %s
         # Total time for all runs. If unset, each combination runs once.
         # budget: 6h

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     header = "List the supported systems, or add your own.",
     description =
         "Lists the values accepted by --system, and any prerequisites that are missing"
-            + " on this machine. To add a system, see docs/guide/test-your-raft.md.",
+            + " on this machine. To add a system, see docs/tutorials/server.md.",
     footer = {
       "  # Create a system file and an example node",
       "  labrys systems new mystore",

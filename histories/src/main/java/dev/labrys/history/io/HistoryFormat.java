@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The supported history file formats. The format of a file is detected from its content.
 public enum HistoryFormat {
-  /// The native format, with one event per line. See `docs/history-format.md`.
+  /// The native format, with one event per line. See `docs/reference/history-format.md`.
   JSONL("jsonl", ".jsonl"),
 
   /// Jepsen's format: operation maps in EDN, one per line or all in one vector.

@@ -7,7 +7,7 @@ import dev.labrys.history.Value;
 import java.util.Iterator;
 import java.util.Map;
 
-/// Writes events as lines of the native format (`docs/history-format.md`).
+/// Writes events as lines of the native format (`docs/reference/history-format.md`).
 final class JsonlEncoder implements EventEncoder {
   static final int VERSION = 1;
 

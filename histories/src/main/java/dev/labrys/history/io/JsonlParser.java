@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Parses the native format (see `docs/history-format.md`).
+/// Parses the native format (see `docs/reference/history-format.md`).
 ///
 /// A single JSON parser reads the whole file, because creating one costs as much as parsing a line.
 final class JsonlParser implements EventSource {

@@ -7,7 +7,7 @@ import dev.labrys.history.Value;
 public final class ValueJson {
   private ValueJson() {}
 
-  /// Returns the value as compact JSON, as specified in `docs/history-format.md`.
+  /// Returns the value as compact JSON, as specified in `docs/reference/history-format.md`.
   public static String of(Value value) {
     Utf8Buffer buffer = new Utf8Buffer();
     JsonlEncoder.value(buffer, value, 0);

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The YAML description of a running cluster. The fields are documented in
-/// `docs/guide/running-cluster.md`.
+/// `docs/how-to/existing-cluster.md`.
 ///
 /// @param text the contents of the file
 /// @param system the name of the system, or the path of its system file

@@ -1,5 +1,5 @@
 # Describes a system for Labrys. Test it with: labrys run --system NAME/NAME.yaml --nodes 3
-# The guide 'Test your Raft' describes all fields.
+# docs/reference/system-file.md in Labrys describes all fields.
 name: NAME
 
 # The commands that build and start a node. Labrys replaces the placeholders in braces. Use {others}

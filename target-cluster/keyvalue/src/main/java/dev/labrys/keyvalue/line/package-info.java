@@ -1,4 +1,4 @@
-/// The client side of the line protocol, which docs/guide/test-your-raft.md describes.
+/// The client side of the line protocol, which docs/reference/line-protocol.md describes.
 @NullMarked
 package dev.labrys.keyvalue.line;
 

@@ -1,4 +1,4 @@
-/// Runs simulated nodes in a child process, as specified in `docs/simulator-protocol.md`.
+/// Runs simulated nodes in a child process, as specified in `docs/reference/simulator-protocol.md`.
 ///
 /// [ChildPool] is the simulator's side, and [ProtocolServer] is the side of a child written in
 /// Java.

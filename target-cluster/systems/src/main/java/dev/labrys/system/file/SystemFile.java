@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A parsed system file. The guide *Test your Raft* documents the fields.
+/// A parsed system file. `docs/reference/system-file.md` documents the fields.
 ///
 /// @param description a one-line description; may be empty
 /// @param preparation the steps to perform before the first node starts

@@ -1,4 +1,4 @@
-/// Checks that the cluster makes progress. `docs/guide/liveness.md` states the whole rule.
+/// Checks that the cluster makes progress. `docs/reference/checks.md` states the whole rule.
 @NullMarked
 package dev.labrys.checker.run.liveness;
 

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/// Serves the line protocol, with the additional requests that docs/guide/node.md lists.
+/// Serves the line protocol, with the additional requests that the README lists.
 record Clients(NodeOptions options, Host host, Disk disk, NodeLog log) {
   /// Answers the requests of a connection, one at a time.
   void serve(Socket socket) throws IOException {

@@ -15,7 +15,7 @@ public final class NodeMain {
     try {
       options = NodeOptions.parse(arguments);
     } catch (IllegalArgumentException e) {
-      NodeLog.exit(NodeLog.USAGE, e.getMessage() + "; see docs/guide/node.md for all options");
+      NodeLog.exit(NodeLog.USAGE, e.getMessage() + "; see the README of labrys-raft");
       return;
     }
     NodeLog log = new NodeLog(options.node());

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The command-line options of a node, which docs/guide/node.md describes. They are parsed by hand,
-/// because loading a command-line library would double a node's startup time.
+/// The command-line options of a node, which the README describes. They are parsed by hand, because
+/// loading a command-line library would double a node's startup time.
 ///
 /// @param members the initial voters; empty for a node that joins an existing cluster
 /// @param peers the unresolved addresses of the other nodes
