@@ -20,6 +20,7 @@
   </developers>
   <modules>
     <module>bom</module>
+    <module>target-cluster/simulator/sdk/java</module>
     <module>histories</module>
     <module>histories/synthetic</module>
     <module>histories/record</module>
@@ -94,6 +95,11 @@
       <dependency>
         <groupId>dev.labrys</groupId>
         <artifactId>labrys-record</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-sim</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

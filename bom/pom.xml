@@ -22,6 +22,11 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
+        <artifactId>labrys-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
         <artifactId>labrys-checker</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -23,6 +23,10 @@
       <artifactId>labrys-record</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-sim</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>

@@ -15,6 +15,10 @@
       <artifactId>labrys-histories</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-sim</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
     </dependency>

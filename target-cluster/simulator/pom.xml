@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-sim</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-cluster</artifactId>
     </dependency>
     <dependency>

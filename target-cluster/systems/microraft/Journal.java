@@ -1,5 +1,5 @@
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;

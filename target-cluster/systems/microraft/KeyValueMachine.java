@@ -1,4 +1,4 @@
-import dev.labrys.record.node.Event;
+import dev.labrys.sdk.node.Event;
 import io.microraft.impl.statemachine.InternalCommitAware;
 import io.microraft.statemachine.StateMachine;
 import java.util.List;

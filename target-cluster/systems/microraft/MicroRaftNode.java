@@ -1,10 +1,9 @@
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Output.Reply;
-import dev.labrys.sim.api.Node;
-import dev.labrys.sim.api.Nodes;
-import dev.labrys.sim.protocol.ProtocolServer;
+import dev.labrys.sdk.ProtocolServer;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Output.Reply;
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
@@ -135,7 +134,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
     out.watch(((RaftNodeImpl) raft).state());
     raft.start()
         .exceptionally(failure -> {
-          out.accept(new Output.Crash("could not start: " + Nodes.describe(failure)));
+          out.accept(new Output.Crash("could not start: " + Output.Crash.of(failure).reason()));
           return null;
         });
   }

@@ -1,7 +1,7 @@
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
-import dev.labrys.record.node.Summary.Kind;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
+import dev.labrys.sdk.node.Summary.Kind;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.RaftState;

@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-simulator</artifactId>
+      <artifactId>labrys-sim</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

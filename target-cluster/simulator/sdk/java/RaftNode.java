@@ -1,14 +1,14 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Event.Role;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
-import dev.labrys.record.node.Summary.Kind;
-import dev.labrys.sim.api.Node;
-import dev.labrys.sim.protocol.ProtocolServer;
+import dev.labrys.sdk.ProtocolServer;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Event.Role;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
+import dev.labrys.sdk.node.Summary.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,5 @@
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Map;

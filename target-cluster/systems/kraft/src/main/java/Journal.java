@@ -1,5 +1,5 @@
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Output.Reply;
-import dev.labrys.sim.api.Node;
-import dev.labrys.sim.protocol.ProtocolServer;
+import dev.labrys.sdk.ProtocolServer;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Output.Reply;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;

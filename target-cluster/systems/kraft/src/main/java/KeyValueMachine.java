@@ -1,6 +1,6 @@
-import dev.labrys.record.node.Event;
+import dev.labrys.sdk.node.Event;
 /// A key/value store. A record in the log is the text of a client request.
-import dev.labrys.record.node.Output.Reply;
+import dev.labrys.sdk.node.Output.Reply;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

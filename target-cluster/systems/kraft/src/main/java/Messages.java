@@ -1,5 +1,5 @@
-import dev.labrys.record.node.Summary;
-import dev.labrys.record.node.Summary.Kind;
+import dev.labrys.sdk.node.Summary;
+import dev.labrys.sdk.node.Summary.Kind;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 /// Translates KRaft's messages into those of the Raft paper. Followers pull: a Fetch response is

@@ -1,5 +1,5 @@
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
 /// Passes outputs to the simulator. KRaft has no listener for most changes of its state, so the
 /// state is polled before each output, and the changes are reported first.
 import java.util.List;

@@ -1,4 +1,4 @@
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.nio.ByteBuffer;
 /// Stores a node's epoch, vote and leader.
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.labrys.experiment;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.labrys.experiment;
 
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunRecorder;
-import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
 import dev.labrys.raft.mutant.RaftSetup;
-import dev.labrys.record.node.Input;
+import dev.labrys.sdk.node.Input;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -6,8 +6,8 @@ import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.record.RunRecorder;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

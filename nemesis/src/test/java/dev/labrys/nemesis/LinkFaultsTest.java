@@ -6,7 +6,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;

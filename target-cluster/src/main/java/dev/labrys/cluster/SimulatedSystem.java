@@ -1,7 +1,7 @@
 package dev.labrys.cluster;
 
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.nio.file.Path;

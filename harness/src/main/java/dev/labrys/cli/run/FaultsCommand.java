@@ -19,7 +19,7 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.record.FaultEffect;
-import dev.labrys.record.node.Feature;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sim.SimCluster;
 import java.io.IOException;
 import java.util.EnumSet;

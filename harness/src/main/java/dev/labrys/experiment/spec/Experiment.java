@@ -13,7 +13,7 @@ import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.nemesis.Schedule;
-import dev.labrys.record.node.Feature;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.Pace;
 import dev.labrys.workload.Workload;

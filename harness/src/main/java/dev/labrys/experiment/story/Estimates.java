@@ -1,11 +1,11 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
 import dev.labrys.report.Seconds;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import dev.labrys.sim.ReplicaState;
 import java.util.HashMap;
 import java.util.List;

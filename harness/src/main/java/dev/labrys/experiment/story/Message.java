@@ -1,7 +1,7 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import org.jspecify.annotations.Nullable;
 
 /// A message between two nodes. [Execution] fills it in.

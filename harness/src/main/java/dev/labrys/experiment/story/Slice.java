@@ -1,8 +1,8 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Summary;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -2,10 +2,10 @@ package dev.labrys.experiment.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import dev.labrys.sim.ReplicaState;
 import java.util.List;
 import java.util.Map;

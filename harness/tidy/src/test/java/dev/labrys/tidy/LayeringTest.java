@@ -41,7 +41,8 @@ final class LayeringTest {
           Map.ofEntries(
               may("history", "com.fasterxml.jackson.core.."),
               may("synthetic", "history"),
-              may("record", "history", "com.fasterxml.jackson.."),
+              may("sdk"),
+              may("record", "history", "sdk", "com.fasterxml.jackson.."),
               may("checker", "history"),
               may("checker.run", "history", "record", "checker"),
               may("cluster", "record", "history", "sim.api", "org.snakeyaml.engine.v2.."),
@@ -203,8 +204,12 @@ final class LayeringTest {
   private static final Set<String> TOP_LEVEL = Set.of("cli", "bench", "tidy");
 
   private static Map.Entry<String, List<String>> may(String name, String... used) {
-    // The interfaces of clusters use the record's types, such as NodeStatus.
-    Stream<String> implied = List.of(used).contains("cluster") ? Stream.of("record") : Stream.of();
+    // The interfaces of clusters use the record's types, such as NodeStatus, and the record uses
+    // the SDK's.
+    Stream<String> implied =
+        Stream.of(used).anyMatch(Set.of("cluster", "record")::contains)
+            ? Stream.of("record", "sdk")
+            : Stream.of();
     return Map.entry(
         name,
         Stream.of(Stream.of(used), implied, Stream.of("org.jspecify.annotations"))
@@ -253,11 +258,13 @@ final class LayeringTest {
           parts[1].replace("/package-info.java", "").replace('/', '.'),
           order.indexOf(parts[0].split("/")[0]));
     }
+    // The Java SDK is kept with the other SDKs, but is below all layers.
+    ranks.replaceAll((name, rank) -> name.startsWith("dev.labrys.sdk") ? -1 : rank);
 
     assertThat(CLASSES.stream().flatMap(each -> each.getDirectDependenciesFromSelf().stream()))
         .filteredOn(use -> ranks.containsKey(use.getOriginClass().getPackageName()))
         .noneMatch(use ->
-            ranks.getOrDefault(use.getTargetClass().getPackageName(), 0)
+            ranks.getOrDefault(use.getTargetClass().getPackageName(), -1)
                 > ranks.get(use.getOriginClass().getPackageName()));
   }
 

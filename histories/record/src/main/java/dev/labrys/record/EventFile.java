@@ -1,14 +1,14 @@
 package dev.labrys.record;
 
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.InputCodec;
-import dev.labrys.record.node.LineReader;
-import dev.labrys.record.node.LineWriter;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.OutputCodec;
+import dev.labrys.sdk.internal.InputCodec;
+import dev.labrys.sdk.internal.LineReader;
+import dev.labrys.sdk.internal.LineWriter;
+import dev.labrys.sdk.internal.OutputCodec;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -15,10 +15,10 @@ import static dev.labrys.cluster.Tactic.Kind.VOTER_RESTARTS;
 
 import dev.labrys.cluster.Tactic;
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Situation;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Summary;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.labrys.sim;
 
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 

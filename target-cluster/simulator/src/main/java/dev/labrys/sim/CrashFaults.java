@@ -1,8 +1,8 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.CrashTrigger;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 

@@ -8,7 +8,7 @@ import static dev.labrys.cluster.Tactic.Kind.SLOW_SNAPSHOTS;
 
 import dev.labrys.cluster.Tactic;
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Summary;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.SimulatedSystem.RequestKind;
 import dev.labrys.cluster.SimulatedSystem.Transport;
 import dev.labrys.keyvalue.KeyValueStep;
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package dev.labrys.sim;
 
 import dev.labrys.record.NodeStatus;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import java.util.Arrays;

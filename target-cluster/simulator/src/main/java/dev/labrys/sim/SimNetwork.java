@@ -6,7 +6,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -30,13 +30,13 @@ import static dev.labrys.record.node.Situation.UNCOMMITTED_CONFIGURATION;
 import static dev.labrys.record.node.Situation.VOTERS_CHANGED;
 
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
 import dev.labrys.record.node.Situation;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package dev.labrys.sim;
 
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
 import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

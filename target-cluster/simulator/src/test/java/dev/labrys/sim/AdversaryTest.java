@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Tactic;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -8,7 +8,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.labrys.sim;
 
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.history.Seed;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,8 +8,8 @@ import static dev.labrys.sim.ScriptedSystem.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeConditions;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

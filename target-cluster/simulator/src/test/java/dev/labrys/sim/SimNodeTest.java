@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

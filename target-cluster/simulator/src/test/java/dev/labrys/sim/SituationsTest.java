@@ -3,8 +3,8 @@ package dev.labrys.sim;
 import static dev.labrys.sim.ScriptedSystem.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.record.node.Event;
 import dev.labrys.record.node.Situation;
+import dev.labrys.sdk.node.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

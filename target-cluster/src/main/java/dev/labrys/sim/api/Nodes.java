@@ -1,16 +1,13 @@
 package dev.labrys.sim.api;
 
 import dev.labrys.record.NodeStatus;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
+import dev.labrys.sdk.internal.NodeHost;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// All nodes of one run, in this process or in another. Nodes are numbered from 1.
 @FunctionalInterface
@@ -34,33 +31,6 @@ public interface Nodes extends AutoCloseable {
 
   /// Returns nodes that run in this process. `factory` is called for every start.
   static Nodes of(Supplier<? extends Node> factory) {
-    Map<Integer, Node> running = new HashMap<>();
-    return (node, nowNanos, input, outputs) -> {
-      try {
-        if (input instanceof Input.Start) {
-          running.put(node, factory.get());
-        }
-        Objects.requireNonNull(running.get(node)).step(nowNanos, input, outputs);
-      } catch (RuntimeException | AssertionError | StackOverflowError e) {
-        outputs.accept(new Output.Crash(describe(e)));
-      }
-      if (input instanceof Input.Stop) {
-        running.remove(node);
-      }
-    };
-  }
-
-  /// Returns an exception and its causes, each with the top of its stack, which does not depend on
-  /// the caller.
-  static String describe(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .limit(5)
-        .map(cause ->
-            Stream.of(cause.getStackTrace())
-                .takeWhile(frame -> !frame.getClassName().equals(Nodes.class.getName()))
-                .limit(8)
-                .map(frame -> "\tat " + frame)
-                .collect(Collectors.joining("", cause.toString(), "")))
-        .collect(Collectors.joining("\tCaused by: "));
+    return new NodeHost(factory)::step;
   }
 }

@@ -1,5 +1,7 @@
 package dev.labrys.record.node;
 
+import dev.labrys.sdk.node.Output;
+
 /// A message in the network.
 ///
 /// @param number its position among all [Output.Send]s of the simulation, from 1

@@ -1,5 +1,8 @@
 package dev.labrys.record.node;
 
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+
 /// Receives everything that happens in a simulation, in order. An observer may end the simulation
 /// by throwing an exception, but must not change it.
 public interface Observer {

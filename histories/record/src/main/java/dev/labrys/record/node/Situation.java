@@ -1,12 +1,13 @@
 package dev.labrys.record.node;
 
-import static dev.labrys.record.node.Feature.APPLY;
-import static dev.labrys.record.node.Feature.LOG;
-import static dev.labrys.record.node.Feature.MEMBERS;
-import static dev.labrys.record.node.Feature.MESSAGES;
-import static dev.labrys.record.node.Feature.STATE;
-import static dev.labrys.record.node.Feature.TRANSFER;
+import static dev.labrys.sdk.node.Feature.APPLY;
+import static dev.labrys.sdk.node.Feature.LOG;
+import static dev.labrys.sdk.node.Feature.MEMBERS;
+import static dev.labrys.sdk.node.Feature.MESSAGES;
+import static dev.labrys.sdk.node.Feature.STATE;
+import static dev.labrys.sdk.node.Feature.TRANSFER;
 
+import dev.labrys.sdk.node.Feature;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

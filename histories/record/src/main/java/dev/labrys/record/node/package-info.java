@@ -1,5 +1,4 @@
-/// What a node receives, does and reports, and the text form of that. Simulated and real nodes
-/// share it.
+/// Observation of what nodes receive, do and report. Simulated and real nodes share it.
 @NullMarked
 package dev.labrys.record.node;
 

@@ -3,13 +3,14 @@ package dev.labrys.sim.protocol;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.InputCodec;
-import dev.labrys.record.node.LineReader;
-import dev.labrys.record.node.LineWriter;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.OutputCodec;
+import dev.labrys.sdk.internal.InputCodec;
+import dev.labrys.sdk.internal.LineReader;
+import dev.labrys.sdk.internal.LineWriter;
+import dev.labrys.sdk.internal.NodeHost;
+import dev.labrys.sdk.internal.OutputCodec;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
 import java.io.EOFException;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class Child implements Nodes {
       Path socket = folder.resolve("s");
       server.bind(UnixDomainSocketAddress.of(socket));
       Map<String, String> variables = new HashMap<>(environment);
-      variables.put(ProtocolServer.SOCKET_VARIABLE, socket.toString());
+      variables.put(NodeHost.SOCKET_VARIABLE, socket.toString());
       ChildProcess process = new ChildProcess(command, variables);
       try {
         Child child = new Child(process, accept(server, process), stepTimeout);
@@ -95,8 +96,7 @@ final class Child implements Nodes {
     } catch (ClosedChannelException e) {
       throw new IOException(
           "%s before it connected to the socket in %s"
-              .formatted(
-                  process.isAlive() ? "timed out" : "exited", ProtocolServer.SOCKET_VARIABLE),
+              .formatted(process.isAlive() ? "timed out" : "exited", NodeHost.SOCKET_VARIABLE),
           e);
     }
   }

@@ -1,8 +1,8 @@
 package dev.labrys.sim.protocol;
 
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 /// Runs simulated nodes in a child process, as specified in `docs/reference/simulator-protocol.md`.
 ///
-/// [ChildPool] is the simulator's side, and [ProtocolServer] is the side of a child written in
-/// Java.
+/// [ChildPool] is the simulator's side, and [dev.labrys.sdk.ProtocolServer] is the side of a child
+/// written in Java.
 @NullMarked
 package dev.labrys.sim.protocol;
 

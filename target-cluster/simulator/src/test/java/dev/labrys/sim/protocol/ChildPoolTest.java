@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.host.Await;
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
 import java.io.BufferedReader;
 import java.io.IOException;

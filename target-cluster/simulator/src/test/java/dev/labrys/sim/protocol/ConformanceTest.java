@@ -3,7 +3,8 @@ package dev.labrys.sim.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.record.node.LineReader;
+import dev.labrys.sdk.internal.LineReader;
+import dev.labrys.sdk.internal.NodeHost;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -51,7 +52,7 @@ final class ConformanceTest {
     Path socket = folder.resolve("socket");
     Map<String, String> environment =
         Map.ofEntries(
-            Map.entry(ProtocolServer.SOCKET_VARIABLE, socket.toString()),
+            Map.entry(NodeHost.SOCKET_VARIABLE, socket.toString()),
             Map.entry("OUT", folder.resolve("out").toString()),
             Map.entry("JAVA_HOME", System.getProperty("java.home")),
             Map.entry("CLASSPATH", System.getProperty("java.class.path")));

@@ -1,9 +1,9 @@
 package dev.labrys.system.file;
 
 import dev.labrys.cluster.SimulatedSystem;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.protocol.ChildPool;
 import java.io.IOException;

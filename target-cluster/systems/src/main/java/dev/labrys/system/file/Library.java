@@ -4,7 +4,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

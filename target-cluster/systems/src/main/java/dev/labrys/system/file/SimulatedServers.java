@@ -12,7 +12,7 @@ import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Seed;
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Feature;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sim.Simulation;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.jvm.Boot;

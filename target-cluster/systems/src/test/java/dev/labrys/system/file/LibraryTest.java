@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

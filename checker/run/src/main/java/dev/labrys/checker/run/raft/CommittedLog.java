@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.node.Event;
+import dev.labrys.sdk.node.Event;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Summary;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.node.Event;
+import dev.labrys.sdk.node.Event;
 import java.util.List;
 import java.util.function.IntPredicate;
 

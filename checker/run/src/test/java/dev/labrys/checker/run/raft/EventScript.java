@@ -1,11 +1,11 @@
 package dev.labrys.checker.run.raft;
 
 import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;

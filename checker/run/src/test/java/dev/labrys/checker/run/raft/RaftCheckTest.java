@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.finding.Finding;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.FaultEffect;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.Output;
 import dev.labrys.record.node.ViolationException;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Output;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package dev.labrys.sim.jvm.host;
 
+import dev.labrys.sdk.ProtocolServer;
 import dev.labrys.sim.jvm.rewrite.ProgramRewriter;
-import dev.labrys.sim.protocol.ProtocolServer;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.labrys.sim.jvm.host;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.sim.api.Node;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.jvm.Boot;
 import java.util.ArrayDeque;
 import java.util.Deque;

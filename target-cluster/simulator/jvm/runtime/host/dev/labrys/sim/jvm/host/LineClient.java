@@ -1,6 +1,6 @@
 package dev.labrys.sim.jvm.host;
 
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.jvm.Boot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.labrys.sim.jvm;
 
 import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.LineReader;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.OutputCodec;
+import dev.labrys.sdk.internal.LineReader;
+import dev.labrys.sdk.internal.OutputCodec;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Output;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;

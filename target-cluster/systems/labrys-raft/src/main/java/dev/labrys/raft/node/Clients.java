@@ -1,8 +1,8 @@
 package dev.labrys.raft.node;
 
 import dev.labrys.raft.sim.ClientRequest;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

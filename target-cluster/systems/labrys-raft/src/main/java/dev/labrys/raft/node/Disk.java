@@ -1,7 +1,7 @@
 package dev.labrys.raft.node;
 
 import dev.labrys.raft.RaftOptions.Fsync;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,11 +1,11 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.LineWriter;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.OutputCodec;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.internal.LineWriter;
+import dev.labrys.sdk.internal.OutputCodec;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

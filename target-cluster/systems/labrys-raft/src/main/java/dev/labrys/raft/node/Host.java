@@ -2,12 +2,12 @@ package dev.labrys.raft.node;
 
 import dev.labrys.raft.RaftOptions;
 import dev.labrys.raft.sim.RaftAdapter;
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import dev.labrys.sim.ReplicaState;
-import dev.labrys.sim.api.Node;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

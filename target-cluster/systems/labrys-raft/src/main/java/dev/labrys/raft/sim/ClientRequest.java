@@ -9,7 +9,7 @@ import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.nio.charset.StandardCharsets;
 
 /// A client request: either `get`, `put` or `cas`, or a [SessionCommand] of a [SessionClient].

@@ -14,7 +14,7 @@ import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.store.Session;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.labrys.raft.sim;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.raft.mutant.RaftSetup;
-import dev.labrys.record.node.Feature;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sim.api.Nodes;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -10,7 +10,7 @@ import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.PersistentState;
 import dev.labrys.raft.Snapshot;
 import dev.labrys.raft.wire.Wire;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.labrys.keyvalue.NotDoneException;
 import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.keyvalue.line.LineStore;
 import dev.labrys.raft.sim.SessionClient;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

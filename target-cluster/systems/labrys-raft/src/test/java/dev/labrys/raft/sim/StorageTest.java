@@ -11,7 +11,7 @@ import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.HardState;
 import dev.labrys.raft.ServerId;
-import dev.labrys.record.node.Output;
+import dev.labrys.sdk.node.Output;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

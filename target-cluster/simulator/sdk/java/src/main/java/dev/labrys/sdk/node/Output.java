@@ -1,6 +1,9 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.node;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An action of a node, or an [Event] that it reports.
 ///
@@ -129,7 +132,25 @@ public sealed interface Output
   record Estimate(Event event) implements Output {}
 
   /// The node has panicked or failed an assertion.
-  record Crash(String reason) implements Output {}
+  record Crash(String reason) implements Output {
+    /// Describes an exception and its causes, each with the top of its stack. The frames that led
+    /// to [Node#step] are omitted, so that the text does not depend on where the node runs.
+    public static Crash of(Throwable failure) {
+      return new Crash(
+          Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+              .limit(5)
+              .map(Crash::describe)
+              .collect(Collectors.joining("\tCaused by: ")));
+    }
+
+    private static String describe(Throwable cause) {
+      return Stream.of(cause.getStackTrace())
+          .takeWhile(frame -> !frame.getClassName().equals("dev.labrys.sdk.internal.NodeHost"))
+          .limit(8)
+          .map(frame -> "\tat " + frame)
+          .collect(Collectors.joining("", cause.toString(), ""));
+    }
+  }
 
   /// The adapter can't continue, for a reason that is not a bug in the system under test.
   record Abort(String reason) implements Output {}

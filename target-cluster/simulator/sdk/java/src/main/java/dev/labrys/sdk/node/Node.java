@@ -1,7 +1,5 @@
-package dev.labrys.sim.api;
+package dev.labrys.sdk.node;
 
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.Output;
 import java.util.function.Consumer;
 
 /// A simulated node, from one start to the next stop or crash.

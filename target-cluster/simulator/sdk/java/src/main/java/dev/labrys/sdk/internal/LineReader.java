@@ -1,4 +1,4 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.internal;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 /// Reads lines, and parses their words directly from its buffer.
 ///
 /// Methods throw an [IllegalArgumentException] if the line is malformed.
-
 public final class LineReader {
   private static final int MAX_QUOTED_BYTES = 200;
 

@@ -1,4 +1,4 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.internal;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

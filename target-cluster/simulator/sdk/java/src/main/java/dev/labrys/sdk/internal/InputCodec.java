@@ -1,5 +1,6 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.internal;
 
+import dev.labrys.sdk.node.Input;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -8,28 +9,35 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Writes and reads an [Input], without the `NODE NOW` that precedes it.
-
 public final class InputCodec {
   private InputCodec() {}
 
   public static LineWriter write(Input input, LineWriter line) {
-    return switch (input) {
-      case Input.Start start -> writeStart(start, line.word("start"));
-      case Input.Stop() -> line.word("stop");
-      case Input.Message(int from, byte[] data) -> line.word("message").number(from).data(data);
-      case Input.Timer(int id) -> line.word("timer").number(id);
-      case Input.Synced(long id) -> line.word("synced").number(id);
-      case Input.Request(long id, byte[] data) -> line.word("request").number(id).text(data);
-      case Input.SetMembers(long id, List<Integer> voters, List<Integer> learners) -> {
-        line.word("members").number(id).list(voters);
-        yield learners.isEmpty() ? line : line.list(learners);
-      }
-      case Input.Campaign(long id) -> line.word("campaign").number(id);
-      case Input.Closed(long id, boolean isComplete) ->
-          line.word("closed").number(id).number(isComplete ? 1 : 0);
-      case Input.Transfer(long id, int target) -> line.word("transfer").number(id).number(target);
-      case Input.TakeSnapshot(long id) -> line.word("snapshot").number(id);
-    };
+    if (input instanceof Input.Message message) {
+      return line.word("message").number(message.from()).data(message.data());
+    } else if (input instanceof Input.Timer timer) {
+      return line.word("timer").number(timer.id());
+    } else if (input instanceof Input.Synced synced) {
+      return line.word("synced").number(synced.id());
+    } else if (input instanceof Input.Request request) {
+      return line.word("request").number(request.id()).text(request.data());
+    } else if (input instanceof Input.Start start) {
+      return writeStart(start, line.word("start"));
+    } else if (input instanceof Input.Stop) {
+      return line.word("stop");
+    } else if (input instanceof Input.SetMembers members) {
+      line.word("members").number(members.id()).list(members.voters());
+      return members.learners().isEmpty() ? line : line.list(members.learners());
+    } else if (input instanceof Input.Campaign campaign) {
+      return line.word("campaign").number(campaign.id());
+    } else if (input instanceof Input.Closed closed) {
+      return line.word("closed").number(closed.connection()).number(closed.isComplete() ? 1 : 0);
+    } else if (input instanceof Input.Transfer transfer) {
+      return line.word("transfer").number(transfer.id()).number(transfer.target());
+    } else if (input instanceof Input.TakeSnapshot snapshot) {
+      return line.word("snapshot").number(snapshot.id());
+    }
+    throw new IllegalArgumentException("unknown input " + input);
   }
 
   public static Input read(int node, LineReader line) {

@@ -1,4 +1,4 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.node;
 
 import java.util.Set;
 

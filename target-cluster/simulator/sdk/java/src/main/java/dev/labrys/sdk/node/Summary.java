@@ -1,4 +1,4 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.node;
 
 /// What a message means in terms of the Raft paper. The simulator never parses message payloads.
 ///

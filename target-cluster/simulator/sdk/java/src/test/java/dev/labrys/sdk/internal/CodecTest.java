@@ -1,15 +1,11 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.sdk.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.record.node.Event;
-import dev.labrys.record.node.Input;
-import dev.labrys.record.node.InputCodec;
-import dev.labrys.record.node.LineReader;
-import dev.labrys.record.node.LineWriter;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.OutputCodec;
-import dev.labrys.record.node.Summary;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,6 +53,7 @@ final class CodecTest {
             new Input.Closed(Long.MAX_VALUE, true),
             new Input.Transfer(99, 3),
             new Input.TakeSnapshot(100));
+    assertHasEveryType(inputs, Input.class);
     inputs.forEach(input -> InputCodec.write(input, writer).endLine());
 
     List<Input> read = new ArrayList<>();
@@ -90,6 +87,10 @@ final class CodecTest {
             new Output.Sync(7),
             new Output.Fsync(),
             new Output.Print("two words"),
+            new Output.Source("vote (raft:7)"),
+            new Output.Fields("Term: 3"),
+            new Output.Cause(2),
+            new Output.Estimate(new Event.Truncate(4)),
             new Output.Crash(""),
             new Output.Abort("invalid setting"),
             new Event.State(2, Event.State.UNKNOWN_VOTE, Event.Role.PRECANDIDATE, 9),
@@ -105,6 +106,7 @@ final class CodecTest {
             new Event.Read(11),
             new Event.Execute(12, 13, 14),
             new Event.Violation("Lease Safety", "it expired"));
+    assertHasEveryType(outputs, Output.class);
     outputs.forEach(output -> OutputCodec.write(output, writer).endLine());
 
     List<Output> read = new ArrayList<>();
@@ -116,5 +118,15 @@ final class CodecTest {
         .usingRecursiveComparison()
         .withStrictTypeChecking()
         .isEqualTo(new ArrayList<>(outputs));
+  }
+
+  /// Java 17 has no exhaustive switch over types, so the compiler can't find a missing case.
+  private static void assertHasEveryType(List<?> values, Class<?> type) {
+    assertThat(values).hasAtLeastOneElementOfType(type);
+    if (type.isSealed()) {
+      for (Class<?> subtype : type.getPermittedSubclasses()) {
+        assertHasEveryType(values, subtype);
+      }
+    }
   }
 }

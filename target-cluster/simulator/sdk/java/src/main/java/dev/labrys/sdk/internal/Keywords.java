@@ -1,4 +1,4 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.internal;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The protocol's names for the constants of an enum, such as `vote-request`.
-
 final class Keywords<E extends Enum<E>> {
   private final Map<String, E> constants = new LinkedHashMap<>();
   private final Map<E, String> words = new HashMap<>();

@@ -1,8 +1,11 @@
-package dev.labrys.record.node;
+package dev.labrys.sdk.internal;
 
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 
 /// Writes and reads the lines that a child sends.
@@ -50,34 +53,51 @@ public final class OutputCodec {
   }
 
   public static LineWriter write(Output output, LineWriter line) {
-    return switch (output) {
-      case Output.Send(int to, byte[] data, Summary summary) ->
-          writeSummary(summary, line.word("send").number(to).data(data));
-      case Output.Reply(long id, Output.Result result, int leader, byte[] data) ->
-          switch (result) {
-            case OK -> line.word("ok").number(id).text(data);
-            case FAIL -> line.word("fail").number(id).text(data);
-            case REDIRECT -> line.word("redirect").number(id).number(leader);
-            case UNKNOWN -> line.word("unknown").number(id).text(data);
-          };
-      case Output.Via(long id) -> line.word("via").number(id);
-      case Output.Close(long id) -> line.word("close").number(id);
-      case Output.SetTimer(int id, long delay) -> line.word("timer").number(id).number(delay);
-      case Output.CancelTimer(int id) -> line.word("cancel").number(id);
-      case Output.Append(String file, byte[] data) -> line.word("append").word(file).data(data);
-      case Output.Replace(String file, byte[] data) -> line.word("replace").word(file).data(data);
-      case Output.Delete(String file) -> line.word("delete").word(file);
-      case Output.Sync(long id) -> line.word("sync").number(id);
-      case Output.Fsync() -> line.word("fsync");
-      case Output.Print(String text) -> line.word("print").text(text);
-      case Output.Source(String location) -> line.word("source").text(location);
-      case Output.Fields(String text) -> line.word("fields").text(text);
-      case Output.Cause(long input) -> line.word("cause").number(input);
-      case Output.Estimate(Event event) -> writeEvent(event, line.word("estimate"));
-      case Output.Crash(String reason) -> line.word("crash").text(reason);
-      case Output.Abort(String reason) -> line.word("abort").text(reason);
-      case Event event -> writeEvent(event, line);
-    };
+    if (output instanceof Event event) {
+      return writeEvent(event, line);
+    } else if (output instanceof Output.Send send) {
+      return writeSummary(send.summary(), line.word("send").number(send.to()).data(send.data()));
+    } else if (output instanceof Output.Reply reply) {
+      return switch (reply.result()) {
+        case OK -> line.word("ok").number(reply.id()).text(reply.data());
+        case FAIL -> line.word("fail").number(reply.id()).text(reply.data());
+        case REDIRECT -> line.word("redirect").number(reply.id()).number(reply.leader());
+        case UNKNOWN -> line.word("unknown").number(reply.id()).text(reply.data());
+      };
+    } else if (output instanceof Output.Via via) {
+      return line.word("via").number(via.connection());
+    } else if (output instanceof Output.Close close) {
+      return line.word("close").number(close.connection());
+    } else if (output instanceof Output.SetTimer timer) {
+      return line.word("timer").number(timer.id()).number(timer.delayNanos());
+    } else if (output instanceof Output.CancelTimer timer) {
+      return line.word("cancel").number(timer.id());
+    } else if (output instanceof Output.Append append) {
+      return line.word("append").word(append.file()).data(append.data());
+    } else if (output instanceof Output.Replace replace) {
+      return line.word("replace").word(replace.file()).data(replace.data());
+    } else if (output instanceof Output.Delete delete) {
+      return line.word("delete").word(delete.file());
+    } else if (output instanceof Output.Sync sync) {
+      return line.word("sync").number(sync.id());
+    } else if (output instanceof Output.Fsync) {
+      return line.word("fsync");
+    } else if (output instanceof Output.Print print) {
+      return line.word("print").text(print.text());
+    } else if (output instanceof Output.Source source) {
+      return line.word("source").text(source.location());
+    } else if (output instanceof Output.Fields fields) {
+      return line.word("fields").text(fields.text());
+    } else if (output instanceof Output.Cause cause) {
+      return line.word("cause").number(cause.input());
+    } else if (output instanceof Output.Estimate estimate) {
+      return writeEvent(estimate.event(), line.word("estimate"));
+    } else if (output instanceof Output.Crash crash) {
+      return line.word("crash").text(crash.reason());
+    } else if (output instanceof Output.Abort abort) {
+      return line.word("abort").text(abort.reason());
+    }
+    throw new IllegalArgumentException("unknown output " + output);
   }
 
   /// Reads the rest of a line whose first word is `keyword`.
@@ -109,28 +129,38 @@ public final class OutputCodec {
   }
 
   private static LineWriter writeEvent(Event event, LineWriter line) {
-    return switch (event) {
-      case Event.State(long term, int vote, Event.Role role, long commit) ->
-          line.word("state").number(term).number(vote).word(ROLES.word(role)).number(commit);
-      case Event.Members(List<Integer> voters, List<Integer> outgoing) ->
-          line.word("voters").list(voters).list(outgoing);
-      case Event.Entry(long index, long term, long hash) ->
-          line.word("entry").number(index).number(term).hash(hash);
-      case Event.Config(long index, Event.Members members) ->
-          line.word("config").number(index).list(members.voters()).list(members.outgoing());
-      case Event.Truncate(long index) -> line.word("truncate").number(index);
-      case Event.Snapshot(long index, long term) ->
-          line.word("snapshot").number(index).number(term);
-      case Event.Durable(long index, long term) -> line.word("durable").number(index).number(term);
-      case Event.Apply(long index, long hash) -> line.word("apply").number(index).hash(hash);
-      case Event.Restore(long index) -> line.word("restore").number(index);
-      case Event.Digest(long index, long hash) -> line.word("digest").number(index).hash(hash);
-      case Event.Read(long request) -> line.word("read").number(request);
-      case Event.Execute(long session, long sequence, long index) ->
-          line.word("execute").number(session).number(sequence).number(index);
-      case Event.Violation(String property, String evidence) ->
-          line.word("violation").word(property.replace(' ', '_')).text(evidence);
-    };
+    if (event instanceof Event.State state) {
+      line.word("state").number(state.term()).number(state.vote());
+      return line.word(ROLES.word(state.role())).number(state.commitIndex());
+    } else if (event instanceof Event.Members members) {
+      return line.word("voters").list(members.voters()).list(members.outgoing());
+    } else if (event instanceof Event.Entry entry) {
+      return line.word("entry").number(entry.index()).number(entry.term()).hash(entry.hash());
+    } else if (event instanceof Event.Config config) {
+      line.word("config").number(config.index());
+      return line.list(config.members().voters()).list(config.members().outgoing());
+    } else if (event instanceof Event.Truncate truncate) {
+      return line.word("truncate").number(truncate.index());
+    } else if (event instanceof Event.Snapshot snapshot) {
+      return line.word("snapshot").number(snapshot.index()).number(snapshot.term());
+    } else if (event instanceof Event.Durable durable) {
+      return line.word("durable").number(durable.index()).number(durable.term());
+    } else if (event instanceof Event.Apply apply) {
+      return line.word("apply").number(apply.index()).hash(apply.hash());
+    } else if (event instanceof Event.Restore restore) {
+      return line.word("restore").number(restore.index());
+    } else if (event instanceof Event.Digest digest) {
+      return line.word("digest").number(digest.index()).hash(digest.hash());
+    } else if (event instanceof Event.Read read) {
+      return line.word("read").number(read.request());
+    } else if (event instanceof Event.Execute execute) {
+      line.word("execute").number(execute.session()).number(execute.sequence());
+      return line.number(execute.index());
+    } else if (event instanceof Event.Violation violation) {
+      line.word("violation").word(violation.property().replace(' ', '_'));
+      return line.text(violation.evidence());
+    }
+    throw new IllegalArgumentException("unknown event " + event);
   }
 
   public static Event readEvent(String keyword, LineReader line) {

@@ -1,13 +1,13 @@
-package dev.labrys.sim.protocol;
+package dev.labrys.sdk;
 
-import dev.labrys.record.node.Feature;
-import dev.labrys.record.node.InputCodec;
-import dev.labrys.record.node.LineReader;
-import dev.labrys.record.node.LineWriter;
-import dev.labrys.record.node.Output;
-import dev.labrys.record.node.OutputCodec;
-import dev.labrys.sim.api.Node;
-import dev.labrys.sim.api.Nodes;
+import dev.labrys.sdk.internal.InputCodec;
+import dev.labrys.sdk.internal.LineReader;
+import dev.labrys.sdk.internal.LineWriter;
+import dev.labrys.sdk.internal.NodeHost;
+import dev.labrys.sdk.internal.OutputCodec;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -23,9 +23,6 @@ import java.util.function.Supplier;
 /// }
 /// ```
 public final class ProtocolServer {
-  /// The environment variable that holds the path of the simulator's socket.
-  static final String SOCKET_VARIABLE = "LABRYS_SOCKET";
-
   /// A `start` contains all files of a node.
   private static final int MAX_LINE_BYTES = 1 << 29;
 
@@ -37,13 +34,14 @@ public final class ProtocolServer {
   /// @param features the optional parts of the protocol that the nodes implement
   public static void serve(Supplier<? extends Node> factory, Set<Feature> features)
       throws IOException {
-    String socket = System.getenv(SOCKET_VARIABLE);
+    String socket = System.getenv(NodeHost.SOCKET_VARIABLE);
     if (socket == null) {
       throw new IOException(
-          SOCKET_VARIABLE + " is not set: name this program under 'simulate' in a system file");
+          NodeHost.SOCKET_VARIABLE
+              + " is not set: name this program under 'simulate' in a system file");
     }
-    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
-        Nodes nodes = Nodes.of(factory)) {
+    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+      NodeHost nodes = new NodeHost(factory);
       LineReader in = new LineReader(channel, MAX_LINE_BYTES);
       LineWriter out = new LineWriter(channel);
       Consumer<Output> outputs = output -> OutputCodec.write(output, out).endLine();

@@ -1,0 +1,38 @@
+package dev.labrys.sdk.internal;
+
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Runs nodes in this process, and reports their exceptions as crashes.
+public final class NodeHost {
+  /// The environment variable that holds the path of the simulator's socket.
+  public static final String SOCKET_VARIABLE = "LABRYS_SOCKET";
+
+  private final Supplier<? extends Node> factory;
+  private final Map<Integer, Node> running = new HashMap<>();
+
+  /// Creates a host that calls `factory` for every start.
+  public NodeHost(Supplier<? extends Node> factory) {
+    this.factory = factory;
+  }
+
+  public void step(int node, long nowNanos, Input input, Consumer<Output> outputs) {
+    try {
+      if (input instanceof Input.Start) {
+        running.put(node, factory.get());
+      }
+      Objects.requireNonNull(running.get(node)).step(nowNanos, input, outputs);
+    } catch (RuntimeException | AssertionError | StackOverflowError e) {
+      outputs.accept(Output.Crash.of(e));
+    }
+    if (input instanceof Input.Stop) {
+      running.remove(node);
+    }
+  }
+}
