@@ -4,6 +4,6 @@ plan:
     quiet: 3s..5s
     until: 40s
     for: 1s
-    meanwhile:
+    during:
       - wait: 300ms
       - {fault: "power-loss:target=all", for: 200ms}

@@ -6,6 +6,6 @@ plan:
         quiet: 1500ms
         for: 4500ms
         until: 100s
-        meanwhile:
+        during:
           - wait: 950ms
           - {fault: "pause:target=leader", for: 2300ms}

@@ -2,11 +2,11 @@
 plan:
   - wait: 1s
   - fault: "pause:target=leader"
-    meanwhile:
+    during:
       - wait: 1ms
         when: election
         within: 5s
 end:
   at: 2200ms
-  stays:
+  permanent:
     - "kill:target=leader"

@@ -6,7 +6,7 @@ plan:
         quiet: 8887ms
         until: 1m
         for: 19126ms
-        meanwhile:
+        during:
           - wait: 2652ms
           - {fault: "pause:target=n2", for: 13301ms}
 end:

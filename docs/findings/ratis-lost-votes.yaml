@@ -2,7 +2,7 @@ plan:
   - steps:
       - fault: "kill:target=leader"
         for: 4s
-        meanwhile:
+        during:
           - {when: election, fault: "power-loss:target=all", for: 1s}
       - wait: 2s
     until: 22s

@@ -4,10 +4,10 @@ plan:
   - fault: "transfer:target=n1"
   - wait: 2s
   - fault: "disk-slow:target=n3,delay=1500ms"
-    meanwhile:
+    during:
       - when: operations=2
         fault: "cut:links=n1<>n2"
-        meanwhile:
+        during:
           - wait: 1s
           - fault: "latency:links=n1>n3,delay=20s"
             for: 15s

@@ -3,7 +3,7 @@
 plan:
   - wait: 2s
   - fault: "isolate:target=leader,direction=both"
-    meanwhile:
+    during:
       - wait: 8s
       - fault: "kill:target=leader"
         for: 1s

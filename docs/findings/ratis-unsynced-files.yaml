@@ -2,12 +2,12 @@
 plan:
   - wait: 1s
   - fault: "kill:target=n1"
-    meanwhile:
+    during:
       - wait: 5s
       - fault: "snapshot:target=all"
       - wait: 1s
   - fault: "cut-clients:target=all"
-    meanwhile:
+    during:
       - wait: 15s
       - fault: "power-loss:target=n1"
         for: 1s

@@ -6,7 +6,7 @@ plan:
         quiet: 915ms..3660ms
         until: 9600ms
         for: 380ms..1519ms
-        meanwhile:
+        during:
           - wait: 382ms..1528ms
           - {fault: "power-loss:target=all", for: 2974ms..11898ms}
   - together:
@@ -15,7 +15,7 @@ plan:
         quiet: 598ms
         until: 19200ms
         for: 3075ms
-        meanwhile:
+        during:
           - wait: 492ms
           - {fault: "pause:target=leader", for: 1642ms}
   - together:
@@ -27,7 +27,7 @@ plan:
         quiet: 1838ms..7351ms
         until: 28800ms
         for: 787ms..3148ms
-        meanwhile:
+        during:
           - wait: 1129ms..4517ms
           - {fault: "latency:target=leader,delay=3600ms,jitter=1800ms,direction=inbound", for: 865ms..3461ms}
       - fault: "isolate:target=leader,direction=both"
@@ -40,7 +40,7 @@ plan:
         quiet: 264ms
         until: 38400ms
         for: 2023ms
-        meanwhile:
+        during:
           - wait: 372ms
           - {fault: "pause:target=leader", for: 1135ms}
 end:

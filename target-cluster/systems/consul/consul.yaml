@@ -3,7 +3,7 @@ description: HashiCorp Consul, a service registry with a key/value store
 needs:
   consul: "install Consul, such as conda-forge's package consul"
 version: consul version
-build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/../line-server/LineServer.java {here}/ConsulAdapter.java"
+build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/../line-server/LineServer.java {here}/ConsulGateway.java"
 start:
   - consul
   - agent
@@ -23,15 +23,15 @@ start:
   - -hcl=autopilot { cleanup_dead_servers = false }
   - -hcl=disable_update_check = true
   - "{others}"
-other: "-retry-join={dial-host}"
-adapter:
+member-format: "-retry-join={dial-host}"
+gateway:
   - "{java-home}/bin/java"
   - -Xmx128m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
   - "{build}:{labrys-classpath}"
-  - ConsulAdapter
+  - ConsulGateway
   - "{listen-host}"
   - "{listen-port}"
   - "{node}"

@@ -39,7 +39,7 @@ environment:
   ROCKSDB_SHAREDLIB_DIR: "{data}"
 replaced-in-simulation: [the log storage on RocksDB]
 addresses: common
-other: "{dial}"
+member-format: "{dial}"
 election-timeout: "{max-election-timeout}ms"
 status: true
 admin: [members, transfer, snapshot]

@@ -3,7 +3,7 @@ name: maelstrom
 description: "a node written for Maelstrom's workload lin-kv: --bin 'python3 raft.py'"
 needs:
   python3: "install Debian's package python3"
-start: python3 {here}/bridge.py {working-folder} {bin} {id} {peer} {client} {others}
+start: python3 {here}/bridge.py {working-directory} {bin} {id} {peer} {client} {others}
 election-timeout: 4s
 settings:
   bin:

@@ -28,7 +28,7 @@ start:
   - "{reads}"
   - "{peer}"
   - "{all}"
-other: "{dial}"
+member-format: "{dial}"
 addresses: common
 election-timeout: 2s
 status: true

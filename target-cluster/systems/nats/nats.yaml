@@ -13,7 +13,7 @@ build:
   - "{classpath}:{labrys-classpath}"
   - "{here}/../line-server/LineServer.java"
   - "{here}/../line-server/KeyValues.java"
-  - "{here}/NatsAdapter.java"
+  - "{here}/NatsGateway.java"
 start:
   - nats-server
   - --server_name={id}
@@ -27,15 +27,15 @@ start:
   # Advertise an address on which nothing listens, so that nodes use only the configured routes.
   - --cluster_advertise=127.0.0.1:9
   - --no_advertise
-other: "nats://{dial}"
-adapter:
+member-format: "nats://{dial}"
+gateway:
   - "{java-home}/bin/java"
   - -Xmx128m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
   - "{classpath}:{build}:{labrys-classpath}"
-  - NatsAdapter
+  - NatsGateway
   - "{listen-host}"
   - "{listen-port}"
   - "{node}"

@@ -37,7 +37,7 @@ start:
   - "{commit-log-count}"
   - "{all}"
 # ZooKeeper uses one port for leader election and another for replication.
-other: "server.{number}={id}:{dial-port}:{peer2-port}"
+member-format: "server.{number}={id}:{dial-port}:{peer2-port}"
 addresses: common
 election-timeout: 1200ms
 status: true

@@ -140,12 +140,12 @@ public final class LinearizabilityChecker implements Checker {
 
   private Partition partition(
       Value key, List<Operation> operations, IdentityHashMap<Operation, String> reasons) {
-    List<Evidence.Finding> findings = new ArrayList<>();
+    List<Evidence.Fact> facts = new ArrayList<>();
     for (Evidence source : evidence) {
-      findings.addAll(source.examine(operations));
+      facts.addAll(source.examine(operations));
     }
-    findings.forEach(finding -> reasons.put(finding.operation(), finding.justification()));
-    return Narrowing.of(Partition.of(key, operations, model), findings, model);
+    facts.forEach(fact -> reasons.put(fact.operation(), fact.justification()));
+    return Narrowing.of(Partition.of(key, operations, model), facts, model);
   }
 
   private static boolean hasOneKey(List<Operation> operations) {

@@ -1,7 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.result.Conclusion;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
@@ -40,18 +40,18 @@ public final class DeterminismCheck {
   /// Performs the check, up to the first failure.
   ///
   /// @param progress receives a description of each step before it starts
-  /// @param findings receives the result for each seed
+  /// @param results receives the result for each seed
   /// @throws IOException if the system can't be started
   public static void perform(
       Experiment.ClusterPlan cluster,
       Consumer<String> progress,
-      Consumer<SystemCheck.Finding> findings)
+      Consumer<SystemCheck.Result> results)
       throws IOException {
     for (int seed = 1; seed <= SEEDS; seed++) {
       progress.accept(
           "%scomparing three runs of seed %d of %d"
               .formatted(seed == 1 ? "building the system and " : "", seed, SEEDS));
-      SystemCheck.Finding finding =
+      SystemCheck.Result result =
           check(
               Experiment.builder(cluster)
                   .name("check")
@@ -61,21 +61,21 @@ public final class DeterminismCheck {
                   .time(LOAD_TIME)
                   .faults("auto:" + cluster.tested().defaultFaults())
                   .build());
-      findings.accept(
-          new SystemCheck.Finding(finding.passed(), "seed %d: %s".formatted(seed, finding.text())));
-      if (!finding.passed()) {
+      results.accept(
+          new SystemCheck.Result(result.passed(), "seed %d: %s".formatted(seed, result.text())));
+      if (!result.passed()) {
         return;
       }
     }
   }
 
-  private static SystemCheck.Finding check(Experiment experiment) throws IOException {
+  private static SystemCheck.Result check(Experiment experiment) throws IOException {
     SimulatedSystem system = experiment.cluster().simulated().orElseThrow();
     system.stopIdleProcesses();
     TracedRun first = TracedRun.of(experiment);
     Optional<String> failure = first.trial().adapterFailure();
     if (failure.isPresent()) {
-      return new SystemCheck.Finding(false, failure.get());
+      return new SystemCheck.Result(false, failure.get());
     }
     TracedRun repeated = TracedRun.of(experiment);
     system.stopIdleProcesses();
@@ -83,7 +83,7 @@ public final class DeterminismCheck {
     boolean isRepeatedSame = repeated.trace().equals(first.trace());
     boolean isFreshSame = fresh.trace().equals(first.trace());
     if (!isRepeatedSame || !isFreshSame) {
-      return new SystemCheck.Finding(
+      return new SystemCheck.Result(
           false,
           describeDifference(first, isRepeatedSame ? fresh : repeated)
               + likelyCause(isRepeatedSame, isFreshSame));
@@ -93,7 +93,7 @@ public final class DeterminismCheck {
     boolean hasWorked =
         conclusion.status() != Status.INVALID
             && first.trial().history().operations().stream().anyMatch(Operation::isOk);
-    return new SystemCheck.Finding(
+    return new SystemCheck.Result(
         hasWorked,
         hasWorked ? same : same + ", but they failed: " + conclusion.reasons().getFirst());
   }

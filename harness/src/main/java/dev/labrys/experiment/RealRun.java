@@ -1,6 +1,6 @@
 package dev.labrys.experiment;
 
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
@@ -80,7 +80,7 @@ final class RealRun {
         throw new InterruptedIOException("the run was stopped before it started");
       }
       progress.step("preparing");
-      // Creating a client starts the adapters, through which nodes report their status.
+      // Creating a client starts the gateways, through which nodes report their status.
       try (Client _ = started.client(0, Client.Routing.LEADER)) {
         awaitLeader(started.cluster());
       }
@@ -286,7 +286,7 @@ final class RealRun {
     StatusCheck statuses = new StatusCheck(recorder.events());
     recorder.listen(entry -> {
       statuses.accept(entry);
-      if (statuses.finding().flatMap(Finding::violation).isPresent()) {
+      if (statuses.result().flatMap(CheckResult::violation).isPresent()) {
         context.onViolation();
       }
     });

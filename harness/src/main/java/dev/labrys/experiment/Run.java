@@ -155,7 +155,7 @@ public final class Run {
     }
   }
 
-  /// Returns the record and the findings of this run, once it has been performed.
+  /// Returns the record and the check results of this run, once it has been performed.
   public Trial trial() {
     return trial.orElseThrow(() -> new IllegalStateException("the run has not been performed"));
   }

@@ -1,7 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.SearchBudget;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.liveness.Availability;
 import dev.labrys.cluster.NodeId;
@@ -44,7 +44,7 @@ public final class RunChecker {
 
   private RunChecker() {}
 
-  /// The result of a run, as a report and as the record and findings behind it.
+  /// The result of a run, as a report and as the record and check results behind it.
   record Result(RunReport report, Trial trial) {}
 
   /// Checks a run that this process has performed, with the default budget.
@@ -81,7 +81,7 @@ public final class RunChecker {
         new RunReport(
             run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
             check.conclusion(),
-            check.findings(),
+            check.checkResults(),
             record.history().whole(),
             events.faults().stream().map(RunChecker::fault).toList(),
             nodes(folder, experiment, events),

@@ -1,6 +1,6 @@
 package dev.labrys.experiment;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
@@ -89,8 +89,8 @@ final class SimulatedRun {
           new RaftCheck(
               recorder.events(),
               simulation.features(),
-              finding ->
-                  finding
+              result ->
+                  result
                       .violation()
                       .filter(each -> continuePast(each, simulation, recorder))
                       .isEmpty());

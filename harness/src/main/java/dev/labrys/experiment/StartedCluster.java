@@ -195,7 +195,7 @@ public final class StartedCluster implements AutoCloseable {
         : ProcessOptions.Network.LOOPBACK;
   }
 
-  /// Returns an action that releases the resources of a program, such as its adapters.
+  /// Returns an action that releases the resources of a program, such as its gateways.
   static Closeable closer(Program program) {
     return program instanceof Closeable closeable ? closeable : () -> {};
   }
@@ -246,10 +246,10 @@ public final class StartedCluster implements AutoCloseable {
   /// Records the first crash message in each log that could not be followed during the run.
   void recordLoggedCrashes(RunRecorder recorder) throws IOException {
     for (NodeId node : cluster.nodes()) {
-      if (!program.crashTexts().isEmpty() && cluster.liveLog(node).isEmpty()) {
+      if (!program.crashMessages().isEmpty() && cluster.liveLog(node).isEmpty()) {
         Optional<Path> file = cluster.log(node);
         if (file.isPresent()) {
-          new NodeLog(file.get(), program.crashTexts())
+          new NodeLog(file.get(), program.crashMessages())
               .takeCrashLine()
               .ifPresent(line ->
                   recorder.record(

@@ -48,7 +48,7 @@ public final class SystemCheck {
   private final StartedCluster started;
   private final Cluster cluster;
   private final long electionTimeoutNanos;
-  private final Consumer<Finding> listener;
+  private final Consumer<Result> listener;
   private final AtomicLong keys = new AtomicLong();
   private final List<Request> requests = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isStopped;
@@ -56,13 +56,13 @@ public final class SystemCheck {
   /// A result of the check.
   ///
   /// @param text the message, which suggests a fix if the check failed
-  public record Finding(boolean passed, String text) {}
+  public record Result(boolean passed, String text) {}
 
   /// A request that writes a key's number as its value, and the reply.
   private record Request(String function, long key, NodeId node, Reply reply) {}
 
   private SystemCheck(
-      StartedCluster started, long electionTimeoutNanos, Consumer<Finding> listener) {
+      StartedCluster started, long electionTimeoutNanos, Consumer<Result> listener) {
     this.started = started;
     this.cluster = started.cluster();
     this.electionTimeoutNanos = electionTimeoutNanos;
@@ -73,14 +73,14 @@ public final class SystemCheck {
   ///
   /// @param folder a folder for the logs of the nodes
   /// @param progress receives a description of each long step before it starts
-  /// @param listener receives each finding as soon as it is available
+  /// @param listener receives each result as soon as it is available
   /// @throws IOException if a node fails to start; the message includes the end of its log
   public static void perform(
       Experiment.ClusterPlan plan,
       RunFolder folder,
       Path registry,
       Consumer<String> progress,
-      Consumer<Finding> listener)
+      Consumer<Result> listener)
       throws IOException {
     progress.accept("starting " + plan.nodesText());
     try (StartedCluster started = StartedCluster.open(plan, folder, registry)) {
@@ -118,7 +118,7 @@ public final class SystemCheck {
   }
 
   private void report(boolean passed, String text) {
-    listener.accept(new Finding(passed, text));
+    listener.accept(new Result(passed, text));
   }
 
   /// Retries a write until it succeeds, for up to ten election timeouts.

@@ -1,9 +1,9 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.SearchBudget;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.experiment.spec.Experiment;
@@ -22,24 +22,24 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// The record of a run and its findings, for callers that perform many runs.
+/// The record of a run and its check results, for callers that perform many runs.
 ///
 /// A simulated trial stays in memory. It has the same phases as any run of the same experiment, and
 /// the same checks.
 ///
-/// @param conclusion the worst of all findings
-public record Trial(Conclusion conclusion, List<Finding> findings, RunRecord record) {
+/// @param conclusion the worst of all check results
+public record Trial(Conclusion conclusion, List<CheckResult> checkResults, RunRecord record) {
   /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
   /// other runs.
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
 
   public Trial {
-    findings = List.copyOf(findings);
+    checkResults = List.copyOf(checkResults);
   }
 
   /// Returns all violations, data loss first.
   public List<Violation> violations() {
-    return Finding.violations(findings);
+    return CheckResult.violations(checkResults);
   }
 
   /// Returns the violations that `huntContext` does not know, data loss first.
@@ -112,6 +112,6 @@ public record Trial(Conclusion conclusion, List<Finding> findings, RunRecord rec
   }
 
   static Trial of(RunRecord record, RunCheck check) {
-    return new Trial(check.conclusion(), check.findings(), record);
+    return new Trial(check.conclusion(), check.checkResults(), record);
   }
 }

@@ -2,8 +2,8 @@ package dev.labrys.hunt;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SimulatedSystem;
@@ -180,7 +180,7 @@ public final class Hunt {
   /// @param sample that run, if it was kept; vacuous runs are not kept
   /// @param times the number of such runs
   public record InconclusiveGroup(Id id, String reason, Optional<Experiment> sample, long times) {
-    /// The verdict of the runs, and their [cause][Finding#cause].
+    /// The verdict of the runs, and their [cause][CheckResult#cause].
     public record Id(Status status, String cause) {}
   }
 
@@ -401,9 +401,9 @@ public final class Hunt {
     if (status == Status.VALID || status == Status.INVALID) {
       return false;
     }
-    Finding worst =
-        trial.findings().stream()
-            .filter(finding -> finding.status() == status)
+    CheckResult worst =
+        trial.checkResults().stream()
+            .filter(result -> result.status() == status)
             .findFirst()
             .orElseThrow();
     Optional<Experiment> sample = Optional.of(experiment).filter(_ -> status != Status.VACUOUS);

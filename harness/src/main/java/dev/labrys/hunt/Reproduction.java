@@ -1,6 +1,6 @@
 package dev.labrys.hunt;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;

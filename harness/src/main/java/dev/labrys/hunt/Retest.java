@@ -1,7 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;

@@ -1,6 +1,6 @@
 package dev.labrys.hunt;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;

@@ -1,7 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Run;

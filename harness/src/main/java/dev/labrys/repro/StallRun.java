@@ -1,6 +1,6 @@
 package dev.labrys.repro;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.Tolerance;

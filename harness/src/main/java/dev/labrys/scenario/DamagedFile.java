@@ -1,6 +1,6 @@
 package dev.labrys.scenario;
 
-import static dev.labrys.nemesis.FaultKind.DAMAGE;
+import static dev.labrys.nemesis.FaultKind.CORRUPT;
 import static dev.labrys.nemesis.FaultOption.DAMAGE_TYPE;
 import static dev.labrys.nemesis.FaultOption.FILE;
 import static dev.labrys.nemesis.Target.Role.ONE;
@@ -19,7 +19,10 @@ import java.util.List;
 /// and no permanent fault, because together they could affect a majority.
 final class DamagedFile {
   private static final Fault BIT_FLIP =
-      DAMAGE.on(ONE).with(FILE, NodeFiles.Part.LOG).with(DAMAGE_TYPE, NodeFiles.DamageType.FLIPPED);
+      CORRUPT
+          .on(ONE)
+          .with(FILE, NodeFiles.Part.LOG)
+          .with(DAMAGE_TYPE, NodeFiles.DamageType.BIT_FLIP);
 
   static final Scenario SCENARIO =
       new Scenario(

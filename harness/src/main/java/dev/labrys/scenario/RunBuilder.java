@@ -127,7 +127,7 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   /// Returns a run of `plan`, followed by time to recover.
   Experiment build(Plan plan) {
     // The node that a client is pinned to must not fail permanently.
-    boolean isPinned = plan.ending().stays().isEmpty() && draw.chance(75);
+    boolean isPinned = plan.ending().permanent().isEmpty() && draw.chance(75);
     return build(plan, isPinned ? Client.Routing.OWN_NODE : Client.Routing.LEADER);
   }
 
@@ -151,7 +151,7 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
 
   private long recoveryNanos(Plan plan) {
     // A client may time out on each permanently failed node in turn.
-    int failedNodes = plan.ending().stays().isEmpty() ? 0 : (cluster.nodes() - 1) / 2;
+    int failedNodes = plan.ending().permanent().isEmpty() ? 0 : (cluster.nodes() - 1) / 2;
     return timing.recoveryNanos() + failedNodes * timing.timeoutNanos();
   }
 }

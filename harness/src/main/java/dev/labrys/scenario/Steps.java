@@ -52,8 +52,8 @@ record Steps(Draw draw, DrawnCluster cluster) {
           KILL.on(LEADER),
           POWER_LOSS.on(LEADER));
 
-  static Step inject(Fault fault, TimeRange length, Step... meanwhile) {
-    return Step.of(new Task.Inject(fault, new Plan.Length.Drawn(length), List.of(meanwhile)));
+  static Step inject(Fault fault, TimeRange length, Step... during) {
+    return Step.of(new Task.Inject(fault, new Plan.Length.Drawn(length), List.of(during)));
   }
 
   /// Returns a step that injects `fault` and does not heal it before the plan ends.

@@ -2,7 +2,7 @@ package dev.labrys.suite;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.KnownFinding;

@@ -1,7 +1,7 @@
 package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.RunChecker;

@@ -39,14 +39,14 @@ final class CheckOutputTest {
     List<String> paths = paths(result.out());
     assertThat(paths)
         .contains(
-            ".labrys-check=1",
+            ".labrys-check=2",
             ".histories.file=good.jsonl",
             ".histories.verdict=valid",
             ".histories.exitCode=0",
-            ".histories.judgement.verdict=valid",
+            ".histories.result.verdict=valid",
             ".histories.file=bad.jsonl",
             ".histories.verdict=invalid",
-            ".histories.judgement.counterexample.key=null",
+            ".histories.result.counterexample.key=null",
             ".histories.file=torn.edn",
             ".histories.verdict=error",
             ".histories.exitCode=64",

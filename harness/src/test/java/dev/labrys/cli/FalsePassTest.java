@@ -46,10 +46,10 @@ final class FalsePassTest {
   }
 
   @Test
-  void cachingAdapterDoesNotPassKillOfAllNodes() throws IOException {
-    // Each adapter is a separate store, and only one of them serves requests.
+  void cachingGatewayDoesNotPassKillOfAllNodes() throws IOException {
+    // Each gateway is a separate store, and only one of them serves requests.
     Files.writeString(
-        folder.resolve("mystore/adapter.sh"),
+        folder.resolve("mystore/gateway.sh"),
         """
         id=n2
         mkdir "$1/first" 2>/dev/null && id=n1
@@ -57,7 +57,7 @@ final class FalsePassTest {
         """);
     Files.writeString(
         folder.resolve(FILE),
-        "adapter: sh {here}/adapter.sh {here} {listen-host} {listen-port}\n",
+        "gateway: sh {here}/gateway.sh {here} {listen-host} {listen-port}\n",
         StandardOpenOption.APPEND);
 
     CommandLineResult result = run("100ms..2s kill:target=all\n");

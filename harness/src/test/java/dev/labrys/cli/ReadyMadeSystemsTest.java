@@ -3,7 +3,7 @@ package dev.labrys.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.result.Conclusion;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemUnderTest;

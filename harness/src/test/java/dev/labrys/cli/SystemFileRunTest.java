@@ -108,7 +108,7 @@ final class SystemFileRunTest {
   @Test
   void powerLossDoesNotHideLoggedCrashes() throws IOException {
     Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
-    replace(FILE, "status: false", "crash-texts: [FATAL]");
+    replace(FILE, "status: false", "crash-messages: [FATAL]");
     failN3With("print('FATAL lost an entry', flush=True)");
     Files.writeString(folder.resolve("faults"), "500ms..1s power-loss:target=n1\n");
 
@@ -122,7 +122,7 @@ final class SystemFileRunTest {
     replace(FILE, "status: false", "files: {log: '*'}");
     failN3With("os._exit(1)");
     Files.writeString(
-        folder.resolve("faults"), "500ms..1s damage:target=n2,file=log,how=flipped\n");
+        folder.resolve("faults"), "500ms..1s corrupt:target=n2,file=log,how=bit-flip\n");
 
     assertThat(run().out()).startsWith("INVALID").contains("n3 crashed with exit code 1");
   }
@@ -257,7 +257,9 @@ final class SystemFileRunTest {
   @Test
   void loggedCrashIsInvalidEvenInFloodedLog() throws IOException {
     replace(
-        FILE, "name: mystore\n", "name: mystore\nversion: echo 4.7\ncrash-texts: [lost my data]\n");
+        FILE,
+        "name: mystore\n",
+        "name: mystore\nversion: echo 4.7\ncrash-messages: [lost my data]\n");
     replace(
         "mystore/node.py",
         "values = {}\n",

@@ -46,7 +46,7 @@ final class FalseAlarmTest {
         "cut:links=n1<>n2"
       })
   void acceptsPermanentFaultThatLeavesMajority(String fault) throws IOException {
-    assertNoViolation("plan: [{wait: 2s}]\nend: {at: 2s, stays: '%s'}".formatted(fault));
+    assertNoViolation("plan: [{wait: 2s}]\nend: {at: 2s, permanent: '%s'}".formatted(fault));
   }
 
   @Test

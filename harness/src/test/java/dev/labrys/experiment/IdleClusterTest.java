@@ -2,7 +2,7 @@ package dev.labrys.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import java.io.IOException;

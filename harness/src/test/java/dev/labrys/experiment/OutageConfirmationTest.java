@@ -18,7 +18,7 @@ final class OutageConfirmationTest {
         - wait: 2s
       end:
         at: 2s
-        stays: isolate:target=leader,direction=inbound
+        permanent: isolate:target=leader,direction=inbound
       """;
 
   /// Returns the length of a run in seconds, if the host stalls for its first `stalledSeconds`.

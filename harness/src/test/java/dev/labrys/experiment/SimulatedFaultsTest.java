@@ -3,8 +3,8 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.record.Entry;
@@ -98,16 +98,16 @@ final class SimulatedFaultsTest {
 
   @Test
   void excusesRefusalToStartWithDamagedFiles() throws IOException {
-    Trial trial = run("1s..2s damage:target=n2,file=log,how=flipped");
+    Trial trial = run("1s..2s corrupt:target=n2,file=log,how=bit-flip");
 
     assertThat(trial.conclusion().status()).isEqualTo(Status.VALID);
     assertThat(trial.record().events().entries(Entry.Repaired.class))
         .containsExactly(new Entry.Repaired("n2"));
-    assertThat(trial.findings())
-        .filteredOn(finding -> finding.checker().equals("excused"))
-        .extracting(Finding::reason)
+    assertThat(trial.checkResults())
+        .filteredOn(result -> result.checker().equals("excused"))
+        .extracting(CheckResult::reason)
         .singleElement()
         .asString()
-        .contains("damage:target=n2", "checksum mismatch");
+        .contains("corrupt:target=n2", "checksum mismatch");
   }
 }

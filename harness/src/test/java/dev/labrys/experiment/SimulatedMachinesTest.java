@@ -3,7 +3,7 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
+import dev.labrys.checker.result.Conclusion;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests complete simulated runs with clock, disk and file faults.
 final class SimulatedMachinesTest {
-  private static final String ALL = "timer-drift,damage,disk,power-loss,kill";
+  private static final String ALL = "timer-drift,corrupt,disk,power-loss,kill";
 
   @TempDir private Path folder;
 

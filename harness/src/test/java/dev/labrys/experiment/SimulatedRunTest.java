@@ -207,7 +207,7 @@ final class SimulatedRunTest {
   }
 
   private static Status recovery(RunReport report) {
-    return report.findings().stream()
+    return report.checkResults().stream()
         .filter(each -> each.checker().equals("recovery"))
         .findFirst()
         .orElseThrow()

@@ -3,7 +3,7 @@ package dev.labrys.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;

@@ -61,9 +61,9 @@ final class SystemFileInContainersTest {
         - --initial-advertise-peer-urls=http://{peer}
         - --initial-cluster={all}
         - --election-timeout=500
-      other: "{id}=http://{dial}"
+      member-format: "{id}=http://{dial}"
       addresses: common
-      adapter: python3 {here}/adapter.py {listen-port} {node}
+      gateway: python3 {here}/gateway.py {listen-port} {node}
       election-timeout: 1s
       """;
 
@@ -74,7 +74,7 @@ final class SystemFileInContainersTest {
       election-timeout: 1s
       """;
 
-  private static final String ADAPTER =
+  private static final String GATEWAY =
       """
       import base64, http.client, json, socketserver, sys
 
@@ -122,11 +122,11 @@ final class SystemFileInContainersTest {
   @TempDir private Path folder;
 
   @Test
-  void vendorImageIsTestedThroughAnAdapterOutsideOfIt() throws IOException {
+  void vendorImageIsTestedThroughAGatewayOutsideOfIt() throws IOException {
     Image etcd = installedEtcd(Engine.find());
     Path image = Files.createDirectory(folder.resolve("image"));
     Files.writeString(image.resolve("Dockerfile"), DOCKERFILE.formatted(etcd.name()));
-    Files.writeString(folder.resolve("adapter.py"), ADAPTER);
+    Files.writeString(folder.resolve("gateway.py"), GATEWAY);
     Experiment experiment =
         new Experiment(
             "register",

@@ -3,7 +3,7 @@ package dev.labrys.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -227,7 +227,7 @@ final class LabTest {
     String run =
         labrys(tree, "hunt . --seed 1 --fail-fast --no-shrink")
             .out()
-            .split("folder +", -1)[1]
+            .split("  run +", -1)[1]
             .lines()
             .findFirst()
             .orElseThrow();

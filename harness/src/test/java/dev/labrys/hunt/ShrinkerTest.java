@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.YamlReader;
@@ -167,9 +167,9 @@ final class ShrinkerTest {
 
   @Test
   void failureToRunIsErrorRatherThanPass() throws IOException {
-    Files.writeString(folder.resolve("runs"), "not a folder");
+    Files.writeString(folder.resolve("runs"), "not a directory");
     Shrinker shrinker = shrinker(trials(1), Deployment.PROCESSES);
 
-    assertThatThrownBy(shrinker::shrink).hasMessageContaining("can't create a folder for runs");
+    assertThatThrownBy(shrinker::shrink).hasMessageContaining("can't create a directory for runs");
   }
 }

@@ -181,11 +181,11 @@ final class SwarmTest {
 
   @Test
   void filesAreDamagedOnOneNodeAndOnlyIfThatIsTolerated(@TempDir Path folder) throws IOException {
-    assertThat(plans(swarm(folder, ""))).doesNotContain("damage:");
+    assertThat(plans(swarm(folder, ""))).doesNotContain("corrupt:");
     assertThat(runs(swarm(folder, "tolerates: [damaged-files]\n")))
         .extracting(run -> run.nemesis().faults().fileText().orElseThrow())
-        .anyMatch(plan -> plan.contains("damage:target=one"))
-        .noneMatch(plan -> plan.indexOf("damage:") != plan.lastIndexOf("damage:"));
+        .anyMatch(plan -> plan.contains("corrupt:target=one"))
+        .noneMatch(plan -> plan.indexOf("corrupt:") != plan.lastIndexOf("corrupt:"));
   }
 
   private static Swarm running(String fields) {
@@ -312,7 +312,7 @@ final class SwarmTest {
   @Test
   void everySystemMustRecoverFromALeaderThatStaysDown(@TempDir Path folder) throws IOException {
     assertThat(runs(swarm(folder, "")))
-        .filteredOn(run -> run.nemesis().faults().fileText().orElseThrow().contains("stays:"))
+        .filteredOn(run -> run.nemesis().faults().fileText().orElseThrow().contains("permanent:"))
         .isNotEmpty()
         .allMatch(
             run -> run.load().routing() == Client.Routing.LEADER && run.cluster().nodes() > 2);
@@ -327,8 +327,8 @@ final class SwarmTest {
 
     assertThat(plans)
         .anyMatch(plan -> plan.contains("remove:"))
-        .anyMatch(plan -> plan.contains("stays:"))
-        .noneMatch(plan -> plan.contains("remove:") && plan.contains("stays:"));
+        .anyMatch(plan -> plan.contains("permanent:"))
+        .noneMatch(plan -> plan.contains("remove:") && plan.contains("permanent:"));
   }
 
   @Test
@@ -350,7 +350,7 @@ final class SwarmTest {
   void permanentFaultMustBeTolerated(@TempDir Path folder) throws IOException {
     Swarm swarm = swarm(folder, "tolerates: [partial-partitions]\ndoes-not-tolerate: [kill]\n");
 
-    assertThat(plans(swarm)).contains("stays:").doesNotContain("kill:");
+    assertThat(plans(swarm)).contains("permanent:").doesNotContain("kill:");
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.JsonFiles;

@@ -1,7 +1,7 @@
 package dev.labrys.suite;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.report.Story;
 import java.io.IOException;

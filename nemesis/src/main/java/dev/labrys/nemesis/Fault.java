@@ -166,7 +166,7 @@ public final class Fault {
         case STOPS_PROCESS, MAY_RESTART_PROCESS -> hazards.add(Hazard.KILL);
         case PAUSES_PROCESS -> hazards.add(Hazard.PAUSE);
         case LOSES_UNSYNCED_DATA -> hazards.add(Hazard.POWER_LOSS);
-        case DAMAGES_DATA, LOSES_DURABLE_DATA, FAILS_WRITES, DELAYS_WRITES ->
+        case CORRUPTS_DATA, LOSES_DURABLE_DATA, FAILS_WRITES, DELAYS_WRITES ->
             hazards.add(Hazard.DISK);
         default -> {}
       }

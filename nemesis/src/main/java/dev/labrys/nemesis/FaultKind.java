@@ -235,17 +235,17 @@ public enum FaultKind {
           .effects(FaultEffect.DELAYS_WRITES)
           .conditions(fault -> DEFAULT.withSyncDelay(fault.get(DELAY).toNanos()))
           .phrases("disk syncs on %s slow down", "disk syncs on %s return to normal")),
-  DAMAGE(
+  CORRUPT(
       define(
               "Kills the target and corrupts one of its files with a bit flip, truncation or a torn"
                   + " write")
           .targets(LEADER, ONE, MINORITY)
           .option(FILE, NodeFiles.Part.values())
           // Raft does not tolerate the silent loss of acknowledged data.
-          .option(DAMAGE_TYPE, NodeFiles.DamageType.FLIPPED)
+          .option(DAMAGE_TYPE, NodeFiles.DamageType.BIT_FLIP)
           .needs(Capability.DAMAGE_FILES)
           .effects(FaultEffect.STOPS_PROCESS)
-          .effectIf(fault -> !truncates(fault), FaultEffect.DAMAGES_DATA)
+          .effectIf(fault -> !truncates(fault), FaultEffect.CORRUPTS_DATA)
           .effectIf(FaultKind::truncates, FaultEffect.LOSES_DURABLE_DATA)
           .state((fault, state) ->
               state.damage(
@@ -468,7 +468,7 @@ public enum FaultKind {
   }
 
   private static boolean truncates(Fault fault) {
-    return fault.get(DAMAGE_TYPE) == NodeFiles.DamageType.CUT;
+    return fault.get(DAMAGE_TYPE) == NodeFiles.DamageType.TRUNCATE;
   }
 
   private static void campaign(Cluster cluster, Set<NodeId> targets) throws IOException {

@@ -40,7 +40,7 @@ public final class FaultOption<T> {
   public static final FaultOption<Percentage> REORDER = probability("reorder");
   public static final FaultOption<Percentage> PACKET_LOSS =
       nonZero(
-          "share",
+          "drop",
           millionths ->
               new LinkState.Lossy(
                   Math.clamp(millionths, Integer.MIN_VALUE, Integer.MAX_VALUE), 0, 0));

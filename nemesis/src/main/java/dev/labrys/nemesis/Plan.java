@@ -107,9 +107,9 @@ public record Plan(List<Step> steps, Ending ending) {
 
     /// Injects a fault and runs the nested steps concurrently. It completes when both have
     /// finished.
-    record Inject(Fault fault, Length length, List<Step> meanwhile) implements Task {
+    record Inject(Fault fault, Length length, List<Step> during) implements Task {
       public Inject {
-        meanwhile = List.copyOf(meanwhile);
+        during = List.copyOf(during);
       }
     }
 
@@ -152,10 +152,10 @@ public record Plan(List<Step> steps, Ending ending) {
   ///
   /// @param atNanos the time at which the plan ends; [Schedule#NEVER] to end it when all steps have
   ///   completed
-  /// @param stays permanent faults that are injected at the end, and that the cluster must tolerate
+  /// @param permanent the faults that are injected at the end, and that the cluster must tolerate
   /// @param quietNanos the minimum time for which the run continues afterward, or
   ///   [#UNTIL_RECOVERED]
-  public record Ending(long atNanos, List<Fault> stays, long quietNanos) {
+  public record Ending(long atNanos, List<Fault> permanent, long quietNanos) {
     /// The quiet period of a run that may end as soon as the cluster has recovered.
     public static final long UNTIL_RECOVERED = -1;
 
@@ -164,7 +164,7 @@ public record Plan(List<Step> steps, Ending ending) {
     static final Ending DEFAULT = new Ending(Schedule.NEVER, List.of(), 0);
 
     public Ending {
-      stays = List.copyOf(stays);
+      permanent = List.copyOf(permanent);
     }
 
     /// Checks that the permanent faults always leave a majority of `nodes` unaffected.
@@ -172,7 +172,7 @@ public record Plan(List<Step> steps, Ending ending) {
     /// @throws InvalidInputException if they might not
     void requireMajority(int nodes) {
       int affected =
-          stays.stream().mapToInt(fault -> TargetResolver.maxAffected(fault, nodes)).sum();
+          permanent.stream().mapToInt(fault -> TargetResolver.maxAffected(fault, nodes)).sum();
       if (affected > 0 && nodes - affected <= nodes / 2) {
         throw new InvalidInputException(
             "the permanent faults may affect %d of %d nodes, which leaves no majority"
@@ -191,7 +191,7 @@ public record Plan(List<Step> steps, Ending ending) {
   public Set<Fault> faults(Capabilities capabilities) {
     Set<Fault> faults = new LinkedHashSet<>();
     steps.forEach(step -> faults.addAll(faultsOf(step, capabilities)));
-    faults.addAll(ending.stays());
+    faults.addAll(ending.permanent());
     return faults;
   }
 
@@ -227,7 +227,7 @@ public record Plan(List<Step> steps, Ending ending) {
   /// Returns the steps that are nested directly in `task`.
   static List<Step> parts(Task task) {
     return switch (task) {
-      case Task.Inject(Fault _, Length _, List<Step> meanwhile) -> meanwhile;
+      case Task.Inject(Fault _, Length _, List<Step> during) -> during;
       case Task.Sequence(List<Step> steps) -> steps;
       case Task.Batch(List<Step> steps) -> steps;
       case Task.Mix(List<Choice> choices) -> choices.stream().map(Choice::step).toList();

@@ -24,9 +24,9 @@ final class PlanReader {
   static final List<String> TASKS = List.of("fault", "wait", "steps", "together", "mix", "faults");
 
   /// The fields of the `end` section.
-  static final List<String> END = List.of("at", "stays", "quiet");
+  static final List<String> END = List.of("at", "permanent", "quiet");
 
-  static final String EVER = "ever";
+  static final String REST_OF_PLAN = "rest-of-plan";
 
   private static final int MAX_WEIGHT = 1_000;
   private static final int MAX_CHOICES = 1_000;
@@ -108,7 +108,7 @@ final class PlanReader {
   static List<String> known(String task) {
     List<String> known = new ArrayList<>(List.of(task));
     if (task.equals("fault")) {
-      known.addAll(List.of("for", "meanwhile"));
+      known.addAll(List.of("for", "during"));
     } else if (task.equals("faults")) {
       known.add("for");
     }
@@ -152,21 +152,22 @@ final class PlanReader {
   private Plan.Task inject(YamlFields fields) {
     Fault fault = required(fields, "fault", Fault::parse);
     Optional<Plan.Length> length = optional(fields, "for", PlanReader::parseLength);
-    Optional<List<Plan.Step>> meanwhile = fields.optional("meanwhile", this::steps);
-    if (fault.isEvent() && (length.isPresent() || meanwhile.isPresent())) {
+    Optional<List<Plan.Step>> during = fields.optional("during", this::steps);
+    if (fault.isEvent() && (length.isPresent() || during.isPresent())) {
       throw fields
           .mapping()
-          .error("this fault is instantaneous, so it can't have 'for' or 'meanwhile'");
+          .error("this fault is instantaneous, so it can't have 'for' or 'during'");
     }
-    if (!fault.isEvent() && length.isEmpty() && meanwhile.isEmpty()) {
+    if (!fault.isEvent() && length.isEmpty() && during.isEmpty()) {
       throw fields
           .mapping()
           .error(
-              "the fault needs an end; add 'for: 5s', 'for: 1s..3s', 'for: ever' or 'meanwhile'");
+              "the fault needs an end; add 'for: 5s', 'for: 1s..3s', 'for: rest-of-plan' or"
+                  + " 'during'");
     }
     Plan.Length defaultLength =
         fault.isEvent() ? Plan.Length.Until.THE_END : Plan.Length.Until.DONE;
-    return new Plan.Task.Inject(fault, length.orElse(defaultLength), meanwhile.orElse(List.of()));
+    return new Plan.Task.Inject(fault, length.orElse(defaultLength), during.orElse(List.of()));
   }
 
   private List<Plan.Choice> choices(Yaml list) {
@@ -186,7 +187,7 @@ final class PlanReader {
   }
 
   private static Plan.Length parseLength(String text) {
-    return text.equals(EVER)
+    return text.equals(REST_OF_PLAN)
         ? Plan.Length.Until.THE_END
         : new Plan.Length.Drawn(TimeRange.parsePositive(text));
   }
@@ -195,12 +196,12 @@ final class PlanReader {
     YamlFields fields = YamlFields.of(part, Set.copyOf(END));
     long at = optional(fields, "at", TimeRange::parseLength).orElse(Schedule.NEVER);
     long quiet = optional(fields, "quiet", PlanReader::quietPeriod).orElse(0L);
-    List<Fault> stays = new ArrayList<>();
-    for (Yaml item : fields.optional("stays", PlanReader::oneOrMore).orElse(List.of())) {
-      stays.add(parse(item, "stays", PlanReader::permanentFault));
+    List<Fault> permanent = new ArrayList<>();
+    for (Yaml item : fields.optional("permanent", PlanReader::oneOrMore).orElse(List.of())) {
+      permanent.add(parse(item, "permanent", PlanReader::permanentFault));
     }
 
-    return new Plan.Ending(at, stays, quiet);
+    return new Plan.Ending(at, permanent, quiet);
   }
 
   private static long quietPeriod(String text) {

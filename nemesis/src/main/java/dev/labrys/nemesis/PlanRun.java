@@ -87,7 +87,7 @@ final class PlanRun {
       isOver = true;
       open.forEach(environment::end);
       open.clear();
-      plan.ending().stays().forEach(environment::begin);
+      plan.ending().permanent().forEach(environment::begin);
       environment.over();
     }
   }

@@ -22,9 +22,9 @@ final class PlanWriter {
       } else {
         addTime(lines, "  quiet", ending.quietNanos(), 0);
       }
-      if (!ending.stays().isEmpty()) {
-        lines.add("  stays:");
-        ending.stays().forEach(fault -> lines.add("    - \"%s\"".formatted(fault)));
+      if (!ending.permanent().isEmpty()) {
+        lines.add("  permanent:");
+        ending.permanent().forEach(fault -> lines.add("    - \"%s\"".formatted(fault)));
       }
     }
     return String.join("\n", lines) + "\n";
@@ -70,14 +70,14 @@ final class PlanWriter {
 
   private static void addTask(List<String> lines, Plan.Task task) {
     switch (task) {
-      case Plan.Task.Inject(Fault fault, Plan.Length length, List<Plan.Step> meanwhile) -> {
+      case Plan.Task.Inject(Fault fault, Plan.Length length, List<Plan.Step> during) -> {
         lines.add("fault: \"%s\"".formatted(fault));
         if (length instanceof Plan.Length.Drawn(TimeRange range)) {
           lines.add("for: " + range);
         } else if (length == Plan.Length.Until.THE_END && !fault.isEvent()) {
-          lines.add("for: " + PlanReader.EVER);
+          lines.add("for: " + PlanReader.REST_OF_PLAN);
         }
-        addSteps(lines, "meanwhile", meanwhile);
+        addSteps(lines, "during", during);
       }
       case Plan.Task.Wait(TimeRange length) -> lines.add("wait: " + length);
       case Plan.Task.Sequence(List<Plan.Step> steps) -> addSteps(lines, "steps", steps);

@@ -100,7 +100,9 @@ public record RandomFaults(
     Map<String, Integer> counts = new LinkedHashMap<>();
     for (RandomFaults selection : all) {
       int number = counts.merge(selection.name, 1, Integer::sum);
-      RandomGenerator random = seed.stream("faults %s %d".formatted(selection.name, number));
+      // A stream keeps its name when its fault is renamed, so that seeds keep their schedules.
+      String stream = selection.name.equals("corrupt") ? "damage" : selection.name;
+      RandomGenerator random = seed.stream("faults %s %d".formatted(stream, number));
       schedule = schedule.and(selection.draw(random, untilNanos));
     }
     return schedule.entries().isEmpty() ? singleFault(all, seed, untilNanos) : schedule;

@@ -81,8 +81,8 @@ public record SleepStall(
     return recovery.plus(recovery.dividedBy(2));
   }
 
-  private static Step inject(Fault fault, Length length, Step... meanwhile) {
-    return Step.of(new Task.Inject(fault, length, List.of(meanwhile)));
+  private static Step inject(Fault fault, Length length, Step... during) {
+    return Step.of(new Task.Inject(fault, length, List.of(during)));
   }
 
   private static Step delay(Duration length) {

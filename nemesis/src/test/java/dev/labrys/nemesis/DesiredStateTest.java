@@ -89,8 +89,8 @@ final class DesiredStateTest {
 
     assertThat(
             desired(
-                    "lose-packets:target=n1+n2,share=20%",
-                    "lose-packets:target=n1,share=50%", "latency:target=n1,delay=5ms,jitter=1ms")
+                    "lose-packets:target=n1+n2,drop=20%",
+                    "lose-packets:target=n1,drop=50%", "latency:target=n1,delay=5ms,jitter=1ms")
                 .links())
         .isEqualTo(
             Map.of(

@@ -113,8 +113,8 @@ final class FaultEffectsTest {
     if (conditions.files() != NodeFiles.Whole.INTACT) {
       boolean isDetectable =
           conditions.files() instanceof NodeFiles.Damaged damaged
-              && damaged.damageType() != NodeFiles.DamageType.CUT;
-      effects.add(isDetectable ? FaultEffect.DAMAGES_DATA : FaultEffect.LOSES_DURABLE_DATA);
+              && damaged.damageType() != NodeFiles.DamageType.TRUNCATE;
+      effects.add(isDetectable ? FaultEffect.CORRUPTS_DATA : FaultEffect.LOSES_DURABLE_DATA);
     } else if (node.process() != ProcessState.RUNNING) {
       effects.add(FaultEffect.MAY_DEPOSE_LEADER);
     }
@@ -140,7 +140,7 @@ final class FaultEffectsTest {
           """
           kill stop crash                                            | kill
           power-loss                                                 | kill, power-loss
-          disk-full disk-read-only disk-error damage wipe roll-back  | kill, disk
+          disk-full disk-read-only disk-error corrupt wipe roll-back | kill, disk
           disk-stall disk-slow                                       | disk
           unreliable                                                 | duplicates
           pause stall-timers                                         | pause

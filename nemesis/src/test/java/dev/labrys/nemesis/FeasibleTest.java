@@ -87,7 +87,7 @@ final class FeasibleTest {
             plan:
               - {fault: "kill:target=n1", for: 1s}
               - {faults: pause, for: 1m}
-              - {fault: "cut:links=n2>n1", for: ever}
+              - {fault: "cut:links=n2>n1", for: rest-of-plan}
             """);
     List<Feasible.Unsupported> unsupported = Feasible.unsupported(plan.faults(), SOME);
 

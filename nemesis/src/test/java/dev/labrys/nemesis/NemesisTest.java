@@ -229,7 +229,7 @@ final class NemesisTest {
 
   @Test
   void missesFaultWithoutTarget() {
-    play("1ns..1s kill:target=leader", "2s..3s lose-packets:target=one,share=5%");
+    play("1ns..1s kill:target=leader", "2s..3s lose-packets:target=one,drop=5%");
 
     simulation.run(3 * SECOND);
 
@@ -443,7 +443,7 @@ final class NemesisTest {
                     "2s..4s kill:target=minority",
                     "3s..5s split:layout=halves",
                     "4s.. latency:target=majority,delay=20ms,jitter=1ms",
-                    "6s..8s lose-packets:target=one,share=5%")));
+                    "6s..8s lose-packets:target=one,drop=5%")));
     simulation.run(10 * SECOND);
     Schedule replay = Schedule.replay(recorder.events().faults());
 

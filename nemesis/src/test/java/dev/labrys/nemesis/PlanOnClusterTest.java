@@ -34,7 +34,7 @@ final class PlanOnClusterTest {
           - wait: 1s..2s
           - fault: latency:target=all,delay=20ms,jitter=20ms
             for: 10s
-            meanwhile:
+            during:
               - faults: partition,kill,pause,interval=500ms,duration=1s..2s
                 for: 8s
           - mix:
@@ -43,7 +43,7 @@ final class PlanOnClusterTest {
             repeat: 4
             quiet: 1s
         end:
-          stays: pause:target=one
+          permanent: pause:target=one
         """;
     Trial played = new Trial(4, yaml).run(60);
 
@@ -99,7 +99,7 @@ final class PlanOnClusterTest {
             plan:
               - at: 5s
                 fault: isolate:target=leader,direction=inbound
-                meanwhile:
+                during:
                   - when: uncommitted=2
                     fault: kill:target=n1+n2+n3+n4+n5
                     for: 2s
@@ -141,7 +141,7 @@ final class PlanOnClusterTest {
               - {when: snapshot, fault: kill:target=one, for: 1s}
               - fault: pause:target=n1+n2+n3
                 for: 3s
-                meanwhile:
+                during:
                   - {when: leaderless, fault: stop:target=n4, for: 1s}
             """);
     List<Long> completed = new ArrayList<>();

@@ -77,13 +77,13 @@ final class PlanSchemaTest {
       strings = {
         "plan: [{wait: 1s}]",
         "plan: [{wait: 1s..2s, at: 3s, repeat: 3, every: 5s, quiet: 1s..2s, until: 9s}]",
-        "plan: [{fault: \"kill:target=one\", for: ever, when: uncommitted=3, within: 10s}]",
-        "plan: [{fault: \"cut:links=n2>n1\", for: 1s..2s, meanwhile: [{steps: [{wait: 1s}]}]}]",
+        "plan: [{fault: \"kill:target=one\", for: rest-of-plan, when: uncommitted=3, within: 10s}]",
+        "plan: [{fault: \"cut:links=n2>n1\", for: 1s..2s, during: [{steps: [{wait: 1s}]}]}]",
         "plan: [{mix: [{weight: 3, wait: 1s}, {together: [{wait: 2s}]}]}]",
         "plan: [{faults: \"kill,pause\", for: 1s, when: election}]\nend: {quiet: 3s}",
         "plan: [{wait: 1s}]\nend: {quiet: until-recovered}",
-        "plan: [{wait: 1s}]\nend: {at: 9s, stays: [\"kill:target=n1\", \"kill:target=n2\"]}",
-        "plan: [{wait: 1s}]\nend: {stays: \"kill:target=n1\"}"
+        "plan: [{wait: 1s}]\nend: {at: 9s, permanent: [\"kill:target=n1\", \"kill:target=n2\"]}",
+        "plan: [{wait: 1s}]\nend: {permanent: \"kill:target=n1\"}"
       })
   void acceptsValidPlans(String yaml) {
     assertThat(Plan.parse(yaml).steps()).isNotEmpty();
@@ -106,7 +106,7 @@ final class PlanSchemaTest {
         "plan: [{wait: 1s, repeat: 100001}]",
         "plan: [{faults: kill}]",
         "plan: [{steps: [1s]}]",
-        "plan: [{wait: 1s}]\nend: {stays: []}",
+        "plan: [{wait: 1s}]\nend: {permanent: []}",
         "plan: [{wait: 1s}]\nend: {until: 1s}"
       })
   void parserRejectsWhatSchemaRejects(String yaml) {

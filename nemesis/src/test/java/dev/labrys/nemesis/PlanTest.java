@@ -66,14 +66,14 @@ final class PlanTest {
         plan:
           - fault: latency:target=all,delay=200ms,jitter=50ms
             for: 20s
-            meanwhile:
+            during:
               - wait: 5s
               - fault: pause:target=leader
                 for: 2s
               - fault: pause:target=n1
                 for: 15s
           - fault: cut:links=n2>n1
-            meanwhile:
+            during:
               - fault: kill:target=n3
                 for: 4s
         """,
@@ -136,14 +136,14 @@ final class PlanTest {
         """
         plan:
           - fault: split:layout=star
-            for: ever
+            for: rest-of-plan
           - fault: kill:target=n1
             for: 2s
             repeat: 100
             quiet: 1s
         end:
           at: 7s
-          stays: isolate:target=minority,direction=both
+          permanent: isolate:target=minority,direction=both
           quiet: 20s
         """,
         "0s..7s split:layout=star",
@@ -159,7 +159,7 @@ final class PlanTest {
         Plan.parse(
             """
             plan:
-              - {fault: split:layout=star, for: ever}
+              - {fault: split:layout=star, for: rest-of-plan}
               - wait: 3s
             """);
 
@@ -172,7 +172,7 @@ final class PlanTest {
     Plan.Ending few =
         Plan.parse(
                 "plan: [{wait: 1s}]\n"
-                    + "end: {stays: [\"kill:target=leader/n1+n2\", \"cut:links=n1>n3\"]}")
+                    + "end: {permanent: [\"kill:target=leader/n1+n2\", \"cut:links=n1>n3\"]}")
             .ending();
 
     few.requireMajority(7);
@@ -185,7 +185,8 @@ final class PlanTest {
   @Test
   void clientsCannotBeCutOffPermanently() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Plan.parse("plan: [{wait: 1s}]\nend: {stays: 'cut-clients:target=n1'}"))
+        .isThrownBy(
+            () -> Plan.parse("plan: [{wait: 1s}]\nend: {permanent: 'cut-clients:target=n1'}"))
         .withMessageContaining("cut-clients can't be permanent");
   }
 
@@ -280,7 +281,7 @@ final class PlanTest {
                   - mix:
                       - {fault: pause:target=n1, for: 1s, when: election}
                       - {faults: power-loss, for: 9s}
-            end: {stays: ["stop:target=n1"]}
+            end: {permanent: ["stop:target=n1"]}
             """);
 
     assertThat(plan.faults())
@@ -344,7 +345,7 @@ final class PlanTest {
         "plan: [{wait: 1s}]",
         "plan: [{wait: 0s..1s, at: 3s, repeat: 3, every: 5s, quiet: 1s..2s, until: 9s}]",
         "plan: [{wait: 1s, when: uncommitted=3, within: 10s}]",
-        "plan: [{fault: \"isolate:target=one,direction=both\", for: ever}]",
+        "plan: [{fault: \"isolate:target=one,direction=both\", for: rest-of-plan}]",
         "{\"plan\": [{\"faults\": \"kill\", \"for\": \"1s\"}], \"end\": {\"at\": \"60s\"}}"
       })
   void parsesPlans(String yaml) {
@@ -388,9 +389,9 @@ final class PlanTest {
           plan:\\n- mix: @ line 2: expected a list of steps
           plan:\\n- faults: kill @ line 2: the field 'for' is missing
           plan:\\n- faults: famine\\n  for: 1s @ line 2: faults: "famine" is not a fault
-          plan: [{wait: 1s}]\\nend:\\n  stays: kill:target=majority @ line 3: stays: kill:target=majority can't be permanent
-          plan: [{wait: 1s}]\\nend:\\n  stays: split:layout=halves @ line 3: stays: split:layout=halves can't be permanent
-          plan: [{wait: 1s}]\\nend:\\n  for: 1s @ line 3: unknown field 'for'; expected one of at, quiet, stays
+          plan: [{wait: 1s}]\\nend:\\n  permanent: kill:target=majority @ line 3: permanent: kill:target=majority can't be permanent
+          plan: [{wait: 1s}]\\nend:\\n  permanent: split:layout=halves @ line 3: permanent: split:layout=halves can't be permanent
+          plan: [{wait: 1s}]\\nend:\\n  for: 1s @ line 3: unknown field 'for'; expected one of at, permanent, quiet
           plan: [{wait: 1s}]\\nplan: [{wait: 1s}] @ line 2: duplicate key plan
           plan: [{wait: 1s}]\\n---\\nplan: [{wait: 1s}] @ line 2: multiple documents
           plan: &a [{wait: 1s}] @ line 1: anchors and aliases

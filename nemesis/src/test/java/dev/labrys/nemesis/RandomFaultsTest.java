@@ -55,7 +55,7 @@ final class RandomFaultsTest {
                     FaultKind.CAMPAIGN,
                     FaultKind.ADVERSARY,
                     FaultKind.SNAPSHOT,
-                    FaultKind.DAMAGE,
+                    FaultKind.CORRUPT,
                     FaultKind.WIPE,
                     FaultKind.ROLL_BACK)));
   }
@@ -106,9 +106,9 @@ final class RandomFaultsTest {
   void omittedOptionsAreDrawnFromTheirDefaults() {
     assertThat(texts("lose-packets:target=one"))
         .containsExactly(
-            "lose-packets:target=one,share=2%,direction=outbound",
-            "lose-packets:target=one,share=20%,direction=outbound",
-            "lose-packets:target=one,share=50%,direction=outbound");
+            "lose-packets:target=one,drop=2%,direction=outbound",
+            "lose-packets:target=one,drop=20%,direction=outbound",
+            "lose-packets:target=one,drop=50%,direction=outbound");
     assertThat(texts("disk"))
         .contains("disk-error:target=leader", "disk-slow:target=one,delay=200ms");
   }

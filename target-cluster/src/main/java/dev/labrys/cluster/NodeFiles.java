@@ -32,11 +32,11 @@ public sealed interface NodeFiles {
   /// The kind of damage to a file.
   enum DamageType {
     /// One bit is flipped.
-    FLIPPED,
+    BIT_FLIP,
     /// The file is truncated to half its length.
-    CUT,
+    TRUNCATE,
     /// An incomplete write that was never acknowledged is appended.
-    TORN
+    TORN_WRITE
   }
 
   /// Returns the capability that this damage requires, if any.

@@ -50,10 +50,10 @@ public final class NodeLog {
 
   private long removedBytes;
 
-  /// @param crashTexts see [Program#crashTexts]
-  public NodeLog(Path file, List<String> crashTexts) {
+  /// @param crashMessages see [Program#crashMessages]
+  public NodeLog(Path file, List<String> crashMessages) {
     this.file = file;
-    this.crash = new Search(crashTexts, 0);
+    this.crash = new Search(crashMessages, 0);
   }
 
   public Path file() {

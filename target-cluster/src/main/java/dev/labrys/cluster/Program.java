@@ -160,7 +160,7 @@ public interface Program {
 
   /// Returns strings that indicate a crash when they appear in a node's log, even if the process
   /// keeps running.
-  default List<String> crashTexts() {
+  default List<String> crashMessages() {
     return List.of();
   }
 

@@ -6,7 +6,7 @@ import dev.labrys.history.Outcome;
 ///
 /// @param outcome the known effect of the action
 /// @param remark the reason in a few words if the outcome is not `Ok`; else empty
-/// @param isMalformed whether the node or its adapter violated the client protocol. A run with such
+/// @param isMalformed whether the node or its gateway violated the client protocol. A run with such
 ///   a reply has no verdict.
 /// @param node the node that answered, if the client may have been redirected; else empty
 public record Reply(Outcome outcome, String remark, boolean isMalformed, String node) {

@@ -16,15 +16,15 @@ import java.util.List;
 public interface Evidence {
 
   /// Returns the evidence on the operations of one key.
-  List<Finding> examine(List<Operation> operations);
+  List<Fact> examine(List<Operation> operations);
 
   /// The evidence on one operation.
   ///
   /// @param operation an operation of unknown outcome
   /// @param resolution its actual outcome
   /// @param justification a human-readable justification
-  record Finding(Operation operation, Resolution resolution, String justification) {
-    public Finding {
+  record Fact(Operation operation, Resolution resolution, String justification) {
+    public Fact {
       if (operation.isOk() || !operation.mayHaveHappened()) {
         throw new IllegalArgumentException(
             "operation %d has a known outcome; evidence applies only to unknown outcomes"

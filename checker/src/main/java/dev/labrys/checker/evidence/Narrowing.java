@@ -1,6 +1,6 @@
 package dev.labrys.checker.evidence;
 
-import dev.labrys.checker.evidence.Evidence.Finding;
+import dev.labrys.checker.evidence.Evidence.Fact;
 import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.Decision;
 import dev.labrys.checker.internal.Partition;
@@ -19,24 +19,24 @@ import java.util.List;
 public record Narrowing(Partition partition, Partition original) {
 
   /// Applies the given evidence.
-  public static Partition of(Partition original, List<Finding> findings, Model<?> model) {
-    if (findings.isEmpty()) {
+  public static Partition of(Partition original, List<Fact> facts, Model<?> model) {
+    if (facts.isEmpty()) {
       return original;
     }
-    IdentityHashMap<Operation, Finding> byOperation = new IdentityHashMap<>();
-    for (Finding finding : findings) {
-      byOperation.put(finding.operation(), finding);
+    IdentityHashMap<Operation, Fact> byOperation = new IdentityHashMap<>();
+    for (Fact fact : facts) {
+      byOperation.put(fact.operation(), fact);
     }
     int[] calls = new int[original.size()];
     int[] deadlines = new int[original.size()];
     for (int i = 0; i < original.size(); i++) {
       calls[i] = original.callAt(i);
       deadlines[i] = original.returnAt(i);
-      Finding finding = byOperation.get(original.operation(i));
-      if (finding == null) {
+      Fact fact = byOperation.get(original.operation(i));
+      if (fact == null) {
         continue;
       }
-      switch (finding.resolution()) {
+      switch (fact.resolution()) {
         case Evidence.NeverHappened never -> deadlines[i] = -1;
         case Evidence.TookEffect effect -> {
           calls[i] = Math.max(calls[i], effect.from());

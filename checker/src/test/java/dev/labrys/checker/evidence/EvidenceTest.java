@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.evidence.Evidence.Finding;
+import dev.labrys.checker.evidence.Evidence.Fact;
 import dev.labrys.checker.evidence.Evidence.NeverHappened;
 import dev.labrys.checker.evidence.Evidence.TookEffect;
 import dev.labrys.checker.model.Models;
@@ -30,7 +30,7 @@ final class EvidenceTest {
     answer(3, "read", Value.nil(), Value.of(8));
     answer(4, "read", Value.nil(), Value.of(8));
     History recorded = history.build();
-    Evidence log = ops -> List.of(finding(ops.get(0), new TookEffect(4, 5)));
+    Evidence log = ops -> List.of(fact(ops.get(0), new TookEffect(4, 5)));
 
     Verdict alone = LinearizabilityChecker.of(Models.register()).check(recorded);
     Verdict informed = LinearizabilityChecker.of(Models.register()).with(log).check(recorded);
@@ -46,7 +46,7 @@ final class EvidenceTest {
     lose(1, "write", Value.of(7));
     answer(3, "read", Value.nil(), Value.of(7));
     History recorded = history.build();
-    Evidence log = ops -> List.of(finding(ops.get(0), new NeverHappened()));
+    Evidence log = ops -> List.of(fact(ops.get(0), new NeverHappened()));
 
     assertThat(LinearizabilityChecker.of(Models.register()).decide(recorded))
         .isEqualTo(Status.VALID);
@@ -76,7 +76,7 @@ final class EvidenceTest {
     answer(1, "write", Value.of(7), Value.nil());
     Operation known = history.build().operations().get(0);
 
-    assertThatThrownBy(() -> finding(known, new NeverHappened()))
+    assertThatThrownBy(() -> fact(known, new NeverHappened()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("operation 0 has a known outcome");
   }
@@ -87,13 +87,13 @@ final class EvidenceTest {
     lose(2, "write", Value.of(7));
     Operation unknown = history.build().operations().get(1);
 
-    assertThatThrownBy(() -> finding(unknown, new TookEffect(0, 1)))
+    assertThatThrownBy(() -> fact(unknown, new TookEffect(0, 1)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("called at 2");
   }
 
-  private static Finding finding(Operation operation, Evidence.Resolution resolution) {
-    return new Finding(operation, resolution, "the log says so");
+  private static Fact fact(Operation operation, Evidence.Resolution resolution) {
+    return new Fact(operation, resolution, "the log says so");
   }
 
   private void answer(int process, String function, Value input, Value output) {

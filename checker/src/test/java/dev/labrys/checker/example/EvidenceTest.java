@@ -32,7 +32,7 @@ final class EvidenceTest {
                 .filter(operation -> operation.outcome() instanceof Outcome.Unknown)
                 .filter(operation -> !serverLog.contains(operation.input()))
                 .map(operation ->
-                    new Evidence.Finding(
+                    new Evidence.Fact(
                         operation, new Evidence.NeverHappened(), "the server never logged it"))
                 .toList();
 

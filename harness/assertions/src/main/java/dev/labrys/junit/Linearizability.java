@@ -2,8 +2,8 @@ package dev.labrys.junit;
 
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.checker.model.Model;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.report.VerdictPage;
@@ -50,12 +50,12 @@ public final class Linearizability {
       return;
     }
     String testName = testName();
-    CheckResult checkResult = new CheckResult(testName, checker.name(), history, verdict);
+    CheckedHistory checkedHistory = new CheckedHistory(testName, checker.name(), history, verdict);
     throw new AssertionFailedError(
         "%n%s%n%s"
             .formatted(
-                VerdictText.render(checkResult, VerdictText.Color.PLAIN),
-                writeReport(checkResult, testName)));
+                VerdictText.render(checkedHistory, VerdictText.Color.PLAIN),
+                writeReport(checkedHistory, testName)));
   }
 
   /// Returns the assertion as an AssertJ consumer:
@@ -83,12 +83,12 @@ public final class Linearizability {
 
   /// Writes an HTML report to the build's output directory, and returns a message with its
   /// location.
-  private static String writeReport(CheckResult checkResult, String testName) {
+  private static String writeReport(CheckedHistory checkedHistory, String testName) {
     Path file = TestResults.folder().resolve(testName + ".html");
     try {
       Files.createDirectories(file.resolveSibling("."));
       try (OutputStream out = Files.newOutputStream(file)) {
-        VerdictPage.write(checkResult, out);
+        VerdictPage.write(checkedHistory, out);
       }
       return "Timeline of the full history: " + file.toUri();
     } catch (IOException e) {

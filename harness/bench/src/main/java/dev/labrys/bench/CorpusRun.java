@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
     header = "Check every history in a corpus and measure the time.",
     mixinStandardHelpOptions = true,
     description =
-        "FOLDER must contain expected.tsv, which lists each history with its model and expected"
-            + " verdict. Histories may be anywhere under FOLDER, or in .tar.gz archives.")
+        "DIR must contain expected.tsv, which lists each history with its model and expected"
+            + " verdict. Histories may be anywhere under DIR, or in .tar.gz archives.")
 final class CorpusRun implements Callable<Integer> {
   private static final double NANOS_PER_MILLI = 1e6;
 

@@ -1,6 +1,6 @@
 package dev.labrys.bench;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;

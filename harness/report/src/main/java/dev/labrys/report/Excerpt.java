@@ -1,7 +1,7 @@
 package dev.labrys.report;
 
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import java.util.ArrayList;
@@ -26,15 +26,15 @@ record Excerpt(List<Operation> operations, Map<Integer, Integer> indices, int to
     indices = Collections.unmodifiableMap(indices);
   }
 
-  static Excerpt of(CheckResult checkResult, int limit) {
-    History history = checkResult.history();
+  static Excerpt of(CheckedHistory checkedHistory, int limit) {
+    History history = checkedHistory.history();
     if (history.size() <= limit) {
       return of(history.operations(), history.size());
     }
     List<Operation> all = history.operations();
     int from = 0;
     Set<Integer> referenced = Set.of();
-    if (checkResult.verdict() instanceof Verdict.Invalid invalid) {
+    if (checkedHistory.verdict() instanceof Verdict.Invalid invalid) {
       from = startAround(all, invalid.counterexample().culprit(), limit);
       referenced = referenced(invalid.counterexample()).keySet();
     }

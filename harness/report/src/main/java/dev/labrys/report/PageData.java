@@ -2,7 +2,7 @@ package dev.labrys.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Event;
 import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Operation;
@@ -21,24 +21,24 @@ final class PageData {
 
   private final JsonGenerator json;
   private final JsonArrays arrays;
-  private final CheckResult checkResult;
+  private final CheckedHistory checkedHistory;
   private final Excerpt excerpt;
   private final Map<String, Integer> texts = new LinkedHashMap<>();
   private final long epoch;
 
-  private PageData(JsonGenerator json, CheckResult checkResult, Excerpt excerpt) {
+  private PageData(JsonGenerator json, CheckedHistory checkedHistory, Excerpt excerpt) {
     this.json = json;
     this.arrays = new JsonArrays(json);
-    this.checkResult = checkResult;
+    this.checkedHistory = checkedHistory;
     this.excerpt = excerpt;
     this.epoch = excerpt.operations().stream().mapToLong(Operation::callTime).min().orElse(0L);
   }
 
-  static void write(JsonGenerator json, CheckResult checkResult, Excerpt excerpt)
+  static void write(JsonGenerator json, CheckedHistory checkedHistory, Excerpt excerpt)
       throws IOException {
-    PageData data = new PageData(json, checkResult, excerpt);
+    PageData data = new PageData(json, checkedHistory, excerpt);
     json.writeStartObject();
-    json.writeStringField("kind", checkResult.word());
+    json.writeStringField("kind", checkedHistory.word());
     json.writeNumberField("epoch", data.epoch);
     data.operations();
     data.verdict();
@@ -77,7 +77,7 @@ final class PageData {
   }
 
   private void verdict() throws IOException {
-    switch (checkResult.verdict()) {
+    switch (checkedHistory.verdict()) {
       case Verdict.Valid valid -> {
         json.writeArrayFieldStart("orders");
         for (Verdict.Certificate certificate : valid.certificates()) {
@@ -128,11 +128,11 @@ final class PageData {
 
   private void marks() throws IOException {
     List<Event.Note> notes =
-        checkResult.history().annotations().stream()
+        checkedHistory.history().annotations().stream()
             .filter(Event.Note.class::isInstance)
             .map(Event.Note.class::cast)
             .toList();
-    arrays.objects("faults", limit(FaultInterval.of(checkResult.history())), this::fault);
+    arrays.objects("faults", limit(FaultInterval.of(checkedHistory.history())), this::fault);
     arrays.objects("notes", limit(notes), this::note);
   }
 

@@ -3,19 +3,19 @@ package dev.labrys.report;
 import static dev.labrys.report.Html.fact;
 
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Operation;
 import java.util.List;
 import java.util.Locale;
 
 /// The static HTML part of a verdict page: the verdict, its reason, the checker's statistics, and a
 /// table of the counterexample. It needs no script and is accessible to screen readers.
-record PageSummary(CheckResult checkResult, Excerpt excerpt) {
+record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
   private static final int REASON_LIMIT = 4000;
   private static final int TEXT_LIMIT = 200;
 
   String header() {
-    return switch (checkResult.verdict()) {
+    return switch (checkedHistory.verdict()) {
       case Verdict.Valid valid ->
           head("✓", "Valid", "The history is linearizable.")
               + facts(
@@ -52,8 +52,8 @@ record PageSummary(CheckResult checkResult, Excerpt excerpt) {
     <p class="reason">%s</p>
     """
         .formatted(
-            escape(checkResult.source()),
-            escape(checkResult.checker()),
+            escape(checkedHistory.source()),
+            escape(checkedHistory.checker()),
             mark,
             word,
             Html.escape(DisplayText.sentence(sentence, REASON_LIMIT)));
@@ -67,7 +67,7 @@ record PageSummary(CheckResult checkResult, Excerpt excerpt) {
                 .formatted(
                     excerpt.operations().size(),
                     excerpt.total(),
-                    checkResult.verdict() instanceof Verdict.Invalid
+                    checkedHistory.verdict() instanceof Verdict.Invalid
                         ? " around the culprit, including all that the explanation refers to"
                         : " from the start");
     return "<dl class=\"facts\">\n"
@@ -94,7 +94,7 @@ record PageSummary(CheckResult checkResult, Excerpt excerpt) {
 
   /// Returns the table of the minimal counterexample, or an empty string if there is none.
   String table() {
-    if (!(checkResult.verdict()
+    if (!(checkedHistory.verdict()
         instanceof Verdict.Invalid(Verdict.Counterexample counterexample, Verdict.Effort effort))) {
       return "";
     }

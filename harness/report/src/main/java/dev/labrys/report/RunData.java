@@ -2,7 +2,7 @@ package dev.labrys.report;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.report.RunReport.Fault;
@@ -182,9 +182,9 @@ final class RunData {
   /// Writes the invocation times of the culprits of all counterexamples.
   private void culprits() throws IOException {
     json.writeArrayFieldStart("culprits");
-    for (Finding finding : report.findings()) {
-      if (finding instanceof Finding.Checked checked
-          && checked.checkResult().verdict() instanceof Verdict.Invalid invalid) {
+    for (CheckResult result : report.checkResults()) {
+      if (result instanceof CheckResult.Checked checked
+          && checked.checkedHistory().verdict() instanceof Verdict.Invalid invalid) {
         json.writeStartObject();
         text("checker", checked.checker());
         time("at", invalid.counterexample().culprit().callTime());

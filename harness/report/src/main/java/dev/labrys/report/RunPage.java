@@ -1,8 +1,8 @@
 package dev.labrys.report;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.CheckResult;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ public final class RunPage {
     slots.put("header", summary.header());
     slots.put(
         "story", report.stories().isEmpty() ? "" : summary.story(report.stories().getFirst()));
-    slots.put("findings", tables.findings());
+    slots.put("checks", tables.checkResults());
     slots.put("availability", tables.availability());
     slots.put("faults", tables.faults());
     slots.put("latencies", tables.latencies());
@@ -67,26 +67,26 @@ public final class RunPage {
   }
 
   private static void timeline(RunReport report, Map<String, String> slots) throws IOException {
-    Optional<CheckResult> selected = selectResult(report);
+    Optional<CheckedHistory> selected = selectResult(report);
     if (selected.isEmpty()) {
       slots.putAll(Map.of("stage", "", "table", "", "data", ""));
       return;
     }
-    CheckResult checkResult = selected.get();
-    Excerpt excerpt = Excerpt.of(checkResult, MAX_OPERATIONS);
-    slots.put("stage", VerdictPage.stage(RunSummary.stageTitle(checkResult, excerpt)));
-    slots.put("table", new PageSummary(checkResult, excerpt).table());
-    slots.put("data", HtmlFile.data("data", json -> PageData.write(json, checkResult, excerpt)));
+    CheckedHistory checkedHistory = selected.get();
+    Excerpt excerpt = Excerpt.of(checkedHistory, MAX_OPERATIONS);
+    slots.put("stage", VerdictPage.stage(RunSummary.stageTitle(checkedHistory, excerpt)));
+    slots.put("table", new PageSummary(checkedHistory, excerpt).table());
+    slots.put("data", HtmlFile.data("data", json -> PageData.write(json, checkedHistory, excerpt)));
   }
 
   /// Returns the check result to show in the timeline: the first invalid one, or else the first
   /// one.
-  private static Optional<CheckResult> selectResult(RunReport report) {
-    return report.findings().stream()
-        .filter(Finding.Checked.class::isInstance)
-        .map(finding -> ((Finding.Checked) finding).checkResult())
-        .filter(checkResult -> checkResult.history().size() > 0)
-        .min(Comparator.comparing(checkResult -> checkResult.status() != Status.INVALID));
+  private static Optional<CheckedHistory> selectResult(RunReport report) {
+    return report.checkResults().stream()
+        .filter(CheckResult.Checked.class::isInstance)
+        .map(result -> ((CheckResult.Checked) result).checkedHistory())
+        .filter(checkedHistory -> checkedHistory.history().size() > 0)
+        .min(Comparator.comparing(checkedHistory -> checkedHistory.status() != Status.INVALID));
   }
 
   static String word(RunReport report) {

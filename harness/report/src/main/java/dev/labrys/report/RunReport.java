@@ -1,8 +1,8 @@
 package dev.labrys.report;
 
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
@@ -19,7 +19,7 @@ import java.util.Optional;
 ///
 /// @param run the parameters of the run
 /// @param conclusion the overall verdict
-/// @param findings the verdict of each checker, in display order
+/// @param checkResults the verdict of each checker, in display order
 /// @param history the client operations
 /// @param faults the injected faults, in schedule order
 /// @param nodes the nodes, ordered by name
@@ -31,7 +31,7 @@ import java.util.Optional;
 public record RunReport(
     Run run,
     Conclusion conclusion,
-    List<Finding> findings,
+    List<CheckResult> checkResults,
     History history,
     List<Fault> faults,
     List<Node> nodes,
@@ -45,7 +45,7 @@ public record RunReport(
   public static final long NEVER = Operation.NEVER_TIME;
 
   public RunReport {
-    findings = List.copyOf(findings);
+    checkResults = List.copyOf(checkResults);
     faults = List.copyOf(faults);
     nodes = List.copyOf(nodes);
     leaderTerms = List.copyOf(leaderTerms);
@@ -56,7 +56,7 @@ public record RunReport(
     return new RunReport(
         run,
         conclusion,
-        findings,
+        checkResults,
         history,
         faults,
         nodes,
@@ -78,7 +78,7 @@ public record RunReport(
 
   /// Returns all violations, data loss first.
   public List<Violation> violations() {
-    return Finding.violations(findings);
+    return CheckResult.violations(checkResults);
   }
 
   /// The parameters of a run.

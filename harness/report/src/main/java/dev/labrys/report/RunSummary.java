@@ -2,8 +2,8 @@ package dev.labrys.report;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.report.RunReport.Run;
 import dev.labrys.report.RunReport.Setting;
 import java.io.IOException;
@@ -138,15 +138,15 @@ record RunSummary(RunReport report) {
   }
 
   /// Returns the title of the timeline, with the checker and its verdict.
-  static String stageTitle(CheckResult checkResult, Excerpt excerpt) {
+  static String stageTitle(CheckedHistory checkedHistory, Excerpt excerpt) {
     String title =
-        switch (checkResult.verdict()) {
+        switch (checkedHistory.verdict()) {
           case Verdict.Invalid invalid -> "Operations around the counterexample";
           case Verdict.Valid valid -> "Operations and their linearization";
           case Verdict.Undecided undecided -> "Operations";
         };
     String detail =
-        switch (checkResult.verdict()) {
+        switch (checkedHistory.verdict()) {
           case Verdict.Invalid invalid -> ": " + invalid.counterexample().reason();
           case Verdict.Valid valid -> "";
           case Verdict.Undecided undecided -> ": " + undecided.reason();
@@ -165,7 +165,7 @@ record RunSummary(RunReport report) {
     """
         .formatted(
             title,
-            Html.escape(DisplayText.sentence(checkResult.checker() + detail, REASON_LIMIT)),
+            Html.escape(DisplayText.sentence(checkedHistory.checker() + detail, REASON_LIMIT)),
             part);
   }
 

@@ -5,7 +5,7 @@ import static dev.labrys.report.Html.fact;
 
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Effort;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Interval;
 import dev.labrys.report.Latencies.FunctionStats;
 import dev.labrys.report.RunReport.Availability;
@@ -30,25 +30,25 @@ record RunTables(RunReport report) {
   /// The duration of a recovery that was not measured.
   private static final long UNKNOWN = -1;
 
-  String findings() {
+  String checkResults() {
     StringBuilder rows = new StringBuilder();
-    for (Finding finding : limit(report.findings())) {
-      String word = RunPage.word(finding.status());
+    for (CheckResult result : limit(report.checkResults())) {
+      String word = RunPage.word(result.status());
       rows.append(
           """
           <tr><th scope="row">%s</th><td><span class="pill %s">%s</span></td><td>%s</td>\
           <td class="number">%s</td><td class="number">%s</td></tr>
           """
               .formatted(
-                  escape(finding.checker()),
+                  escape(result.checker()),
                   word,
                   word,
-                  Html.escape(DisplayText.sentence(reason(finding), REASON_LIMIT)),
-                  cost(finding),
-                  finding.nanos() == 0 ? "–" : duration(finding.nanos())));
+                  Html.escape(DisplayText.sentence(reason(result), REASON_LIMIT)),
+                  cost(result),
+                  result.nanos() == 0 ? "–" : duration(result.nanos())));
     }
     return table(
-        "findingtable",
+        "checktable",
         """
         <th scope="col">Checker</th><th scope="col">Verdict</th><th scope="col">Reason</th>\
         <th scope="col" class="number">Cost</th><th scope="col" class="number">Time</th>\
@@ -57,18 +57,18 @@ record RunTables(RunReport report) {
         "No checkers were run.");
   }
 
-  private static String reason(Finding finding) {
-    return finding instanceof Finding.Checked checked
-            && checked.checkResult().verdict() instanceof Verdict.Undecided undecided
+  private static String reason(CheckResult result) {
+    return result instanceof CheckResult.Checked checked
+            && checked.checkedHistory().verdict() instanceof Verdict.Undecided undecided
         ? undecided.reason() + "; progress: " + VerdictText.describeProgress(undecided)
-        : finding.reason();
+        : result.reason();
   }
 
-  private static String cost(Finding finding) {
-    if (!(finding instanceof Finding.Checked checked)) {
+  private static String cost(CheckResult result) {
+    if (!(result instanceof CheckResult.Checked checked)) {
       return "";
     }
-    Effort effort = checked.checkResult().verdict().effort();
+    Effort effort = checked.checkedHistory().verdict().effort();
     return DisplayText.count(effort.operations(), "operation")
         + ", "
         + DisplayText.count(effort.configurations(), "configuration");

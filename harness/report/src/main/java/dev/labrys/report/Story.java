@@ -1,6 +1,6 @@
 package dev.labrys.report;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

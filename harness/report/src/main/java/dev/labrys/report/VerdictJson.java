@@ -3,7 +3,7 @@ package dev.labrys.report;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -34,33 +34,33 @@ public final class VerdictJson {
   }
 
   /// Writes the object and a line feed, as UTF-8, without closing `out`.
-  public static void write(CheckResult checkResult, OutputStream out) throws IOException {
+  public static void write(CheckedHistory checkedHistory, OutputStream out) throws IOException {
     JsonGenerator json = FACTORY.createGenerator(out);
     json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-    new VerdictJson(json).checkResult(checkResult);
+    new VerdictJson(json).checkedHistory(checkedHistory);
     json.writeRaw('\n');
     json.flush();
   }
 
-  public static String render(CheckResult checkResult) {
+  public static String render(CheckedHistory checkedHistory) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
-      write(checkResult, bytes);
+      write(checkedHistory, bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return bytes.toString(StandardCharsets.UTF_8);
   }
 
-  private void checkResult(CheckResult checkResult) throws IOException {
+  private void checkedHistory(CheckedHistory checkedHistory) throws IOException {
     json.writeStartObject();
     json.writeNumberField("labrys-verdict", VERSION);
-    json.writeStringField("source", checkResult.source());
-    json.writeStringField("checker", checkResult.checker());
-    json.writeStringField("verdict", checkResult.word());
-    history(checkResult.history().operations(), checkResult.history().annotations().size());
-    effort(checkResult.verdict().effort());
-    switch (checkResult.verdict()) {
+    json.writeStringField("source", checkedHistory.source());
+    json.writeStringField("checker", checkedHistory.checker());
+    json.writeStringField("verdict", checkedHistory.word());
+    history(checkedHistory.history().operations(), checkedHistory.history().annotations().size());
+    effort(checkedHistory.verdict().effort());
+    switch (checkedHistory.verdict()) {
       case Verdict.Valid valid ->
           arrays.objects("certificates", valid.certificates(), this::certificate);
       case Verdict.Invalid invalid -> counterexample(invalid.counterexample());

@@ -1,6 +1,6 @@
 package dev.labrys.report;
 
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -43,24 +43,24 @@ public final class VerdictPage {
   private VerdictPage() {}
 
   /// Writes the page as UTF-8, without closing `out`.
-  public static void write(CheckResult checkResult, OutputStream out) throws IOException {
-    write(checkResult, MAX_OPERATIONS, out);
+  public static void write(CheckedHistory checkedHistory, OutputStream out) throws IOException {
+    write(checkedHistory, MAX_OPERATIONS, out);
   }
 
-  static void write(CheckResult checkResult, int maxOperations, OutputStream out)
+  static void write(CheckedHistory checkedHistory, int maxOperations, OutputStream out)
       throws IOException {
-    Excerpt excerpt = Excerpt.of(checkResult, maxOperations);
-    PageSummary summary = new PageSummary(checkResult, excerpt);
+    Excerpt excerpt = Excerpt.of(checkedHistory, maxOperations);
+    PageSummary summary = new PageSummary(checkedHistory, excerpt);
     Map<String, String> slots =
         Map.of(
             "title",
                 Html.escape(
-                    checkResult.word() + ": " + DisplayText.text(checkResult.source(), 200)),
-            "kind", checkResult.word(),
+                    checkedHistory.word() + ": " + DisplayText.text(checkedHistory.source(), 200)),
+            "kind", checkedHistory.word(),
             "header", summary.header(),
             "stage", stage("<h2 id=\"stagetitle\" class=\"unseen\">Timeline</h2>"),
             "table", summary.table(),
-            "data", HtmlFile.data("data", json -> PageData.write(json, checkResult, excerpt)));
+            "data", HtmlFile.data("data", json -> PageData.write(json, checkedHistory, excerpt)));
     FILE.write(slots, out);
   }
 

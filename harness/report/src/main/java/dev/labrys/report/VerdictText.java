@@ -1,7 +1,7 @@
 package dev.labrys.report;
 
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.List;
@@ -48,26 +48,26 @@ public final class VerdictText {
     this.color = color;
   }
 
-  public static String render(CheckResult checkResult, Color color) {
+  public static String render(CheckedHistory checkedHistory, Color color) {
     VerdictText text = new VerdictText(color);
-    switch (checkResult.verdict()) {
-      case Verdict.Valid valid -> text.valid(checkResult, valid);
-      case Verdict.Invalid invalid -> text.invalid(checkResult, invalid);
-      case Verdict.Undecided undecided -> text.undecided(checkResult, undecided);
+    switch (checkedHistory.verdict()) {
+      case Verdict.Valid valid -> text.valid(checkedHistory, valid);
+      case Verdict.Invalid invalid -> text.invalid(checkedHistory, invalid);
+      case Verdict.Undecided undecided -> text.undecided(checkedHistory, undecided);
     }
     return text.out.toString();
   }
 
-  private void valid(CheckResult checkResult, Verdict.Valid valid) {
-    headline(Tone.GOOD, "VALID", checkResult);
+  private void valid(CheckedHistory checkedHistory, Verdict.Valid valid) {
+    headline(Tone.GOOD, "VALID", checkedHistory);
     statistics(
         valid.effort(),
         valid.certificates().stream().map(Verdict.Certificate::procedure).distinct().toList());
   }
 
-  private void invalid(CheckResult checkResult, Verdict.Invalid invalid) {
+  private void invalid(CheckedHistory checkedHistory, Verdict.Invalid invalid) {
     Verdict.Counterexample counterexample = invalid.counterexample();
-    headline(Tone.BAD, "INVALID", checkResult);
+    headline(Tone.BAD, "INVALID", checkedHistory);
     line("");
     line("  " + paint(Tone.STRONG, DisplayText.sentence(counterexample.reason(), SENTENCE_LIMIT)));
     line("");
@@ -157,8 +157,8 @@ public final class VerdictText {
                 DisplayText.text(state, STATE_LIMIT - 14)));
   }
 
-  private void undecided(CheckResult checkResult, Verdict.Undecided undecided) {
-    headline(Tone.WARNING, "UNKNOWN", checkResult);
+  private void undecided(CheckedHistory checkedHistory, Verdict.Undecided undecided) {
+    headline(Tone.WARNING, "UNKNOWN", checkedHistory);
     line("");
     line("  " + paint(Tone.STRONG, DisplayText.sentence(undecided.reason(), SENTENCE_LIMIT)));
     line("");
@@ -178,13 +178,13 @@ public final class VerdictText {
         key.isNil() ? "" : " of key " + DisplayText.value(key, LABEL_LIMIT));
   }
 
-  private void headline(Tone tone, String word, CheckResult checkResult) {
+  private void headline(Tone tone, String word, CheckedHistory checkedHistory) {
     line(
         "%s  %s  %s"
             .formatted(
                 paint(tone, word),
-                DisplayText.text(checkResult.source(), LABEL_LIMIT),
-                paint(Tone.FAINT, DisplayText.text(checkResult.checker(), LABEL_LIMIT))));
+                DisplayText.text(checkedHistory.source(), LABEL_LIMIT),
+                paint(Tone.FAINT, DisplayText.text(checkedHistory.checker(), LABEL_LIMIT))));
   }
 
   private void statistics(Verdict.Effort effort, List<String> procedures) {

@@ -51,7 +51,7 @@ final class AccessibilityTest {
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
   void verdictPagesAreAccessible(String scheme) throws IOException {
-    check(scheme, out -> VerdictPage.write(CheckResults.staleRead(), out));
+    check(scheme, out -> VerdictPage.write(CheckedHistories.staleRead(), out));
   }
 
   private static void check(String scheme, PageDriver.Page page) throws IOException {

@@ -2,7 +2,7 @@ package dev.labrys.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class PageInBrowserTest {
 
   @Test
   void showsTheCounterexampleFirst() throws IOException {
-    visit(CheckResults.staleRead());
+    visit(CheckedHistories.staleRead());
 
     assertThat(driver.text("h1")).contains("Invalid");
     assertThat(driver.attribute("#view-minimal", "aria-pressed")).isEqualTo("true");
@@ -49,7 +49,7 @@ final class PageInBrowserTest {
 
   @Test
   void canBeNavigatedByKeyboard() throws IOException {
-    visit(CheckResults.staleRead());
+    visit(CheckedHistories.staleRead());
     for (int i = 0; i < 30 && !driver.focused().equals("timeline"); i++) {
       browser.press("Tab");
     }
@@ -73,7 +73,7 @@ final class PageInBrowserTest {
 
   @Test
   void zoomsAndPansByKeyWheelAndDrag() throws IOException {
-    visit(CheckResults.valid(400, 5));
+    visit(CheckedHistories.valid(400, 5));
     focusTimeline();
     String whole = driver.picture("canvas");
 
@@ -100,7 +100,7 @@ final class PageInBrowserTest {
 
   @Test
   void showsATooltipOnHover() throws IOException {
-    visit(CheckResults.withUnknown());
+    visit(CheckedHistories.withUnknown());
     double left = driver.number("document.getElementById('canvas').getBoundingClientRect().left");
     double top = driver.number("document.getElementById('canvas').getBoundingClientRect().top");
 
@@ -113,7 +113,7 @@ final class PageInBrowserTest {
 
   @Test
   void searchesAndShowsTheWholeHistory() throws IOException {
-    visit(CheckResults.staleRead());
+    visit(CheckedHistories.staleRead());
 
     browser.evaluate("document.getElementById('view-whole').click()");
     browser.evaluate("document.getElementById('search').focus()");
@@ -128,7 +128,7 @@ final class PageInBrowserTest {
 
   @Test
   void linksTheTableToTheTimeline() throws IOException {
-    visit(CheckResults.staleRead());
+    visit(CheckedHistories.staleRead());
 
     browser.evaluate("document.querySelector('#minimal tbody button').click()");
 
@@ -139,7 +139,7 @@ final class PageInBrowserTest {
   @Test
   void followsTheSystemThemeAndTheToggle() throws IOException {
     browser.prefer("prefers-color-scheme", "dark");
-    visit(CheckResults.withUnknown());
+    visit(CheckedHistories.withUnknown());
     String dark = driver.read("getComputedStyle(document.body).backgroundColor");
     browser.evaluate("document.getElementById('theme').click()");
     String light = driver.read("getComputedStyle(document.body).backgroundColor");
@@ -152,7 +152,7 @@ final class PageInBrowserTest {
 
   @Test
   void doesNotExecuteUntrustedText() throws IOException {
-    visit(CheckResults.hostile(VerdictPageTest.HOSTILE));
+    visit(CheckedHistories.hostile(VerdictPageTest.HOSTILE));
     focusTimeline();
     browser.press("c");
     browser.evaluate("document.getElementById('view-whole').click()");
@@ -165,7 +165,7 @@ final class PageInBrowserTest {
 
   @Test
   void opensCompressedLongHistory() throws IOException {
-    visit(CheckResults.longStaleRead(10_000, 10));
+    visit(CheckedHistories.longStaleRead(10_000, 10));
     browser.evaluate("document.getElementById('view-whole').click()");
     focusTimeline();
 
@@ -178,7 +178,7 @@ final class PageInBrowserTest {
 
   @Test
   void showsOneKeyAtATimeOrAll() throws IOException {
-    visit(CheckResults.twoKeys());
+    visit(CheckedHistories.twoKeys());
     String first = driver.picture("canvas");
 
     browser.evaluate(
@@ -199,19 +199,19 @@ final class PageInBrowserTest {
 
   @Test
   void showsVerdictsWithoutACounterexample() throws IOException {
-    visit(CheckResults.undecided());
+    visit(CheckedHistories.undecided());
     assertThat(driver.text("h1")).contains("Unknown");
     assertThat(driver.attribute("#steps", "hidden")).isEqualTo("");
     assertThat(driver.hasDrawing("canvas")).isTrue();
 
-    visit(CheckResults.valid(40, 5));
+    visit(CheckedHistories.valid(40, 5));
     assertThat(driver.text("#steplist li")).contains("1");
     assertThat(driver.text("#stepstitle")).isEqualTo("Linearization");
     driver.assertNoErrors();
   }
 
-  private static void visit(CheckResult checkResult) throws IOException {
-    driver.open(out -> VerdictPage.write(checkResult, out));
+  private static void visit(CheckedHistory checkedHistory) throws IOException {
+    driver.open(out -> VerdictPage.write(checkedHistory, out));
   }
 
   private static void focusTimeline() {

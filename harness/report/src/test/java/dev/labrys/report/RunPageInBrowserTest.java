@@ -47,7 +47,7 @@ final class RunPageInBrowserTest {
           .as(id)
           .isEqualTo("false");
     }
-    assertThat(driver.number("document.querySelectorAll('#findingtable tbody tr').length"))
+    assertThat(driver.number("document.querySelectorAll('#checktable tbody tr').length"))
         .isEqualTo(2);
     assertThat(driver.number("document.querySelectorAll('#faulttable tbody tr').length"))
         .isEqualTo(5);

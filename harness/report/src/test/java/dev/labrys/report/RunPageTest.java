@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Interval;
 import dev.labrys.report.RunReport.Fault;
 import java.io.ByteArrayInputStream;
@@ -69,10 +69,10 @@ final class RunPageTest {
             new Conclusion(status, List.of("because")),
             List.of(
                 status == Status.INVALID
-                    ? new Finding.Violated(
+                    ? new CheckResult.Violated(
                         "checker",
                         new Violation("checker", Violation.Kind.CRASH, List.of(), 1, "because"))
-                    : new Finding.StatusOnly("checker", status, "", "because")),
+                    : new CheckResult.StatusOnly("checker", status, "", "because")),
             some.history(),
             some.faults(),
             some.nodes(),
@@ -128,7 +128,7 @@ final class RunPageTest {
         new RunReport(
             some.run(),
             new Conclusion(Status.INVALID, Collections.nCopies(10_000, "a reason")),
-            some.findings(),
+            some.checkResults(),
             some.history(),
             faults,
             some.nodes(),

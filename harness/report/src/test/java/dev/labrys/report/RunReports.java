@@ -3,11 +3,11 @@ package dev.labrys.report;
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.model.Models;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
@@ -72,7 +72,7 @@ final class RunReports {
 
   /// A valid 30-second run of a register on five nodes.
   static RunReport valid() {
-    return report(checkResult(history(recipe(6_000), 30 * SECOND)));
+    return report(checkedHistory(history(recipe(6_000), 30 * SECOND)));
   }
 
   /// The same run, with one corrupted response.
@@ -81,7 +81,7 @@ final class RunReports {
         Corruption.STALE_READ
             .apply(ObjectKind.REGISTER, recipe(6_000).make().history(), new Seed(5))
             .history();
-    return report(checkResult(warped(damaged, 30 * SECOND)));
+    return report(checkedHistory(warped(damaged, 30 * SECOND)));
   }
 
   /// An empty run.
@@ -116,23 +116,23 @@ final class RunReports {
   /// A run with many operations and as many log lines.
   static RunReport large(int operations, int lines) {
     History history = history(recipe(operations), 30 * SECOND);
-    RunReport small = report(checkResult(history));
+    RunReport small = report(checkedHistory(history));
     return with(small, nodes(lines / 5));
   }
 
   /// A run with `text` in every text field.
   static RunReport hostile(String text) {
-    CheckResult checkResult = CheckResults.hostile(text);
+    CheckedHistory checkedHistory = CheckedHistories.hostile(text);
     Setting setting = new Setting(text, text);
     return new RunReport(
         new Run(
             text, Instant.EPOCH, text, text, 1, text, 0, text, text, 5_000_000, text, text, text),
         new Conclusion(Status.INVALID, List.of(text, text)),
         List.of(
-            judged(checkResult),
-            new Finding.Violated(
+            judged(checkedHistory),
+            new CheckResult.Violated(
                 text, new Violation(text, Violation.Kind.INVARIANT, List.of(text), 5_000, text))),
-        checkResult.history(),
+        checkedHistory.history(),
         List.of(
             new Fault(text, 100, 200, 3_000_000, 4_000_000, FaultOutcome.HEALED, text),
             new Fault(text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
@@ -154,7 +154,7 @@ final class RunReports {
     return new RunReport(
         report.run(),
         report.conclusion(),
-        report.findings(),
+        report.checkResults(),
         report.history(),
         report.faults(),
         nodes,
@@ -169,7 +169,7 @@ final class RunReports {
     return new RunReport(
         report.run(),
         report.conclusion(),
-        report.findings(),
+        report.checkResults(),
         report.history(),
         List.of(),
         report.nodes(),
@@ -194,9 +194,9 @@ final class RunReports {
     return warped(recipe.make().history(), nanos);
   }
 
-  private static CheckResult checkResult(History history) {
+  private static CheckedHistory checkedHistory(History history) {
     LinearizabilityChecker checker = LinearizabilityChecker.of(Models.register());
-    return new CheckResult("run", checker.name(), history, checker.check(history));
+    return new CheckedHistory("run", checker.name(), history, checker.check(history));
   }
 
   /// Rescales the history to the given duration, five times slower while a fault is active.
@@ -247,8 +247,8 @@ final class RunReports {
     };
   }
 
-  private static RunReport report(CheckResult checkResult) {
-    boolean isValid = checkResult.verdict() instanceof Verdict.Valid;
+  private static RunReport report(CheckedHistory checkedHistory) {
+    boolean isValid = checkedHistory.verdict() instanceof Verdict.Valid;
     Conclusion conclusion =
         isValid
             ? new Conclusion(
@@ -260,10 +260,10 @@ final class RunReports {
         RUN,
         conclusion,
         List.of(
-            judged(checkResult),
-            new Finding.StatusOnly(
+            judged(checkedHistory),
+            new CheckResult.StatusOnly(
                 "availability", Status.VALID, "", "every recovery took less than 10 s")),
-        checkResult.history(),
+        checkedHistory.history(),
         faults(),
         nodes(400),
         leaderTerms(),
@@ -402,14 +402,14 @@ final class RunReports {
         took == RunReport.NEVER ? Operation.NEVER : 2 * index + 1);
   }
 
-  private static Finding judged(CheckResult checkResult) {
-    return new Finding.Checked(
-        checkResult,
-        checkResult.verdict()
+  private static CheckResult judged(CheckedHistory checkedHistory) {
+    return new CheckResult.Checked(
+        checkedHistory,
+        checkedHistory.verdict()
                 instanceof Verdict.Invalid(Verdict.Counterexample found, Verdict.Effort effort)
             ? Optional.of(
                 new Violation(
-                    checkResult.checker(),
+                    checkedHistory.checker(),
                     Violation.Kind.INCONSISTENT_HISTORY,
                     List.of(),
                     found.culprit().returnTime(),

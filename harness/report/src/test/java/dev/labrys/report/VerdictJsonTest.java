@@ -6,7 +6,7 @@ import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Attempt;
 import dev.labrys.checker.Verdict.Counterexample;
 import dev.labrys.checker.Verdict.Effort;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
@@ -23,7 +23,7 @@ final class VerdictJsonTest {
 
   @Test
   void writesAnInvalidVerdictAsDocumented() throws IOException {
-    Golden.assertMatches("failed-write.json", VerdictJson.render(CheckResults.withUnknown()));
+    Golden.assertMatches("failed-write.json", VerdictJson.render(CheckedHistories.withUnknown()));
   }
 
   @Test
@@ -32,17 +32,17 @@ final class VerdictJsonTest {
 
     String example =
         document.substring(document.indexOf("```json") + 7, document.lastIndexOf("```"));
-    assertThat(Json.read(example)).isEqualTo(parse(CheckResults.withUnknown()));
+    assertThat(Json.read(example)).isEqualTo(parse(CheckedHistories.withUnknown()));
   }
 
   @Test
   void writesAnUndecidedVerdictAsDocumented() throws IOException {
-    Golden.assertMatches("undecided.json", VerdictJson.render(CheckResults.undecided()));
+    Golden.assertMatches("undecided.json", VerdictJson.render(CheckedHistories.undecided()));
   }
 
   @Test
   void namesEveryOperationOfACertificate() {
-    Map<String, Object> verdict = parse(CheckResults.valid(40, 5));
+    Map<String, Object> verdict = parse(CheckedHistories.valid(40, 5));
 
     Map<String, Object> certificate = Json.object(Json.array(verdict.get("certificates")).get(0));
     assertThat(verdict).containsEntry("verdict", "valid").containsEntry("labrys-verdict", 1L);
@@ -51,7 +51,8 @@ final class VerdictJsonTest {
 
   @Test
   void includesTheOperationsOfACounterexample() {
-    Map<String, Object> found = Json.object(parse(CheckResults.staleRead()).get("counterexample"));
+    Map<String, Object> found =
+        Json.object(parse(CheckedHistories.staleRead()).get("counterexample"));
 
     List<Object> given =
         Json.array(found.get("operations")).stream()
@@ -71,14 +72,14 @@ final class VerdictJsonTest {
     String text = "</script>\u2028\u0000\"\\ \ud83d\ude00";
 
     Map<String, Object> found =
-        Json.object(parse(CheckResults.hostile(text)).get("counterexample"));
+        Json.object(parse(CheckedHistories.hostile(text)).get("counterexample"));
 
     assertThat(found).containsEntry("reason", text).containsEntry("key", text);
   }
 
   @Test
   void keepsOnlyTheEndOfALongAttempt() {
-    History history = CheckResults.valid(1, 1).history();
+    History history = CheckedHistories.valid(1, 1).history();
     Operation only = history.operations().get(0);
     int length = LastSteps.LIMIT + 5;
     Attempt attempt =
@@ -89,7 +90,8 @@ final class VerdictJsonTest {
 
     Map<String, Object> verdict =
         parse(
-            new CheckResult("x", "y", history, new Verdict.Invalid(found, new Effort(1, 1, 1, 1))));
+            new CheckedHistory(
+                "x", "y", history, new Verdict.Invalid(found, new Effort(1, 1, 1, 1))));
 
     Map<String, Object> written =
         Json.object(Json.array(Json.object(verdict.get("counterexample")).get("attempts")).get(0));
@@ -102,13 +104,13 @@ final class VerdictJsonTest {
   void leavesTheStreamOpen() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    VerdictJson.write(CheckResults.undecided(), out);
+    VerdictJson.write(CheckedHistories.undecided(), out);
     out.write('#');
 
     assertThat(out.toString(java.nio.charset.StandardCharsets.UTF_8)).endsWith("}\n#");
   }
 
-  private static Map<String, Object> parse(CheckResult checkResult) {
-    return Json.object(Json.read(VerdictJson.render(checkResult)));
+  private static Map<String, Object> parse(CheckedHistory checkedHistory) {
+    return Json.object(Json.read(VerdictJson.render(checkedHistory)));
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,7 +30,7 @@ final class VerdictPageTest {
 
   @Test
   void isSelfContained() throws IOException {
-    String page = page(CheckResults.staleRead());
+    String page = page(CheckedHistories.staleRead());
 
     assertThat(page)
         .doesNotContainPattern("https?://|//[a-z]+\\.|@import|\\burl\\(|\\bfetch\\(|XMLHttp")
@@ -42,23 +42,23 @@ final class VerdictPageTest {
 
   @Test
   void escapesAllTextOfAHistory() throws IOException {
-    String page = page(CheckResults.hostile(HOSTILE));
+    String page = page(CheckedHistories.hostile(HOSTILE));
 
-    String harmless = page(CheckResults.hostile("harmless"));
+    String harmless = page(CheckedHistories.hostile("harmless"));
     assertThat(page).doesNotContain("<img", "\u2028", "\u0000", "\u001b", "\u202e");
     assertThat(matches(page, "<[a-z/!][^\\s>]*")).isEqualTo(matches(harmless, "<[a-z/!][^\\s>]*"));
   }
 
   @Test
   void preservesTextInEmbeddedData() throws IOException {
-    Map<String, Object> data = data(page(CheckResults.hostile("</script>&")));
+    Map<String, Object> data = data(page(CheckedHistories.hostile("</script>&")));
 
     assertThat(Json.array(data.get("texts"))).contains("</script>&", "\"</script>&\"");
   }
 
   @Test
   void compressesLargeData() throws IOException {
-    String page = page(CheckResults.valid(20_000, 10));
+    String page = page(CheckedHistories.valid(20_000, 10));
 
     Map<String, Object> operations = Json.object(data(page).get("operations"));
     assertThat(page).contains("data-encoding=\"gzip\"");
@@ -68,10 +68,10 @@ final class VerdictPageTest {
 
   @Test
   void showsOnlyVicinityOfViolationInLongHistory() throws IOException {
-    CheckResult checkResult = CheckResults.longStaleRead(2_000, 5);
+    CheckedHistory checkedHistory = CheckedHistories.longStaleRead(2_000, 5);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    VerdictPage.write(checkResult, 100, out);
+    VerdictPage.write(checkedHistory, 100, out);
 
     String page = out.toString(StandardCharsets.UTF_8);
     Map<String, Object> data = data(page);
@@ -84,7 +84,7 @@ final class VerdictPageTest {
 
   @Test
   void listsTheCounterexampleWithoutScripts() throws IOException {
-    String page = page(CheckResults.withUnknown());
+    String page = page(CheckedHistories.withUnknown());
 
     String table = page.substring(page.indexOf("<table"), page.indexOf("</table>"));
     assertThat(matches(table, "<tr[^>]*>")).hasSize(5);
@@ -102,9 +102,9 @@ final class VerdictPageTest {
     }
   }
 
-  static String page(CheckResult checkResult) throws IOException {
+  static String page(CheckedHistory checkedHistory) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    VerdictPage.write(checkResult, out);
+    VerdictPage.write(checkedHistory, out);
     return out.toString(StandardCharsets.UTF_8);
   }
 

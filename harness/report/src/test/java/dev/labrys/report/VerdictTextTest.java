@@ -6,7 +6,7 @@ import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Contribution;
 import dev.labrys.checker.Verdict.Counterexample;
 import dev.labrys.checker.Verdict.Effort;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
@@ -21,34 +21,34 @@ final class VerdictTextTest {
 
   @Test
   void showsAStaleReadAsATimeline() throws IOException {
-    Golden.assertMatches("stale-read.txt", plain(CheckResults.staleRead()));
+    Golden.assertMatches("stale-read.txt", plain(CheckedHistories.staleRead()));
   }
 
   @Test
   void distinguishesUnknownFromFailedOperations() throws IOException {
-    Golden.assertMatches("failed-write.txt", plain(CheckResults.withUnknown()));
+    Golden.assertMatches("failed-write.txt", plain(CheckedHistories.withUnknown()));
   }
 
   @Test
   void showsTheStatisticsOfAValidVerdict() throws IOException {
-    Golden.assertMatches("valid.txt", plain(CheckResults.valid(40, 5)));
+    Golden.assertMatches("valid.txt", plain(CheckedHistories.valid(40, 5)));
   }
 
   @Test
   void showsProgressAndAdviceWhenUndecided() throws IOException {
-    Golden.assertMatches("undecided.txt", plain(CheckResults.undecided()));
+    Golden.assertMatches("undecided.txt", plain(CheckedHistories.undecided()));
   }
 
   @Test
   void usesColorOnlyWhenEnabled() {
-    assertThat(plain(CheckResults.staleRead())).doesNotContain("\u001b");
-    assertThat(VerdictText.render(CheckResults.staleRead(), Color.ANSI))
+    assertThat(plain(CheckedHistories.staleRead())).doesNotContain("\u001b");
+    assertThat(VerdictText.render(CheckedHistories.staleRead(), Color.ANSI))
         .contains("\u001b[31;1mINVALID\u001b[0m");
   }
 
   @Test
   void escapesTerminalControlCharacters() {
-    String text = plain(CheckResults.hostile("\u001b]0;owned\u0007\u202e\n\u2028"));
+    String text = plain(CheckedHistories.hostile("\u001b]0;owned\u0007\u202e\n\u2028"));
 
     assertThat(text).doesNotContain("\u001b", "\u0007", "\u202e", "\u2028");
     assertThat(text).contains("\\u001b]0;owned\\u0007\\u202e\\n\\u2028");
@@ -56,13 +56,13 @@ final class VerdictTextTest {
 
   @Test
   void staysWithinAHundredColumns() {
-    for (CheckResult checkResult :
+    for (CheckedHistory checkedHistory :
         List.of(
-            CheckResults.staleRead(),
-            CheckResults.withUnknown(),
+            CheckedHistories.staleRead(),
+            CheckedHistories.withUnknown(),
             manyLongWrites(12),
             manyLongWrites(60))) {
-      assertThat(plain(checkResult).lines().filter(line -> !line.startsWith("  Process")))
+      assertThat(plain(checkedHistory).lines().filter(line -> !line.startsWith("  Process")))
           .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));
     }
   }
@@ -72,11 +72,11 @@ final class VerdictTextTest {
     Golden.assertMatches("long-list.txt", plain(manyLongWrites(60)));
   }
 
-  private static String plain(CheckResult checkResult) {
-    return VerdictText.render(checkResult, Color.PLAIN);
+  private static String plain(CheckedHistory checkedHistory) {
+    return VerdictText.render(checkedHistory, Color.PLAIN);
   }
 
-  private static CheckResult manyLongWrites(int count) {
+  private static CheckedHistory manyLongWrites(int count) {
     HistoryBuilder builder = new HistoryBuilder();
     for (int i = 0; i < count; i++) {
       Value value = Value.of("a value of some length, number " + i);
@@ -92,9 +92,9 @@ final class VerdictTextTest {
             history.operations().stream().map(each -> new Contribution(each, true)).toList(),
             List.of(),
             "search");
-    return new CheckResult(
+    return new CheckedHistory(
         "long.jsonl",
-        CheckResults.CHECKER,
+        CheckedHistories.CHECKER,
         history,
         new Verdict.Invalid(found, new Effort(count, 1, count, 1_500)));
   }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
           + " one line each and exits with the code of the worst result. From worst to best,"
           + " the results are invalid, error, inconclusive, unknown, vacuous and valid.",
       "",
-      "Given a run folder, repeats all checks of that run and rewrites its verdict"
+      "Given a run directory, repeats all checks of that run and rewrites its verdict"
           + " and report. This also works if the run was killed. Given a directory of runs,"
           + " checks each of them."
     },

@@ -2,9 +2,9 @@ package dev.labrys.cli.history;
 
 import dev.labrys.checker.Checker;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
 import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.cli.output.FileVerdict;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
@@ -55,7 +55,7 @@ final class FileChecker {
     }
     Checker checker = checkers.apply(model);
     return new FileVerdict.Checked(
-        name, new CheckResult(name, checker.name(), history, verdict(checker, model, history)));
+        name, new CheckedHistory(name, checker.name(), history, verdict(checker, model, history)));
   }
 
   private Verdict verdict(Checker checker, Model<?> model, History history) {

@@ -2,9 +2,9 @@ package dev.labrys.cli.history;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.CheckResult;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.checker.result.Conclusion;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.output.TextOutput;
 import dev.labrys.cli.terminal.Diagnosis;
@@ -98,11 +98,11 @@ public final class SavedRunChecker {
   }
 
   private void explain(RunReport report) {
-    for (Finding finding : report.findings()) {
-      if (finding.status() == Status.INVALID
-          && finding instanceof Finding.Checked(CheckResult judgement, _)) {
+    for (CheckResult result : report.checkResults()) {
+      if (result.status() == Status.INVALID
+          && result instanceof CheckResult.Checked(CheckedHistory checked, _)) {
         terminal.print("\n");
-        TextOutput.print(terminal, judgement);
+        TextOutput.print(terminal, checked);
       }
     }
   }

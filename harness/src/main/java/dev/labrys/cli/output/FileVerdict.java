@@ -1,6 +1,6 @@
 package dev.labrys.cli.output;
 
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 
@@ -13,7 +13,7 @@ public sealed interface FileVerdict {
   ExitCode exitCode();
 
   /// The history was checked.
-  record Checked(String name, CheckResult result) implements FileVerdict {
+  record Checked(String name, CheckedHistory result) implements FileVerdict {
     @Override
     public ExitCode exitCode() {
       return ExitCode.of(result.status());

@@ -1,6 +1,6 @@
 package dev.labrys.cli.output;
 
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
@@ -47,7 +47,7 @@ public final class HtmlPages {
   ///
   /// @param tally counts errors
   public void add(FileVerdict verdict, Tally tally) {
-    if (!(verdict instanceof FileVerdict.Checked(_, CheckResult result))) {
+    if (!(verdict instanceof FileVerdict.Checked(_, CheckedHistory result))) {
       return;
     }
     Path page = isFolder ? path.resolve(uniqueName(result.source()) + ".html") : path;

@@ -14,7 +14,7 @@ import java.io.UncheckedIOException;
 /// verdicts arrive, and is complete even after an interrupt.
 public final class JsonOutput implements VerdictOutput {
   /// The version of the format, incremented when a field changes its meaning or is removed.
-  static final int VERSION = 1;
+  static final int VERSION = 2;
 
   private final Terminal terminal;
   private final Tally tally;
@@ -43,7 +43,7 @@ public final class JsonOutput implements VerdictOutput {
     json.writeNumberField("exitCode", verdict.exitCode().code());
     switch (verdict) {
       case FileVerdict.Checked judged -> {
-        json.writeFieldName("judgement");
+        json.writeFieldName("result");
         json.writeRawValue(VerdictJson.render(judged.result()).strip());
       }
       case FileVerdict.Vacuous(_, String reason) -> json.writeStringField("reason", reason);

@@ -16,7 +16,7 @@ public final class OutputOptions {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "Name of the run, used in its folder name. Default: the workload name.")
+      description = "Name of the run, used in its directory name. Default: the workload name.")
   private @Nullable String name;
 
   @Option(

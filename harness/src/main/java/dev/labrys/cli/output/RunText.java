@@ -1,6 +1,6 @@
 package dev.labrys.cli.output;
 
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
@@ -32,7 +32,7 @@ public final class RunText {
   public static String of(RunReport report, Path folder) {
     RunText text = new RunText(report);
     text.addConclusion();
-    text.addFindings();
+    text.addCheckResults();
     text.addStatistics();
     text.addFaults();
     text.addPaths(folder);
@@ -63,17 +63,19 @@ public final class RunText {
     return (deployment.equals("processes") ? "as " : "in ") + deployment;
   }
 
-  private void addFindings() {
+  private void addCheckResults() {
     int width =
-        report.findings().stream().mapToInt(finding -> finding.checker().length()).max().orElse(0);
-    List<Finding> worstFirst = new ArrayList<>(report.findings());
+        report.checkResults().stream()
+            .mapToInt(result -> result.checker().length())
+            .max()
+            .orElse(0);
+    List<CheckResult> worstFirst = new ArrayList<>(report.checkResults());
     worstFirst.sort(
-        Comparator.comparing(finding -> finding.status() != report.conclusion().status()));
-    for (Finding finding : worstFirst) {
+        Comparator.comparing(result -> result.status() != report.conclusion().status()));
+    for (CheckResult result : worstFirst) {
       lines.add(
           ("  %-12s %-" + Math.max(1, width) + "s  %s")
-              .formatted(
-                  ExitCode.of(finding.status()).word(), finding.checker(), finding.reason()));
+              .formatted(ExitCode.of(result.status()).word(), result.checker(), result.reason()));
     }
     lines.add("");
   }

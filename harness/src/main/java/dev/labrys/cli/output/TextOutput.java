@@ -1,7 +1,7 @@
 package dev.labrys.cli.output;
 
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.HistoryFiles;
 import dev.labrys.cli.terminal.Printable;
@@ -56,7 +56,7 @@ public final class TextOutput implements VerdictOutput {
   }
 
   /// Prints a verdict with its explanation.
-  public static void print(Terminal terminal, CheckResult result) {
+  public static void print(Terminal terminal, CheckedHistory result) {
     terminal.printAsIs(
         VerdictText.render(
             result, terminal.supportsColor() ? VerdictText.Color.ANSI : VerdictText.Color.PLAIN));

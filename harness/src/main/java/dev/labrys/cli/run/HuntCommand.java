@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
           + " summary says how many runs showed it.",
       "",
       "Simulated systems run in virtual time, and up to a fifth of the time goes into shrinking"
-          + " their violations. Other systems run in real time; use 'labrys shrink FOLDER' to"
+          + " their violations. Other systems run in real time; use 'labrys shrink DIR' to"
           + " shrink their violations."
     },
     parameterListHeading = "%nArguments:%n",

@@ -1,8 +1,8 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.cli.terminal.ExitCode;
@@ -146,7 +146,7 @@ final class HuntText {
     }
     return "this is no proof: %s would miss a bug that shows in 1 run of %,d with a probability of %.0f%%"
         .formatted(
-            Finding.count(validRuns, "valid run"),
+            CheckResult.count(validRuns, "valid run"),
             rarity,
             Math.floor(100 * Math.pow(1 - 1.0 / rarity, (double) validRuns)));
   }
@@ -281,7 +281,7 @@ final class HuntText {
 
   /// Returns the summary of a failing run, and the paths of its files.
   static String of(Terminal terminal, Reproduction saved) {
-    return "%n%s%n%n   folder  %s%n   report  %s%n   replay  %s%n   test    %s%n"
+    return "%n%s%n%n   run     %s%n   report  %s%n   replay  %s%n   test    %s%n"
         .formatted(
             saved.story().indent(2).stripTrailing(),
             terminal.displayPath(saved.folder().path()),

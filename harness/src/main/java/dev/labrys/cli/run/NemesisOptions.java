@@ -40,7 +40,7 @@ final class NemesisOptions {
       names = "--replay-faults",
       paramLabel = "RUN",
       description =
-          "Inject the faults recorded in the run folder RUN, at the same times and on"
+          "Inject the faults recorded in the run directory RUN, at the same times and on"
               + " the same nodes.")
   private @Nullable String replayed;
 
@@ -87,7 +87,7 @@ final class NemesisOptions {
 
   private static Faults injectedIn(Path run, String name) throws IOException {
     if (!RunFolder.isRunFolder(run)) {
-      throw CommandFailure.usage(name + " is not a run folder");
+      throw CommandFailure.usage(name + " is not a run directory");
     }
     Faults injected = Faults.of(new RunFolder(run).injectedFaults());
     if (injected instanceof Faults.None) {

@@ -45,7 +45,7 @@ import picocli.CommandLine.Option;
     description = {
       "Starts a new run with the same system, workload, faults and seed. A simulated run"
           + " produces an identical history; on a real cluster, timing varies. The original"
-          + " folder is not modified.",
+          + " directory is not modified.",
       "",
       "With --set, --system or --seeds, it also repeats the other runs in which the hunt saw"
           + " the finding, tries new seeds of the same plan, and says how many runs still fail."

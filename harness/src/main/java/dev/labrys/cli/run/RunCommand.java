@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
           + " as local"
           + " processes and runs a mixed workload for 30 seconds while injecting partitions,"
           + " latency, crashes, pauses and timer stalls. The history, the node logs and an"
-          + " HTML report are saved in a new folder under runs/. Use 'labrys check FOLDER'"
+          + " HTML report are saved in a new directory under runs/. Use 'labrys check DIR'"
           + " to check a saved run again.",
       "",
       "All random choices are derived from the seed. A simulated run is fully"

@@ -1,6 +1,6 @@
 package dev.labrys.cli.run;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.host.Await;
@@ -44,7 +44,7 @@ record Shrinking(Terminal terminal, Trials trials) {
         "labrys: shrinking %s %s%n"
             .formatted(shrinker.isStopped() ? "stopped early" : "finished", describe(state)));
     if (shrinker.isStopped() && smallest.isPresent()) {
-      terminal.warn("labrys: 'labrys shrink FOLDER' continues shrinking\n");
+      terminal.warn("labrys: 'labrys shrink DIR' continues shrinking\n");
     }
     return smallest;
   }

@@ -1,8 +1,8 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;

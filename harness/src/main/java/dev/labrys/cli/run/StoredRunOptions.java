@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 /// A run folder is untrusted input. Anything in it that could select code to execute requires
 /// `--trust`, and its copy of a cluster file is never used to access a cluster.
 final class StoredRunOptions {
-  @Parameters(paramLabel = "RUN", description = "Folder of a saved run.")
+  @Parameters(paramLabel = "RUN", description = "Directory of a saved run.")
   private String run = "";
 
   @Option(
@@ -82,7 +82,7 @@ final class StoredRunOptions {
   /// Returns the folder of the run, which must have finished.
   RunFolder folder(Terminal terminal) throws IOException {
     if (!RunFolder.isRunFolder(terminal.path(run))) {
-      throw CommandFailure.usage(run + " is not a run folder");
+      throw CommandFailure.usage(run + " is not a run directory");
     }
     return new RunFolder(terminal.path(run)).requireFinished();
   }

@@ -322,7 +322,7 @@ public final class SuiteCommand {
         index = "1..*",
         arity = "1..*",
         paramLabel = "SHARD",
-        description = "Result folder of each shard.")
+        description = "Result directory of each shard.")
     private List<String> parts = List.of();
 
     @Option(

@@ -168,9 +168,9 @@ public final class SystemsCommand implements Callable<Integer> {
       terminal.warn("labrys: %s%n".formatted(step));
     }
 
-    private void show(SystemCheck.Finding finding) {
-      allPassed &= finding.passed();
-      terminal.print("%-5s %s%n".formatted(finding.passed() ? "ok" : "FAIL", finding.text()));
+    private void show(SystemCheck.Result result) {
+      allPassed &= result.passed();
+      terminal.print("%-5s %s%n".formatted(result.passed() ? "ok" : "FAIL", result.text()));
     }
   }
 

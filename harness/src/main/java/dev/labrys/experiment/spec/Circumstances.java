@@ -1,6 +1,6 @@
 package dev.labrys.experiment.spec;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunEvents;
 import java.util.Collections;

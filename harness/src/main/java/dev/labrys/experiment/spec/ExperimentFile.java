@@ -33,7 +33,7 @@ public record ExperimentFile(
     Nemesis nemesis,
     boolean failFast,
     Versions versions) {
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
 
   /// The cluster of the run.
   ///

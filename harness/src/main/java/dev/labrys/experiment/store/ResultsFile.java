@@ -3,8 +3,8 @@ package dev.labrys.experiment.store;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Interval;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
@@ -38,14 +38,13 @@ public record ResultsFile(
   /// @param culprit the index of the operation that cannot be linearized, if there is one
   public record Check(
       String checker, Status verdict, long nanos, String reason, @Nullable Long culprit) {
-    private static Check of(Finding finding) {
+    private static Check of(CheckResult result) {
       Long culprit =
-          finding instanceof Finding.Checked judged
-                  && judged.checkResult().verdict() instanceof Verdict.Invalid invalid
+          result instanceof CheckResult.Checked judged
+                  && judged.checkedHistory().verdict() instanceof Verdict.Invalid invalid
               ? Long.valueOf(invalid.counterexample().culprit().index())
               : null;
-      return new Check(
-          finding.checker(), finding.status(), finding.nanos(), finding.reason(), culprit);
+      return new Check(result.checker(), result.status(), result.nanos(), result.reason(), culprit);
     }
   }
 
@@ -69,7 +68,7 @@ public record ResultsFile(
         report.conclusion().status(),
         report.conclusion().reasons(),
         report.violations(),
-        report.findings().stream().map(Check::of).toList(),
+        report.checkResults().stream().map(Check::of).toList(),
         report.history().size(),
         report.run().durationNanos(),
         report.latencies().functions(),

@@ -62,7 +62,8 @@ public record RunFolder(Path path) {
       String reason =
           Optional.ofNullable(e.getReason()).orElseGet(() -> e.getClass().getSimpleName());
       throw new IOException(
-          "can't create a folder for runs at %s (%s): choose another".formatted(parent, reason), e);
+          "can't create a directory for runs at %s (%s): choose another".formatted(parent, reason),
+          e);
     }
   }
 

@@ -127,7 +127,7 @@ final class FaultSentences {
   /// Returns whether a crash and a restart tell all that a fault does, unlike one that changes
   /// files.
   static boolean stopsProcess(RecordedFault recorded) {
-    boolean changesFiles = recorded.has(FaultEffect.DAMAGES_DATA, FaultEffect.LOSES_DURABLE_DATA);
+    boolean changesFiles = recorded.has(FaultEffect.CORRUPTS_DATA, FaultEffect.LOSES_DURABLE_DATA);
     return isTriggered(recorded) || (recorded.has(FaultEffect.STOPS_PROCESS) && !changesFiles);
   }
 

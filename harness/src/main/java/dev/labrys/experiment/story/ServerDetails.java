@@ -1,6 +1,6 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunEvents;

@@ -1,6 +1,6 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Operation;
@@ -191,9 +191,9 @@ public final class Stories {
   /// Returns the operations that contradict each other, in the order in which they ended.
   private List<Operation> operations() {
     List<Operation> all =
-        report.findings().stream()
-            .filter(finding -> finding.violation().equals(Optional.of(violation)))
-            .flatMap(finding -> finding.operations().stream())
+        report.checkResults().stream()
+            .filter(result -> result.violation().equals(Optional.of(violation)))
+            .flatMap(result -> result.operations().stream())
             .filter(operation -> operation.callTime() <= violation.timeNanos())
             .sorted(Comparator.comparingLong(this::endNanos))
             .toList();

@@ -46,7 +46,7 @@ final class HuntCommandTest {
                     + " --seed 1 --for 10m")
                 .out())
         .containsPattern("1\\. .*, in run \\d+ \\(failover\\)")
-        .containsPattern("folder +runs/\\w+-hunt-failover")
+        .containsPattern("  run +runs/\\w+-hunt-failover")
         .containsPattern("failover +\\d+ +[1-9]");
   }
 
@@ -55,7 +55,7 @@ final class HuntCommandTest {
     String options = "--set mutant=log-not-persisted --nodes 3 --fail-fast --seed 1 --for 10m";
 
     assertThat(hunt(options).out())
-        .containsPattern("(?s)folder +(\\S+)\n.*FOUND.*: \\1\n +shrunk: \\S+-shrunk\n");
+        .containsPattern("(?s)  run +(\\S+)\n.*FOUND.*: \\1\n +shrunk: \\S+-shrunk\n");
     assertThat(hunt(options + " --no-shrink").out()).contains("FOUND").doesNotContain("shrunk");
   }
 

@@ -2,7 +2,7 @@ package dev.labrys.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.YamlReader;
@@ -98,7 +98,7 @@ final class KnownFindingsTest {
     assertThat(continued.violations())
         .extracting(Violation::property)
         .containsExactly("Linearizable Reads");
-    assertThat(continued.findings())
+    assertThat(continued.checkResults())
         .anyMatch(finding -> finding.reason().endsWith("linearizability was not checked"));
   }
 

@@ -38,7 +38,7 @@ public final class Soak {
 
   /// The faults that lose durable state, which Raft does not tolerate.
   private static final Set<FaultKind> FORGETTING =
-      EnumSet.of(FaultKind.WIPE, FaultKind.ROLL_BACK, FaultKind.DAMAGE);
+      EnumSet.of(FaultKind.WIPE, FaultKind.ROLL_BACK, FaultKind.CORRUPT);
 
   private final Path image;
   private final Path machine;

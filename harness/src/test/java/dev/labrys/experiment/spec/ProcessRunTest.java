@@ -3,7 +3,7 @@ package dev.labrys.experiment.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
@@ -203,10 +203,10 @@ final class ProcessRunTest {
 
     RunReport report = Run.of(experiment, made, registry()).perform();
 
-    assertThat(report.findings())
+    assertThat(report.checkResults())
         .filteredOn(each -> each.checker().equals("recovery"))
-        .extracting(Finding::status)
-        .as("%s", report.findings())
+        .extracting(CheckResult::status)
+        .as("%s", report.checkResults())
         .containsExactly(Status.VALID);
     nothingIsLeft();
   }
@@ -244,7 +244,7 @@ final class ProcessRunTest {
             new Experiment.NemesisPlan(
                 Faults.parse(
                     defaults.nemesis().faults().fileText().orElse("")
-                        + "4s..7s lose-packets:target=all,share=20%\n",
+                        + "4s..7s lose-packets:target=all,drop=20%\n",
                     Duration.ZERO),
                 defaults.nemesis().recovery()));
     RunFolder made = make(experiment);
@@ -310,9 +310,9 @@ final class ProcessRunTest {
         .as("%s", report.conclusion())
         .isEqualTo(Status.INCONCLUSIVE);
     assertThat(report.history().size()).isPositive();
-    assertThat(report.findings())
+    assertThat(report.checkResults())
         .filteredOn(each -> each.checker().equals("host"))
-        .extracting(Finding::status)
+        .extracting(CheckResult::status)
         .containsExactly(Status.VALID);
     new ProcessLeftovers(registry()).remove(CleanupScope.ORPHANS);
     nothingIsLeft();

@@ -2,7 +2,7 @@ package dev.labrys.experiment.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.record.RunFiles;

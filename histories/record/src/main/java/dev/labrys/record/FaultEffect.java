@@ -16,7 +16,7 @@ public enum FaultEffect {
   /// Writes that were not synced are lost. Raft must tolerate this.
   LOSES_UNSYNCED_DATA,
   /// A file is damaged in a way that the node can detect: a flipped bit or a torn write.
-  DAMAGES_DATA,
+  CORRUPTS_DATA,
   /// Synced data is lost in a way that the node can't detect: files are truncated, deleted or
   /// rolled back. Raft does not tolerate this.
   LOSES_DURABLE_DATA,

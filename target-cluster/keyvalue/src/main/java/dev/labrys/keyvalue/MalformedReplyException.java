@@ -2,7 +2,7 @@ package dev.labrys.keyvalue;
 
 import java.io.IOException;
 
-/// Thrown when a node or its adapter violates the client protocol. The outcome of the operation is
+/// Thrown when a node or its gateway violates the client protocol. The outcome of the operation is
 /// unknown.
 public final class MalformedReplyException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -56,7 +56,7 @@ final class FileFaults {
     List<String> names = files.keySet().stream().filter(name -> name.startsWith(prefix)).toList();
     if (!names.isEmpty()) {
       files.computeIfPresent(
-          damage.damageType() == NodeFiles.DamageType.FLIPPED ? names.getFirst() : names.getLast(),
+          damage.damageType() == NodeFiles.DamageType.BIT_FLIP ? names.getFirst() : names.getLast(),
           (_, data) -> damaged(data, damage.damageType()));
     }
     return files;
@@ -64,15 +64,15 @@ final class FileFaults {
 
   private static byte[] damaged(byte[] data, NodeFiles.DamageType damageType) {
     return switch (damageType) {
-      case CUT -> Arrays.copyOf(data, data.length / 2);
-      case FLIPPED -> {
+      case TRUNCATE -> Arrays.copyOf(data, data.length / 2);
+      case BIT_FLIP -> {
         byte[] flipped = data.clone();
         if (flipped.length > 0) {
           flipped[flipped.length / 2] ^= 1;
         }
         yield flipped;
       }
-      case TORN -> {
+      case TORN_WRITE -> {
         byte[] longer = Arrays.copyOf(data, data.length + TORN_WRITE.length);
         System.arraycopy(TORN_WRITE, 0, longer, data.length, TORN_WRITE.length);
         yield longer;

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class FileFaultsTest {
   private static final NodeId N1 = NodeId.numbered(1);
   private static final NodeFiles FLIPPED =
-      new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.FLIPPED);
+      new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.BIT_FLIP);
   private static final Map<String, String> INTACT = Map.of("log", "abcd", "vote", "1");
 
   private final ScriptedSystem system = new ScriptedSystem(1);
@@ -47,10 +47,10 @@ final class FileFaultsTest {
         Arguments.of(NodeFiles.Whole.ROLLED_BACK, Map.of("log", "a")),
         Arguments.of(FLIPPED, Map.of("log", "abbd", "vote", "1")),
         Arguments.of(
-            new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.CUT),
+            new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.TRUNCATE),
             Map.of("log", "ab", "vote", "1")),
         Arguments.of(
-            new NodeFiles.Damaged(NodeFiles.Part.VOTE, NodeFiles.DamageType.TORN),
+            new NodeFiles.Damaged(NodeFiles.Part.VOTE, NodeFiles.DamageType.TORN_WRITE),
             Map.of("log", "abcd", "vote", "1\0\0\1\0torn")));
   }
 

@@ -125,7 +125,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     NodeSlot slot =
         new NodeSlot(
             run, node, image, network.name(), address, volume, mounts(node), hosts, hostPorts);
-    NodeLog log = new NodeLog(options.folder().resolve(node + ".log"), program.crashTexts());
+    NodeLog log = new NodeLog(options.folder().resolve(node + ".log"), program.crashMessages());
     add(node, new NodeContainer(engine, slot, defaults, log), listening, published);
   }
 

@@ -50,7 +50,7 @@ public final class Engine {
     if (!Objects.equals(found, host)) {
       throw new ContainersUnavailable(
           ("%s responds, but Testcontainers uses %s: set DOCKER_HOST to the one you want, and see"
-                  + " .testcontainers.properties in your home folder")
+                  + " .testcontainers.properties in your home directory")
               .formatted(host, found));
     }
     return new Engine(host, client, clientHost(host, environment));

@@ -15,7 +15,7 @@ public record Image(String name, Path data) {
       throw new IllegalArgumentException("image name must not be blank");
     }
     if (!data.isAbsolute()) {
-      throw new IllegalArgumentException("data folder must be absolute: " + data);
+      throw new IllegalArgumentException("data directory must be absolute: " + data);
     }
   }
 

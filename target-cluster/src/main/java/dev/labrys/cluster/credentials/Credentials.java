@@ -87,7 +87,7 @@ public record Credentials(Optional<Tls> tls, Optional<Login> login) {
     Optional<String> _ = login.map(user -> user.password().get());
   }
 
-  /// Replaces the variables that pass credentials to an adapter. Unlike its arguments, the
+  /// Replaces the variables that pass credentials to a gateway. Unlike its arguments, the
   /// environment of a process is hidden from other users.
   public void export(Map<String, String> environment) {
     environment.keySet().removeIf(name -> name.matches("LABRYS_(TLS.*|USER|PASSWORD)"));

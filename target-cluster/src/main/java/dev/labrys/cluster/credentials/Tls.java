@@ -33,7 +33,7 @@ public record Tls(
   private static final String VARIABLE = "LABRYS_TLS";
   private static final int TIMEOUT_MILLIS = 3_000;
 
-  /// Returns the settings that Labrys has passed to this process, if it is an adapter for a cluster
+  /// Returns the settings that Labrys has passed to this process, if it is a gateway for a cluster
   /// with TLS.
   public static Optional<Tls> fromEnvironment() {
     return variable("")

@@ -36,7 +36,8 @@ public final class TemporaryFolders implements Leftovers {
         .map(parent::resolve)
         .filter(file -> tag(file).filter(tag -> tag.isIn(scope)).isPresent())
         .filter(TemporaryFolders::isOwnedByUser)
-        .map(file -> new Leftover("folder " + file, Optional.empty(), () -> FileTrees.delete(file)))
+        .map(file ->
+            new Leftover("directory " + file, Optional.empty(), () -> FileTrees.delete(file)))
         .toList();
   }
 

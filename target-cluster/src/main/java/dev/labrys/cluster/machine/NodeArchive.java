@@ -110,11 +110,11 @@ final class NodeArchive implements Closeable {
           throw new IOException("%s has no file with its %s".formatted(node, part));
         }
         Path targetFile =
-            damage == NodeFiles.DamageType.FLIPPED ? parts.getFirst() : parts.getLast();
+            damage == NodeFiles.DamageType.BIT_FLIP ? parts.getFirst() : parts.getLast();
         // The target of a symbolic link may not belong to the node, and has no backup.
         if (!targetFile.toRealPath().startsWith(data.toRealPath())) {
           throw new IOException(
-              "%s links to a file outside the data folder of %s".formatted(targetFile, node));
+              "%s links to a file outside the data directory of %s".formatted(targetFile, node));
         }
         damage(targetFile, damage);
       }
@@ -124,15 +124,15 @@ final class NodeArchive implements Closeable {
   private static void damage(Path targetFile, NodeFiles.DamageType damage) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(targetFile.toFile(), "rw")) {
       switch (damage) {
-        case FLIPPED -> {
+        case BIT_FLIP -> {
           long position = Math.min(FLIPPED_BYTE_OFFSET, file.length() / 2);
           file.seek(position);
           int old = file.read();
           file.seek(position);
           file.write(old ^ 1);
         }
-        case CUT -> file.setLength(file.length() / 2);
-        case TORN -> {
+        case TRUNCATE -> file.setLength(file.length() / 2);
+        case TORN_WRITE -> {
           file.seek(file.length());
           file.write(TORN);
         }

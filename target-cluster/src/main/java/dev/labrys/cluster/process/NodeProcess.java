@@ -86,10 +86,10 @@ final class NodeProcess implements MachineNode {
   /// Creates a stopped node.
   ///
   /// @param folder the run folder
-  NodeProcess(NodeId node, Path folder, Path registry, List<String> crashTexts) {
+  NodeProcess(NodeId node, Path folder, Path registry, List<String> crashMessages) {
     this.node = node;
     this.folder = folder;
-    this.log = new NodeLog(folder.resolve(node.name() + ".log"), crashTexts);
+    this.log = new NodeLog(folder.resolve(node.name() + ".log"), crashMessages);
     this.registry = registry;
   }
 

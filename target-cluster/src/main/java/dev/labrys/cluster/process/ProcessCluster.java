@@ -113,7 +113,8 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
     for (String port : program.ports()) {
       nodePorts.put(port, new Address(host, ports.next()));
     }
-    NodeProcess process = new NodeProcess(node, options.folder(), registry, program.crashTexts());
+    NodeProcess process =
+        new NodeProcess(node, options.folder(), registry, program.crashMessages());
     add(node, process, nodePorts, Map.of());
   }
 

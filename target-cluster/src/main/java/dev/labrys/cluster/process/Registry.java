@@ -57,6 +57,7 @@ public final class Registry {
   }
 
   private static String notWritable(Path registry) {
-    return "can't write to %s; set HOME or XDG_STATE_HOME to a writable folder".formatted(registry);
+    return "can't write to %s; set HOME or XDG_STATE_HOME to a writable directory"
+        .formatted(registry);
   }
 }

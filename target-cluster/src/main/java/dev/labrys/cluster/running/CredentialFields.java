@@ -40,7 +40,8 @@ final class CredentialFields {
     Yaml password = YamlFields.of(root).fields().get("password");
     if (password != null) {
       throw password.error(
-          "use 'password-file' or 'password-env', because this file is copied into run folders");
+          "use 'password-file' or 'password-env', because this file is copied into run"
+              + " directories");
     }
     return root;
   }

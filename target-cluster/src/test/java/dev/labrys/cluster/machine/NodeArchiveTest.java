@@ -72,8 +72,8 @@ final class NodeArchiveTest {
       assertThatIOException()
           .isThrownBy(() ->
               archive.set(
-                  N1, new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.FLIPPED)))
-          .withMessageContaining("links to a file outside the data folder of n1");
+                  N1, new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.BIT_FLIP)))
+          .withMessageContaining("links to a file outside the data directory of n1");
     }
 
     assertThat(stranger).hasContent("sound");

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RecordedFault;
@@ -24,12 +24,12 @@ record HarnessCheck(RunEvents events) {
   /// The shortest host stall that may have deposed a leader.
   private static final long SIGNIFICANT_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  static List<Finding> check(RunEvents events) {
+  static List<CheckResult> check(RunEvents events) {
     HarnessCheck check = new HarnessCheck(events);
     return List.of(check.checkHarness(), check.checkHost());
   }
 
-  private Finding checkHarness() {
+  private CheckResult checkHarness() {
     Optional<String> adapterFailure = events.adapterFailure();
     if (adapterFailure.isPresent()) {
       return failure("adapter failed", adapterFailure.get());
@@ -49,7 +49,7 @@ record HarnessCheck(RunEvents events) {
           "fault injection failed",
           "%s could not be injected or healed; the first: %s: %s"
               .formatted(
-                  Finding.count(failed.size(), "fault"),
+                  CheckResult.count(failed.size(), "fault"),
                   failed.getFirst().fault(),
                   failed.getFirst().reason()));
     }
@@ -59,7 +59,7 @@ record HarnessCheck(RunEvents events) {
           "slow fault injection",
           "%s took longer than %s to inject or heal; the first: %s"
               .formatted(
-                  Finding.count(slow.size(), "fault"),
+                  CheckResult.count(slow.size(), "fault"),
                   Timed.seconds(SLOW_INJECTION_NANOS),
                   slow.getFirst().fault()));
     }
@@ -67,7 +67,7 @@ record HarnessCheck(RunEvents events) {
       return failure("run differs from its plan", deviations.getFirst());
     }
     long missed = events.faults().stream().filter(RecordedFault::isMissed).count();
-    return new Finding.StatusOnly(
+    return new CheckResult.StatusOnly(
         CHECKER,
         Status.VALID,
         missed == 0
@@ -76,8 +76,8 @@ record HarnessCheck(RunEvents events) {
                 .formatted(missed));
   }
 
-  private static Finding failure(String cause, String reason) {
-    return new Finding.StatusOnly(CHECKER, Status.INCONCLUSIVE, cause, reason);
+  private static CheckResult failure(String cause, String reason) {
+    return new CheckResult.StatusOnly(CHECKER, Status.INCONCLUSIVE, cause, reason);
   }
 
   private boolean isSlow(RecordedFault fault) {
@@ -92,10 +92,10 @@ record HarnessCheck(RunEvents events) {
 
   /// Reports host stalls. A stall does not invalidate the history, so it does not affect the
   /// verdict by itself.
-  private Finding checkHost() {
+  private CheckResult checkHost() {
     long monitoredNanos = events.hostMonitored().untilNanos();
     if (!events.isComplete() && monitoredNanos == 0) {
-      return new Finding.StatusOnly(
+      return new CheckResult.StatusOnly(
           "host", Status.INCONCLUSIVE, "the run ended before the host was monitored");
     }
     String stalls =
@@ -110,7 +110,7 @@ record HarnessCheck(RunEvents events) {
     String period =
         "; it was monitored for the first %s of %s"
             .formatted(Timed.seconds(monitoredNanos), Timed.seconds(events.endNanos()));
-    return new Finding.StatusOnly(
+    return new CheckResult.StatusOnly(
         "host", Status.VALID, events.isComplete() ? stalls : stalls + period);
   }
 

@@ -2,9 +2,9 @@ package dev.labrys.checker.run;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.consistency.Consistency;
 import dev.labrys.checker.run.coverage.CoverageCheck;
 import dev.labrys.checker.run.crash.Crashes;
@@ -26,11 +26,11 @@ import java.util.function.Function;
 
 /// The result of all checks of a run.
 ///
-/// @param findings the violations by severity, and then the other findings
+/// @param checkResults the violations by severity, and then the other checkResults
 /// @param remarks sentences for readers of the report
-public record RunCheck(List<Finding> findings, List<String> remarks) {
+public record RunCheck(List<CheckResult> checkResults, List<String> remarks) {
   /// The checks that need nothing but the record. To add a check, add it here.
-  private static final List<Function<RunRecord, List<Finding>>> CHECKS =
+  private static final List<Function<RunRecord, List<CheckResult>>> CHECKS =
       List.of(
           record -> Crashes.check(record.events()),
           Liveness::check,
@@ -56,29 +56,30 @@ public record RunCheck(List<Finding> findings, List<String> remarks) {
       // After a protocol violation, other replies may be matched to the wrong requests.
       return new RunCheck(
           List.of(
-              new Finding.StatusOnly("replies", Status.INCONCLUSIVE, record.history().malformed())),
+              new CheckResult.StatusOnly(
+                  "replies", Status.INCONCLUSIVE, record.history().malformed())),
           remarks);
     }
     raft.ifPresent(check -> remarks.addAll(check.describeCoverage()));
-    List<Finding> findings = new ArrayList<>(Consistency.check(record, budget));
-    raft.ifPresent(check -> findings.addAll(check.findings()));
+    List<CheckResult> checkResults = new ArrayList<>(Consistency.check(record, budget));
+    raft.ifPresent(check -> checkResults.addAll(check.checkResults()));
     if (raft.filter(RaftCheck::isOrdered).isEmpty()) {
-      StatusCheck.check(record.events()).ifPresent(findings::add);
+      StatusCheck.check(record.events()).ifPresent(checkResults::add);
     }
-    CHECKS.forEach(check -> findings.addAll(check.apply(record)));
-    // A failed adapter is the cause of any other inconclusive finding.
+    CHECKS.forEach(check -> checkResults.addAll(check.apply(record)));
+    // A failed adapter is the cause of any other inconclusive check result.
     boolean hasFailed = record.events().adapterFailure().isPresent();
-    findings.sort(
+    checkResults.sort(
         Comparator.comparing(
-                (Finding finding) -> finding.violation().orElse(null),
+                (CheckResult result) -> result.violation().orElse(null),
                 Comparator.nullsLast(Violation.BY_SEVERITY))
             .thenComparing(
-                finding -> !(hasFailed && finding.checker().equals(HarnessCheck.CHECKER))));
-    return new RunCheck(Continuation.suspend(findings, record.events()), remarks);
+                result -> !(hasFailed && result.checker().equals(HarnessCheck.CHECKER))));
+    return new RunCheck(Continuation.suspend(checkResults, record.events()), remarks);
   }
 
   public Conclusion conclusion() {
-    return Conclusion.of(findings);
+    return Conclusion.of(checkResults);
   }
 
   private static List<String> remarks(RunEvents events) {

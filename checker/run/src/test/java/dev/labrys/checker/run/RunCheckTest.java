@@ -3,8 +3,8 @@ package dev.labrys.checker.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Conclusion;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Conclusion;
 import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
@@ -36,16 +36,18 @@ final class RunCheckTest {
   }
 
   private String reason(String checker, Status expected) {
-    Finding finding = run.finding(checker);
-    assertThat(finding.status()).as(finding.reason()).isEqualTo(expected);
-    return finding.reason();
+    CheckResult result = run.result(checker);
+    assertThat(result.status()).as(result.reason()).isEqualTo(expected);
+    return result.reason();
   }
 
   @Test
   void acceptsValidRun() {
     recordValidRun();
 
-    assertThat(run.check().findings()).extracting(Finding::status).containsOnly(Status.VALID);
+    assertThat(run.check().checkResults())
+        .extracting(CheckResult::status)
+        .containsOnly(Status.VALID);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run;
 
 import dev.labrys.checker.SearchBudget;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.record.Entry;
@@ -172,14 +172,14 @@ public final class RunScript {
     return RunCheck.of(recorder.toRecord(), Optional.empty(), SearchBudget.standard());
   }
 
-  /// Returns the findings of the given checkers.
-  public List<Finding> findings(String... checkers) {
-    return check().findings().stream()
-        .filter(finding -> List.of(checkers).contains(finding.checker()))
+  /// Returns the check results of the given checkers.
+  public List<CheckResult> results(String... checkers) {
+    return check().checkResults().stream()
+        .filter(result -> List.of(checkers).contains(result.checker()))
         .toList();
   }
 
-  public Finding finding(String checker) {
-    return findings(checker).getFirst();
+  public CheckResult result(String checker) {
+    return results(checker).getFirst();
   }
 }

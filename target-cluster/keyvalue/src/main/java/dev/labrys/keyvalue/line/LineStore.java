@@ -30,7 +30,7 @@ public final class LineStore implements KeyValueStore {
   private int node;
   private @Nullable LineConnection connection;
 
-  /// @param nodes the names and addresses of the nodes or their adapters, starting with the
+  /// @param nodes the names and addresses of the nodes or their gateways, starting with the
   ///   client's own
   public LineStore(SequencedMap<String, Address> nodes, Client.Routing routing) {
     this.nodes = List.copyOf(nodes.entrySet());

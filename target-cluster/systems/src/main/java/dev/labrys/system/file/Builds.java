@@ -127,7 +127,7 @@ final class Builds {
     Map<String, List<String>> values = new TreeMap<>(settings);
     values.replaceAll((_, value) -> List.of(value.getFirst().replace("{here}", here)));
     values.put("here", List.of(here));
-    values.put("working-folder", List.of(Path.of("").toAbsolutePath().toString()));
+    values.put("working-directory", List.of(Path.of("").toAbsolutePath().toString()));
     values.put("labrys-simulator", List.of(ReadyMadeSystems.simulatorIn(bundled).toString()));
     values.put("java-home", List.of(System.getProperty("java.home")));
     values.put(

@@ -59,8 +59,8 @@ final class DescribedProgram implements Program, Closeable {
   /// The values of the cluster-wide placeholders. Computed when the first node starts.
   private Map<String, List<String>> values = Map.of();
 
-  /// The adapter of each node.
-  private final Map<NodeId, Adapter> adapters = new ConcurrentHashMap<>();
+  /// The gateway of each node.
+  private final Map<NodeId, Gateway> gateways = new ConcurrentHashMap<>();
 
   /// Reused for status requests, because many servers start a thread for each connection.
   private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
@@ -128,7 +128,7 @@ final class DescribedProgram implements Program, Closeable {
     for (NodeId member : setup.nodes()) {
       boolean isSelf = member.equals(setup.node());
       String entry =
-          file.other()
+          file.memberFormat()
               .text(
                   memberValues(
                       setup, member, isSelf ? setup.listen(PEER_PORT) : setup.peer(member)));
@@ -218,11 +218,11 @@ final class DescribedProgram implements Program, Closeable {
   }
 
   @Override
-  public List<String> crashTexts() {
-    return file.crashTexts();
+  public List<String> crashMessages() {
+    return file.crashMessages();
   }
 
-  /// Returns the status of a node, or empty if the system does not report one or the node's adapter
+  /// Returns the status of a node, or empty if the system does not report one or the node's gateway
   /// has not started yet.
   @Override
   public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
@@ -257,11 +257,11 @@ final class DescribedProgram implements Program, Closeable {
   private String send(
       NodeId node, Function<String, Address> ports, String request, Duration timeout)
       throws IOException {
-    Adapter adapter = adapters.get(node);
-    if (adapter == null && file.adapter().isPresent()) {
-      throw new IOException("the adapter of %s has not started".formatted(node));
+    Gateway gateway = gateways.get(node);
+    if (gateway == null && file.gateway().isPresent()) {
+      throw new IOException("the gateway of %s has not started".formatted(node));
     }
-    Address endpoint = adapter == null ? ports.apply(CLIENT_PORT) : adapter.address();
+    Address endpoint = gateway == null ? ports.apply(CLIENT_PORT) : gateway.address();
     long deadline = System.nanoTime() + timeout.toNanos();
     LineConnection connection = idleConnections.remove(node);
     if (connection == null) {
@@ -357,21 +357,21 @@ final class DescribedProgram implements Program, Closeable {
   @Override
   public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing) {
     SequencedMap<String, Address> endpoints = new LinkedHashMap<>();
-    String prefix = file.adapter().isPresent() ? "the adapter of " : "";
+    String prefix = file.gateway().isPresent() ? "the gateway of " : "";
     nodes.forEach((node, address) -> endpoints.put(prefix + node, endpoint(node, address)));
     return new KeyValueClient(new LineStore(endpoints, routing), system.keyPrefix());
   }
 
-  /// Returns the line protocol address of a node, starting its adapter if necessary.
+  /// Returns the line protocol address of a node, starting its gateway if necessary.
   private synchronized Address endpoint(NodeId node, Address address) {
-    return file.adapter()
-        .map(command -> adapters.computeIfAbsent(node, _ -> adapter(command, address)).address())
+    return file.gateway()
+        .map(command -> gateways.computeIfAbsent(node, _ -> gateway(command, address)).address())
         .orElse(address);
   }
 
-  private Adapter adapter(Template command, Address node) {
+  private Gateway gateway(Template command, Address node) {
     try {
-      return Adapter.start(
+      return Gateway.start(
           listen -> {
             Map<String, List<String>> placeholders = new HashMap<>(values());
             put(placeholders, "listen", listen);
@@ -384,11 +384,11 @@ final class DescribedProgram implements Program, Closeable {
     }
   }
 
-  /// Closes all connections and stops all adapters.
+  /// Closes all connections and stops all gateways.
   @Override
   public synchronized void close() {
     idleConnections.values().forEach(LineConnection::close);
-    adapters.values().forEach(Adapter::close);
-    adapters.clear();
+    gateways.values().forEach(Gateway::close);
+    gateways.clear();
   }
 }

@@ -98,7 +98,7 @@ final class LabTree {
       if (!Files.isDirectory(packages.getFirst().resolveSibling("labrpc"))) {
         throw new InvalidInputException(
             packages.getFirst()
-                + " can't be built: copy the course's folders labrpc and labgob next to it");
+                + " can't be built: copy the course's directories labrpc and labgob next to it");
       }
       return Optional.of(new LabTree(packages.getFirst()));
     } catch (IOException | UncheckedIOException e) {

@@ -142,8 +142,8 @@ record SimulatedServers(SystemFile file, Map<String, List<String>> values, Descr
   }
 
   @Override
-  public List<String> crashTexts() {
-    return file.crashTexts();
+  public List<String> crashMessages() {
+    return file.crashMessages();
   }
 
   @Override

@@ -40,16 +40,16 @@ import java.util.stream.Stream;
 /// @param start the command that starts a node
 /// @param simulate the command that hosts all nodes in the simulator
 /// @param addresses how nodes address each other
-/// @param other the template for each peer in `{others}` and `{all}`
+/// @param memberFormat the template for each peer in `{others}` and `{all}`
 /// @param environment environment variables of a node
 /// @param version the command that prints the version
-/// @param crashTexts log messages that indicate a crash
+/// @param crashMessages log messages that indicate a crash
 /// @param replaced what a Java program replaces when it is simulated
 /// @param ready the text that a node prints when it is ready; if empty, it is ready once its client
 ///   port is open
 /// @param electionTimeout the maximum election timeout, which may depend on settings
-/// @param adapter the command that starts a line protocol adapter for a node
-/// @param credentials the credentials that the adapter can use
+/// @param gateway the command that starts a line protocol gateway for a node
+/// @param credentials the credentials that the gateway can use
 /// @param settings the user settings with their defaults; an empty default makes a setting required
 /// @param image the image for containers; empty if there is none
 /// @param defaults the default workload and faults
@@ -58,7 +58,7 @@ import java.util.stream.Stream;
 /// @param hunts what hunts may draw
 /// @param reportsStatus whether nodes support the `status` request
 /// @param admin the capabilities that the admin requests of nodes provide
-/// @param dataFiles a glob pattern for each part of the data that `damage` can corrupt
+/// @param dataFiles a glob pattern for each part of the data that `corrupt` can corrupt
 /// @param controls runs with known expected verdicts
 /// @param known the descriptions of findings that have a report
 record SystemFile(
@@ -70,14 +70,14 @@ record SystemFile(
     Optional<Template> start,
     Optional<Template> simulate,
     Addresses addresses,
-    Template other,
+    Template memberFormat,
     Map<String, Template> environment,
     Optional<Template> version,
-    List<String> crashTexts,
+    List<String> crashMessages,
     List<String> replaced,
     Optional<String> ready,
     Template electionTimeout,
-    Optional<Template> adapter,
+    Optional<Template> gateway,
     Set<Credentials.Kind> credentials,
     Map<String, String> settings,
     String image,
@@ -118,14 +118,14 @@ record SystemFile(
           "simulate",
           "coverage",
           "addresses",
-          "other",
+          "member-format",
           "environment",
           "version",
-          "crash-texts",
+          "crash-messages",
           "replaced-in-simulation",
           "ready",
           "election-timeout",
-          "adapter",
+          "gateway",
           "credentials",
           "settings",
           "image",
@@ -146,7 +146,7 @@ record SystemFile(
       new TreeSet<>(
           Set.of(
               "here",
-              "working-folder",
+              "working-directory",
               "java-home",
               "classpath",
               "labrys-classpath",
@@ -172,7 +172,7 @@ record SystemFile(
           "others",
           "all");
 
-  private static final Set<String> ADAPTER_PLACEHOLDERS =
+  private static final Set<String> GATEWAY_PLACEHOLDERS =
       Set.of("listen", "listen-host", "listen-port", "node", "node-host", "node-port");
 
   /// Member placeholders that are available only with `addresses: common`.
@@ -183,11 +183,11 @@ record SystemFile(
   SystemFile {
     environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     settings = new LinkedHashMap<>(settings);
-    if (simulatesServers(start, simulate, adapter)) {
+    if (simulatesServers(start, simulate, gateway)) {
       settings.putIfAbsent(SimulatedServers.FILE_SYSTEM.name(), "ext4");
     }
     settings = Collections.unmodifiableMap(settings);
-    crashTexts = List.copyOf(crashTexts);
+    crashMessages = List.copyOf(crashMessages);
     notTolerated = Set.copyOf(notTolerated);
     controls = List.copyOf(controls);
   }
@@ -221,16 +221,17 @@ record SystemFile(
         fields.optional("simulate", yaml -> Template.parse(yaml, forCluster)),
         addresses,
         fields
-            .optional("other", yaml -> Template.parse(yaml, union(MEMBER_PLACEHOLDERS, forPorts)))
+            .optional(
+                "member-format", yaml -> Template.parse(yaml, union(MEMBER_PLACEHOLDERS, forPorts)))
             .orElse(new Template(List.of("{id}={dial}"))),
         fields.map("environment", yaml -> Template.parse(yaml, forNode)),
         fields.optional("version", yaml -> Template.parse(yaml, forCluster)),
-        fields.items("crash-texts", YamlFields::text),
+        fields.items("crash-messages", YamlFields::text),
         fields.items("replaced-in-simulation", YamlFields::text),
         fields.optional("ready", YamlFields::text),
         electionTimeout(fields.required("election-timeout"), settings),
         fields.optional(
-            "adapter", yaml -> Template.parse(yaml, union(ADAPTER_PLACEHOLDERS, forCluster))),
+            "gateway", yaml -> Template.parse(yaml, union(GATEWAY_PLACEHOLDERS, forCluster))),
         Set.copyOf(fields.items("credentials", yaml -> credential(yaml, fields))),
         settings,
         fields.optional("image", YamlFields::text).orElse(""),
@@ -255,7 +256,7 @@ record SystemFile(
     Set<String> reserved =
         union(
             union(CLUSTER_PLACEHOLDERS, COMMON_ADDRESS_PLACEHOLDERS),
-            union(NODE_PLACEHOLDERS, ADAPTER_PLACEHOLDERS));
+            union(NODE_PLACEHOLDERS, GATEWAY_PLACEHOLDERS));
     for (String name : settings.keySet()) {
       if (!NAME.matcher(name).matches() || reserved.contains(name) || name.equals("cache")) {
         throw fields
@@ -326,8 +327,8 @@ record SystemFile(
   }
 
   private static Credentials.Kind credential(Yaml yaml, YamlFields fields) {
-    if (!fields.fields().containsKey("adapter")) {
-      throw yaml.error("'credentials' requires an 'adapter'");
+    if (!fields.fields().containsKey("gateway")) {
+      throw yaml.error("'credentials' requires a 'gateway'");
     }
     return constant(Credentials.Kind.class, yaml, YamlFields.text(yaml));
   }
@@ -420,13 +421,13 @@ record SystemFile(
 
   /// Returns whether the simulator runs the `start` command, as it can for a Java program.
   boolean simulatesServers() {
-    return simulatesServers(start, simulate, adapter);
+    return simulatesServers(start, simulate, gateway);
   }
 
   private static boolean simulatesServers(
-      Optional<Template> start, Optional<Template> simulate, Optional<Template> adapter) {
+      Optional<Template> start, Optional<Template> simulate, Optional<Template> gateway) {
     return simulate.isEmpty()
-        && adapter.isEmpty()
+        && gateway.isEmpty()
         && start.filter(command -> JavaCommand.isJava(command.words().getFirst())).isPresent();
   }
 }

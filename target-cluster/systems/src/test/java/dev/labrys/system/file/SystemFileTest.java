@@ -33,7 +33,7 @@ final class SystemFileTest {
       """
       name: mystore
       start: python3 {here}/node.py {id} {peer} {client-port} '{data}/my log' {others} --all={all}
-      other: "{number}@{dial}"
+      member-format: "{number}@{dial}"
       election-timeout: 1400ms
       settings:
         reads: quorum
@@ -98,7 +98,7 @@ final class SystemFileTest {
 
     assertThat(system(text.replace("{here}", "{classpath}")).version(settings("reads=2")))
         .contains("org.example:store:2");
-    assertThat(system(text).version(settings())).as("libraries of an adapter").isEmpty();
+    assertThat(system(text).version(settings())).as("libraries of a gateway").isEmpty();
   }
 
   @Test
@@ -165,7 +165,7 @@ final class SystemFileTest {
   @Test
   void imageMountsOnlyThePathsThatTheNodeUses() throws IOException {
     SystemSettings containers = SystemSettings.of(Deployment.CONTAINERS);
-    String text = STORE + "image: store:1\nadapter: '{java-home}/bin/java'\n";
+    String text = STORE + "image: store:1\ngateway: '{java-home}/bin/java'\n";
 
     try (DescribedProgram local = (DescribedProgram) system(text).program(containers);
         DescribedProgram vendor =

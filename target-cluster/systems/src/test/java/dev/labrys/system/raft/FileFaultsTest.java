@@ -116,23 +116,23 @@ final class FileFaultsTest {
 
   @Test
   void rejectsAnyBitFlipAndServesOnceRestored() throws IOException {
-    assertThat(driver("damage:target=n2,file=log,how=flipped"))
+    assertThat(driver("corrupt:target=n2,file=log,how=bit-flip"))
         .contains("checksum mismatch in the log file");
-    assertThat(driver("damage:target=n2,file=vote,how=flipped"))
+    assertThat(driver("corrupt:target=n2,file=vote,how=bit-flip"))
         .contains("checksum mismatch in the vote file");
-    assertThat(driver("damage:target=n2,file=snapshot,how=flipped"))
+    assertThat(driver("corrupt:target=n2,file=snapshot,how=bit-flip"))
         .contains("checksum mismatch in the snapshot file");
   }
 
   @Test
   void rejectsTruncatedFile() throws IOException {
-    assertThat(driver("damage:target=n2,file=snapshot,how=cut"))
+    assertThat(driver("corrupt:target=n2,file=snapshot,how=truncate"))
         .contains("the snapshot file has the wrong length");
   }
 
   @Test
   void truncatesTornLastWrite() throws IOException {
-    assertThat(driver("damage:target=n2,file=log,how=torn")).isEmpty();
+    assertThat(driver("corrupt:target=n2,file=log,how=torn-write")).isEmpty();
 
     // Later records would be unreadable if they had been appended behind the torn one.
     three.cluster().act(NodeAction.KILL, N2);
@@ -161,8 +161,8 @@ final class FileFaultsTest {
   void damageOverlapsWithOtherFaults() throws IOException {
     try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, SEED)) {
       driver.play(
-          "0s..600ms damage:target=n2,file=vote,how=flipped",
-          "200ms..1s damage:target=n2,file=log,how=flipped",
+          "0s..600ms corrupt:target=n2,file=vote,how=bit-flip",
+          "200ms..1s corrupt:target=n2,file=log,how=bit-flip",
           "300ms..800ms kill:target=n2",
           "400ms..900ms pause:target=n2");
       driver.await(FaultPhase.HEALED, 4);

@@ -78,10 +78,10 @@ final class PlansOnProcessesTest {
                   - {when: election, fault: "stop:target=one", for: 1s}
                   - when: operations=3
                     fault: pause:target=followers
-                    meanwhile:
+                    during:
                       - {when: uncommitted=2, fault: "kill:target=%s", for: 1s}
             end:
-              stays: isolate:target=minority,direction=both
+              permanent: isolate:target=minority,direction=both
             """
                 .formatted(old));
     try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
@@ -148,7 +148,7 @@ final class PlansOnProcessesTest {
               - when: election
                 fault: isolate:target=leader,direction=both
                 for: 700ms..900ms
-                meanwhile:
+                during:
                   - {wait: 200ms, at: 600ms}
                   - {fault: "kill:target=one", for: 300ms}
               - {fault: "split:layout=halves", for: 500ms}

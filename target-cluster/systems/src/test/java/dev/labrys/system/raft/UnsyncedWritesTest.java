@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SuppressWarnings("NullAway.Init")
 final class UnsyncedWritesTest {
   private static final NodeFiles FLIPPED =
-      new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.FLIPPED);
+      new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.BIT_FLIP);
 
   @TempDir private Path folder;
   private RealCluster three;
@@ -99,7 +99,7 @@ final class UnsyncedWritesTest {
     // Active damage is reapplied after a power loss.
     try (NemesisDriver driver = new NemesisDriver(three.cluster(), nodes, new Seed(20_270))) {
       driver.play(
-          "0s.. damage:target=%s,file=log,how=flipped".formatted(down),
+          "0s.. corrupt:target=%s,file=log,how=bit-flip".formatted(down),
           "1ms.. power-loss:target=%s".formatted(down));
       driver.await(FaultPhase.IN_FORCE, 2);
 

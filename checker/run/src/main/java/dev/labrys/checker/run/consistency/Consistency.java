@@ -4,10 +4,10 @@ import dev.labrys.checker.Checker;
 import dev.labrys.checker.Checkers;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.finding.CheckResult;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
 import dev.labrys.checker.model.Models;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
@@ -27,35 +27,36 @@ public final class Consistency {
   }
 
   /// Checks each model of the record, with a separate `budget` for each.
-  public static List<Finding> check(RunRecord record, SearchBudget budget) {
+  public static List<CheckResult> check(RunRecord record, SearchBudget budget) {
     RunHistory history = record.history();
     long finalReadsNanos =
         record.events().start(Entry.Phase.FINAL_READS).orElse(Operation.NEVER_TIME);
-    List<Finding> findings = new ArrayList<>();
+    List<CheckResult> results = new ArrayList<>();
     for (Setup.ModelCheck spec : record.setup().checks()) {
       History part = history.of(spec.model());
       Checker checker = Checkers.named(spec.checker(), Models.named(spec.model()), budget);
       FailedWrites.of(spec.model(), part)
           .firstRead(checker.name(), history.errors())
-          .ifPresent(findings::add);
-      CheckResult result = new CheckResult(spec.model(), checker.name(), part, checker.check(part));
-      if (result.verdict() instanceof Verdict.Invalid invalid) {
-        findings.addAll(
+          .ifPresent(results::add);
+      CheckedHistory checked =
+          new CheckedHistory(spec.model(), checker.name(), part, checker.check(part));
+      if (checked.verdict() instanceof Verdict.Invalid invalid) {
+        results.addAll(
             new Consistency(history.contactedNodes())
                 .violations(
-                    result, invalid, LostWrite.findAll(spec.model(), part, finalReadsNanos)));
+                    checked, invalid, LostWrite.findAll(spec.model(), part, finalReadsNanos)));
       } else {
-        findings.add(new Finding.Checked(result, Optional.empty()));
+        results.add(new CheckResult.Checked(checked, Optional.empty()));
       }
     }
-    return findings;
+    return results;
   }
 
   /// Classifies a counterexample. The checker stops at the first contradiction, so a lost write
-  /// elsewhere in the history is reported as a second finding.
-  private List<Finding> violations(
-      CheckResult result, Verdict.Invalid invalid, List<LostWrite> lost) {
-    String property = result.checker();
+  /// elsewhere in the history is reported as a second check result.
+  private List<CheckResult> violations(
+      CheckedHistory checked, Verdict.Invalid invalid, List<LostWrite> lost) {
+    String property = checked.checker();
     Verdict.Counterexample counterexample = invalid.counterexample();
     Violation violation =
         lost.stream()
@@ -78,13 +79,13 @@ public final class Consistency {
                     counterexample.culprit(),
                     counterexample.culprit().returnTime(),
                     counterexample.reason()));
-    Finding judged = new Finding.Checked(result, Optional.of(violation));
+    CheckResult judged = new CheckResult.Checked(checked, Optional.of(violation));
     if (lost.isEmpty() || violation.kind() == Violation.Kind.LOST_WRITE) {
       return List.of(judged);
     }
     LostWrite first = lost.getFirst();
     return List.of(
-        new Finding.Violated(
+        new CheckResult.Violated(
             property,
             violation(property, first, first.read().returnTime()),
             List.of(first.write(), first.read())),

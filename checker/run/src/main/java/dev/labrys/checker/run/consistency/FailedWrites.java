@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.consistency;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
@@ -41,7 +41,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
   /// Returns the first read that returned one of these values.
   ///
   /// @param reasons the error messages of failed operations, by operation index
-  Optional<Finding> firstRead(String property, Map<Integer, String> reasons) {
+  Optional<CheckResult> firstRead(String property, Map<Integer, String> reasons) {
     if (writes.isEmpty()) {
       return Optional.empty();
     }
@@ -51,7 +51,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
         if (write != null) {
           String reason = reasons.getOrDefault(write.index(), "no reason given");
           return Optional.of(
-              new Finding.Violated(
+              new CheckResult.Violated(
                   "refusals",
                   new Violation(
                       property,

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.record.FaultEffect;
@@ -35,9 +35,9 @@ public final class CoverageCheck {
     this.events = record.events();
   }
 
-  public static List<Finding> check(RunRecord record) {
+  public static List<CheckResult> check(RunRecord record) {
     CoverageCheck check = new CoverageCheck(record);
-    Optional<Finding> operations =
+    Optional<CheckResult> operations =
         record.setup().checks().stream()
             .flatMap(spec -> check.checkOperations(spec.model()).stream())
             .findFirst();
@@ -54,7 +54,7 @@ public final class CoverageCheck {
 
   /// Returns why the operations of a model are too trivial to be meaningful, or empty if they are
   /// not.
-  private Optional<Finding> checkOperations(String model) {
+  private Optional<CheckResult> checkOperations(String model) {
     History history = record.history().of(model);
     String prefix = record.setup().checks().size() > 1 ? model + ": " : "";
     long successes = history.operations().stream().filter(Operation::isOk).count();
@@ -84,7 +84,7 @@ public final class CoverageCheck {
                 prefix + "writes succeeded, but no later operation observed any of them"));
   }
 
-  private Finding checkFailover() {
+  private CheckResult checkFailover() {
     List<RecordedFault> faults =
         events.faults().stream().filter(RecordedFault::wasInjected).toList();
     long overlapping = countOverlapping(faults);
@@ -106,7 +106,7 @@ public final class CoverageCheck {
                 faults.size() == 1 ? "the fault" : "one of %d faults".formatted(faults.size()),
                 terms == 0
                     ? "the leaders are not known"
-                    : Finding.count(terms, "term") + " had a leader"));
+                    : CheckResult.count(terms, "term") + " had a leader"));
   }
 
   /// A single node has no failover to test. It may lead again after a restart without a new term.
@@ -137,13 +137,13 @@ public final class CoverageCheck {
         .count();
   }
 
-  private Finding valid(String faults) {
+  private CheckResult valid(String faults) {
     long successes = record.operations().stream().filter(Operation::isOk).count();
-    return new Finding.StatusOnly(
+    return new CheckResult.StatusOnly(
         CHECKER, Status.VALID, "%,d operations succeeded%s".formatted(successes, faults));
   }
 
-  private static Finding vacuous(String cause, String reason) {
-    return new Finding.StatusOnly(CHECKER, Status.VACUOUS, cause, reason);
+  private static CheckResult vacuous(String cause, String reason) {
+    return new CheckResult.StatusOnly(CHECKER, Status.VACUOUS, cause, reason);
   }
 }

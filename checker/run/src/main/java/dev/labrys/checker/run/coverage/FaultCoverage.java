@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -111,19 +111,19 @@ final class FaultCoverage {
     return intervals.computeIfAbsent(new NodeInState(node, state), _ -> new TreeMap<>());
   }
 
-  Finding check() {
+  CheckResult check() {
     return findWriteDuringTotalOutage().orElseGet(this::coverage);
   }
 
   /// Finds a write that was acknowledged while all nodes were down. This is inconclusive, because
   /// the history does not show whether the system or its adapter is responsible.
-  private Optional<Finding> findWriteDuringTotalOutage() {
+  private Optional<CheckResult> findWriteDuringTotalOutage() {
     return record.operations().stream()
         .filter(OperationEffects::changedState)
         .filter(this::isDuringTotalOutage)
         .findFirst()
         .map(write ->
-            new Finding.StatusOnly(
+            new CheckResult.StatusOnly(
                 CHECKER,
                 Status.INCONCLUSIVE,
                 "write acknowledged while all nodes were down",
@@ -138,7 +138,7 @@ final class FaultCoverage {
     return down != null && operation.returnTime() < down.getValue();
   }
 
-  private Finding coverage() {
+  private CheckResult coverage() {
     Map<Effect, Map<String, Integer>> counts = new EnumMap<>(Effect.class);
     for (RecordedFault fault : faults) {
       counts
@@ -157,7 +157,7 @@ final class FaultCoverage {
     if (!missing.isEmpty()) {
       parts.add("requested but never injected: " + String.join(", ", missing));
     }
-    return new Finding.StatusOnly(
+    return new CheckResult.StatusOnly(
         CHECKER,
         isTested ? Status.VALID : Status.VACUOUS,
         "no fault took effect",

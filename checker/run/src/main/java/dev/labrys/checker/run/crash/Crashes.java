@@ -1,8 +1,8 @@
 package dev.labrys.checker.run.crash;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -40,10 +40,10 @@ public final class Crashes {
 
   private final RunEvents events;
   private final Excuses excuses;
-  private final List<Finding> unexplained = new ArrayList<>();
+  private final List<CheckResult> unexplained = new ArrayList<>();
 
   /// The first failure that each fault excuses.
-  private final Map<RecordedFault, Finding> excused = new LinkedHashMap<>();
+  private final Map<RecordedFault, CheckResult> excused = new LinkedHashMap<>();
 
   private Crashes(RunEvents events) {
     this.events = events;
@@ -51,7 +51,7 @@ public final class Crashes {
   }
 
   /// Returns the most severe of the unexplained failures, and what was excused.
-  public static List<Finding> check(RunEvents events) {
+  public static List<CheckResult> check(RunEvents events) {
     return new Crashes(events).check();
   }
 
@@ -70,7 +70,7 @@ public final class Crashes {
         .proven();
   }
 
-  private List<Finding> check() {
+  private List<CheckResult> check() {
     List<Timed<Entry.Exited>> exits =
         events.all(Entry.Exited.class).stream()
             .filter(exited -> !isShutdownAfterRemoval(exited))
@@ -78,7 +78,7 @@ public final class Crashes {
     FailedRestarts restarts = new FailedRestarts(events, exits);
     for (Timed<Entry.Panicked> panic : events.all(Entry.Panicked.class)) {
       String node = panic.entry().node();
-      add(node, panic.nanos(), panic.nanos(), new Finding.Violated("crash", violation(panic)));
+      add(node, panic.nanos(), panic.nanos(), new CheckResult.Violated("crash", violation(panic)));
     }
     for (Timed<Entry.Exited> exited : exits) {
       if (!restarts.covers(exited.entry().node(), exited.nanos())) {
@@ -98,21 +98,21 @@ public final class Crashes {
     Map<Optional<Violation.Id>, Integer> counts = new HashMap<>();
     return Stream.of(
             unexplained.stream()
-                .sorted(Comparator.comparing(Finding::status).reversed())
+                .sorted(Comparator.comparing(CheckResult::status).reversed())
                 .filter(failure ->
                     counts.merge(failure.violation().map(Violation::id), 1, Integer::sum)
                         <= MAX_REPORTED),
-            restarts.findings().stream(),
+            restarts.checkResults().stream(),
             excused.values().stream())
-        .flatMap(findings -> findings)
+        .flatMap(results -> results)
         .toList();
   }
 
-  private void add(String node, long fromNanos, long toNanos, Finding failure) {
+  private void add(String node, long fromNanos, long toNanos, CheckResult failure) {
     excuses
         .forCrash(node, fromNanos, toNanos)
         .ifPresentOrElse(
-            fault -> excused.putIfAbsent(fault, Excuses.finding(fault, failure.reason())),
+            fault -> excused.putIfAbsent(fault, Excuses.result(fault, failure.reason())),
             () -> unexplained.add(failure));
   }
 
@@ -144,7 +144,7 @@ public final class Crashes {
     return exit.code().orElse(0) == 0 && !CrashPatterns.isCrash(exit.output());
   }
 
-  private static Finding classifyExit(Timed<Entry.Exited> exited) {
+  private static CheckResult classifyExit(Timed<Entry.Exited> exited) {
     UnexpectedExit exit = exited.entry().exit();
     int code = exit.code().orElse(0);
     boolean isResourceExhaustion = CrashPatterns.isShortage(exit.output());
@@ -171,20 +171,22 @@ public final class Crashes {
             + causes(exit.output());
     return isCrash
         ? crash(exited.entry().node(), exited.nanos(), evidence, CrashPlace.ofOutput(exit.output()))
-        : new Finding.StatusOnly(
+        : new CheckResult.StatusOnly(
             "crash", Status.INCONCLUSIVE, "node stopped from outside", evidence);
   }
 
-  private static Finding classifyLine(Timed<Entry.CrashLogged> logged) {
+  private static CheckResult classifyLine(Timed<Entry.CrashLogged> logged) {
     String node = logged.entry().node();
     String evidence = "%s logged a crash: %s".formatted(node, logged.entry().line());
     return CrashPatterns.isShortage(logged.entry().line())
-        ? new Finding.StatusOnly("crash", Status.INCONCLUSIVE, "host out of resources", evidence)
+        ? new CheckResult.StatusOnly(
+            "crash", Status.INCONCLUSIVE, "host out of resources", evidence)
         : crash(node, logged.nanos(), evidence, CrashPlace.of(logged.entry().line()));
   }
 
-  private static Finding.Violated crash(String node, long nanos, String evidence, String place) {
-    return new Finding.Violated(
+  private static CheckResult.Violated crash(
+      String node, long nanos, String evidence, String place) {
+    return new CheckResult.Violated(
         "crash",
         new Violation(
             Violation.NO_CRASH, Violation.Kind.CRASH, List.of(node), nanos, evidence, place));

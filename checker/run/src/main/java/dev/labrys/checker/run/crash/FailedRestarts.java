@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.crash;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -45,8 +45,8 @@ final class FailedRestarts {
   }
 
   /// Returns at most one violation per node.
-  List<Finding> findings() {
-    return byNode.values().stream().map(FailedRestarts::finding).toList();
+  List<CheckResult> checkResults() {
+    return byNode.values().stream().map(FailedRestarts::result).toList();
   }
 
   /// Returns whether a crash of `node` is part of a failed restart, and so not a second bug.
@@ -115,11 +115,11 @@ final class FailedRestarts {
         .anyMatch(start -> start > fromNanos && start < toNanos);
   }
 
-  private static Finding finding(Failure failure) {
+  private static CheckResult result(Failure failure) {
     Timed<Entry.Exited> last = failure.exits().getLast();
     String node = last.entry().node();
     String output = last.entry().exit().output();
-    return new Finding.Violated(
+    return new CheckResult.Violated(
         "restart",
         new Violation(
             "restart",

@@ -1,8 +1,8 @@
 package dev.labrys.checker.run.excuse;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
@@ -37,8 +37,8 @@ public enum Continuation {
 
   /// Replaces the violations that may follow from one that the run has continued past by a note on
   /// what was suspended.
-  public static List<Finding> suspend(List<Finding> findings, RunEvents events) {
-    List<Finding> remaining = new ArrayList<>(findings);
+  public static List<CheckResult> suspend(List<CheckResult> results, RunEvents events) {
+    List<CheckResult> remaining = new ArrayList<>(results);
     Set<Continuation> seen = EnumSet.noneOf(Continuation.class);
     for (Timed<Entry.Continued> continued : events.all(Entry.Continued.class)) {
       after(continued.entry().property())
@@ -48,14 +48,14 @@ public enum Continuation {
     return remaining;
   }
 
-  private void suspendFrom(long nanos, List<Finding> findings) {
-    findings.removeIf(finding ->
-        finding
+  private void suspendFrom(long nanos, List<CheckResult> results) {
+    results.removeIf(result ->
+        result
             .violation()
             .filter(later -> later.timeNanos() >= nanos && mayCause(later.kind()))
             .isPresent());
-    findings.add(
-        new Finding.StatusOnly(
+    results.add(
+        new CheckResult.StatusOnly(
             "suspended",
             Status.INCONCLUSIVE,
             "the run continued past a known violation of %s at %s, after which %s was not checked"

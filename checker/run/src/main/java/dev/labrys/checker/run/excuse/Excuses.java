@@ -1,13 +1,13 @@
 package dev.labrys.checker.run.excuse;
 
-import static dev.labrys.record.FaultEffect.DAMAGES_DATA;
+import static dev.labrys.record.FaultEffect.CORRUPTS_DATA;
 import static dev.labrys.record.FaultEffect.FAILS_WRITES;
 import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
 import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
 import static dev.labrys.record.RecordedFault.NEVER;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
@@ -53,7 +53,7 @@ public record Excuses(RunEvents events) {
     if (fault.has(LOSES_DURABLE_DATA)) {
       return nanos <= repairNanos(fault);
     }
-    return fault.has(DAMAGES_DATA) && fault.targets(node) && nanos <= repairNanos(fault, node);
+    return fault.has(CORRUPTS_DATA) && fault.targets(node) && nanos <= repairNanos(fault, node);
   }
 
   private boolean mayStop(RecordedFault fault, long nanos) {
@@ -67,7 +67,7 @@ public record Excuses(RunEvents events) {
   public long endNanos(RecordedFault fault) {
     boolean isPermanent =
         fault.healedNanos() == NEVER
-            || (fault.has(DAMAGES_DATA, LOSES_DURABLE_DATA) && repairNanos(fault) == NEVER);
+            || (fault.has(CORRUPTS_DATA, LOSES_DURABLE_DATA) && repairNanos(fault) == NEVER);
     return isPermanent ? NEVER : fault.healedNanos() + fault.fault().delayNanos();
   }
 
@@ -88,9 +88,9 @@ public record Excuses(RunEvents events) {
         .orElse(NEVER);
   }
 
-  /// Returns the finding that tells readers what a fault has excused.
-  public static Finding finding(RecordedFault fault, String failure) {
-    return new Finding.StatusOnly(
+  /// Returns the check result that tells readers what a fault has excused.
+  public static CheckResult result(RecordedFault fault, String failure) {
+    return new CheckResult.StatusOnly(
         "excused",
         Status.VALID,
         "%s at %s can cause this in a correct system: %s"

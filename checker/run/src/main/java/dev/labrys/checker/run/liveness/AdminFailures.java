@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.history.Interval;
@@ -38,13 +38,13 @@ final class AdminFailures {
   }
 
   /// Returns at most one violation per operation.
-  List<Finding> findings() {
+  List<CheckResult> checkResults() {
     return attempts.stream()
         .map(attempt -> attempt.entry().operation())
         .distinct()
         .sorted()
         .flatMap(kind -> checkSeries(kind).stream())
-        .<Finding>map(violation -> new Finding.Violated("admin", violation))
+        .<CheckResult>map(violation -> new CheckResult.Violated("admin", violation))
         .toList();
   }
 

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecord;
 import java.util.ArrayList;
@@ -17,16 +17,16 @@ import java.util.List;
 public final class Liveness {
   private Liveness() {}
 
-  public static List<Finding> check(RunRecord record) {
+  public static List<CheckResult> check(RunRecord record) {
     RunEvents events = record.events();
     Availability availability = Availability.of(record.history().whole());
     HostStalls stalls = new HostStalls(events);
     Replication replication = new Replication(events);
     events.all().forEach(replication::accept);
-    List<Finding> findings =
-        new ArrayList<>(new AdminFailures(events, availability, stalls).findings());
-    findings.add(new Recovery(availability, events, stalls, replication).check());
-    replication.check(stalls).ifPresent(findings::add);
-    return findings;
+    List<CheckResult> results =
+        new ArrayList<>(new AdminFailures(events, availability, stalls).checkResults());
+    results.add(new Recovery(availability, events, stalls, replication).check());
+    replication.check(stalls).ifPresent(results::add);
+    return results;
   }
 }

@@ -1,8 +1,8 @@
 package dev.labrys.checker.run.liveness;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -19,13 +19,13 @@ record Recovery(
     Availability service, RunEvents events, HostStalls stalls, Replication replication) {
   private static final String CHECKER = "recovery";
 
-  Finding check() {
+  CheckResult check() {
     long quietStart = events.start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
     if (quietStart == RecordedFault.NEVER) {
       return inconclusive("run ended early", "the run ended before everything was healed");
     }
     if (service.isReadOnly()) {
-      return new Finding.StatusOnly(
+      return new CheckResult.StatusOnly(
           CHECKER,
           Status.VACUOUS,
           "no write succeeded",
@@ -55,7 +55,7 @@ record Recovery(
             "load ended before recovery",
             "no write succeeded within %s %s, when the load ended"
                 .formatted(Timed.seconds(end - firstRequest), afterHealing()))
-        : new Finding.StatusOnly(
+        : new CheckResult.StatusOnly(
             CHECKER,
             Status.VALID,
             events.faults().isEmpty()
@@ -65,7 +65,7 @@ record Recovery(
                         Timed.seconds(elapsed), afterHealing(), Timed.seconds(boundNanos())));
   }
 
-  private Finding judge(List<Interval> outages, long firstRequest) {
+  private CheckResult judge(List<Interval> outages, long firstRequest) {
     // Removed nodes keep running in simulation, so any membership must be able to serve.
     Optional<RecordedFault> unhealed =
         events.faults().stream()
@@ -90,7 +90,7 @@ record Recovery(
             .filter(outage -> stalls.hadEnoughTime(outage.fromNanos(), outage.toNanos()))
             .findFirst();
     if (confirmedOutage.isPresent()) {
-      return new Finding.Violated(
+      return new CheckResult.Violated(
           CHECKER,
           new Violation(
               CHECKER,
@@ -161,7 +161,7 @@ record Recovery(
     return events.setup().recoveryNanos();
   }
 
-  private static Finding inconclusive(String cause, String reason) {
-    return new Finding.StatusOnly(CHECKER, Status.INCONCLUSIVE, cause, reason);
+  private static CheckResult inconclusive(String cause, String reason) {
+    return new CheckResult.StatusOnly(CHECKER, Status.INCONCLUSIVE, cause, reason);
   }
 }

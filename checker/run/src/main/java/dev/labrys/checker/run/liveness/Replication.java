@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
@@ -171,7 +171,7 @@ final class Replication {
   }
 
   /// Returns the violation, if a node did not catch up although it had enough time.
-  Optional<Finding> check(HostStalls stalls) {
+  Optional<CheckResult> check(HostStalls stalls) {
     long endNanos = events.start(Entry.Phase.FINAL_READS).orElse(0);
     List<Stall> all = new ArrayList<>(idleStalls);
     if (!hasPermanentFault()
@@ -183,7 +183,7 @@ final class Replication {
         .filter(stall -> stalls.hadEnoughTime(stall.fromNanos(), stall.toNanos()))
         .findFirst()
         .map(stall ->
-            new Finding.Violated(
+            new CheckResult.Violated(
                 "replicas",
                 new Violation(
                     "replicas",

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.record.node.ViolationException;
 import java.util.List;
 import java.util.Optional;

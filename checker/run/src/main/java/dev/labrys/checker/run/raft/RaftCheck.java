@@ -1,8 +1,8 @@
 package dev.labrys.checker.run.raft;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.record.RunEvents;
@@ -36,18 +36,18 @@ public final class RaftCheck implements Observer {
 
   private final RunEvents events;
   private final Invariants invariants;
-  private final Predicate<Finding> stopsRun;
+  private final Predicate<CheckResult> stopsRun;
 
   /// For each node, the code that causes its current outputs.
   private final String[] sources;
 
-  private final List<Finding> findings = new ArrayList<>();
+  private final List<CheckResult> results = new ArrayList<>();
   private final Set<String> violated = new HashSet<>();
   private final boolean isOrdered;
   private boolean isOver;
 
   /// @param stopsRun whether to rethrow a violation that is not excused, or an adapter's mistake
-  public RaftCheck(RunEvents events, Set<Feature> features, Predicate<Finding> stopsRun) {
+  public RaftCheck(RunEvents events, Set<Feature> features, Predicate<CheckResult> stopsRun) {
     List<String> nodes = events.setup().nodes();
     this.events = events;
     this.invariants =
@@ -63,8 +63,8 @@ public final class RaftCheck implements Observer {
   }
 
   /// Returns the violations, or why checking has stopped; empty if all invariants have held.
-  public List<Finding> findings() {
-    return List.copyOf(findings);
+  public List<CheckResult> checkResults() {
+    return List.copyOf(results);
   }
 
   /// Returns sentences for the report that list the invariants that were checked, and the events
@@ -115,29 +115,29 @@ public final class RaftCheck implements Observer {
       event.accept(invariants);
     } catch (ViolationException e) {
       if (violated.add(e.property())) {
-        Finding finding = judge(e, nanos - events.origin().monotonicNanos(), source);
-        findings.add(finding);
-        isOver = finding.status() != Status.INVALID || Continuation.after(e.property()).isEmpty();
-        if (finding.status() == Status.INVALID && stopsRun.test(finding)) {
+        CheckResult result = judge(e, nanos - events.origin().monotonicNanos(), source);
+        results.add(result);
+        isOver = result.status() != Status.INVALID || Continuation.after(e.property()).isEmpty();
+        if (result.status() == Status.INVALID && stopsRun.test(result)) {
           throw e;
         }
       }
     } catch (AdapterException e) {
       isOver = true;
-      Finding finding =
-          new Finding.StatusOnly(
+      CheckResult result =
+          new CheckResult.StatusOnly(
               "invariant",
               Status.INCONCLUSIVE,
               "adapter failed",
               "the nodes' events could not be checked: " + e.getMessage());
-      findings.add(finding);
-      if (stopsRun.test(finding)) {
+      results.add(result);
+      if (stopsRun.test(result)) {
         throw e;
       }
     }
   }
 
-  private Finding judge(ViolationException e, long nanos, String source) {
+  private CheckResult judge(ViolationException e, long nanos, String source) {
     List<String> nodes =
         e.nodes().stream().map(node -> events.setup().nodes().get(node - 1)).toList();
     Violation violation =
@@ -156,8 +156,7 @@ public final class RaftCheck implements Observer {
     return new Excuses(events)
         .forViolation(nodes.getFirst(), nanos)
         .map(fault ->
-            Excuses.finding(
-                fault, violation.describe() + "; no invariants were checked after that"))
-        .orElseGet(() -> new Finding.Violated("invariant", violation));
+            Excuses.result(fault, violation.describe() + "; no invariants were checked after that"))
+        .orElseGet(() -> new CheckResult.Violated("invariant", violation));
   }
 }

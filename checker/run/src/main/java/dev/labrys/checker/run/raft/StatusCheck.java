@@ -6,7 +6,7 @@ import static dev.labrys.record.FaultEffect.FAILS_WRITES;
 import static dev.labrys.record.FaultEffect.MAY_RESTART_PROCESS;
 import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
 
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodeState;
@@ -63,15 +63,15 @@ public final class StatusCheck {
   }
 
   /// Checks all statuses of a run.
-  public static Optional<Finding> check(RunEvents events) {
+  public static Optional<CheckResult> check(RunEvents events) {
     StatusCheck check = new StatusCheck(events);
     events.all(Entry.Polled.class).forEach(check::accept);
-    return check.finding();
+    return check.result();
   }
 
   /// Returns the first violation, if there is one so far.
-  public Optional<Finding> finding() {
-    return check.findings().stream().findFirst();
+  public Optional<CheckResult> result() {
+    return check.checkResults().stream().findFirst();
   }
 
   /// Checks the next entry of a run.

@@ -3,7 +3,7 @@ package dev.labrys.checker.run.consistency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -69,7 +69,7 @@ final class ConsistencyTest {
           counter ; add 1 3 -, |, read 1 - 6                                       ; INCONSISTENT_HISTORY
           """)
   void classifiesViolations(String model, String operations, String kinds) {
-    assertThat(Finding.violations(record(model, operations).check().findings()))
+    assertThat(CheckResult.violations(record(model, operations).check().checkResults()))
         .extracting(violation -> violation.kind().name())
         .containsExactly(kinds.split(" "));
   }
@@ -79,7 +79,7 @@ final class ConsistencyTest {
     assertThat(
             record("register", "write - 1 -, write - 2 -, read - - 1")
                 .check()
-                .findings()
+                .checkResults()
                 .getFirst()
                 .reason())
         .isEqualTo("stale read: 1 was read through n3 at 6.00 s, after 2 had been written");
@@ -91,7 +91,7 @@ final class ConsistencyTest {
     String operations =
         "write 1 1 -, " + "read 1 - 1, ".repeat(successes - 1) + "write 1 2 !, ".repeat(100);
 
-    assertThat(record("register", operations).finding("coverage").status()).isEqualTo(status);
+    assertThat(record("register", operations).result("coverage").status()).isEqualTo(status);
   }
 
   @ParameterizedTest
@@ -105,9 +105,9 @@ final class ConsistencyTest {
           queue   ; enqueue 1 1 !, dequeue 1 - -; no write succeeded
           """)
   void isVacuousUnlessWriteWasReadBack(String model, String round, String cause) {
-    Finding finding = record(model, (round + ", ").repeat(20)).finding("coverage");
+    CheckResult result = record(model, (round + ", ").repeat(20)).result("coverage");
 
-    assertThat(finding.status()).isEqualTo(Status.VACUOUS);
-    assertThat(finding.cause()).isEqualTo(cause);
+    assertThat(result.status()).isEqualTo(Status.VACUOUS);
+    assertThat(result.cause()).isEqualTo(cause);
   }
 }

@@ -2,8 +2,8 @@ package dev.labrys.checker.run.consistency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import java.util.Map;
@@ -28,10 +28,10 @@ final class FailedWritesTest {
     recorder.ok(2, output);
   }
 
-  private String finding(String model) {
+  private String result(String model) {
     return FailedWrites.of(model, recorder.history())
         .firstRead("linearizable", Map.of(0, "n2 answered 'fail timeout'"))
-        .flatMap(Finding::violation)
+        .flatMap(CheckResult::violation)
         .map(Violation::evidence)
         .orElse("");
   }
@@ -42,7 +42,7 @@ final class FailedWritesTest {
     failed(function, SEVENTEEN);
     read("read", model.equals("register") ? SEVENTEEN : Value.sequence(Value.of(1), SEVENTEEN));
 
-    assertThat(finding(model))
+    assertThat(result(model))
         .startsWith(
             "17 was read 0.00 s after the start, though its write had failed: %s 17 of key 3"
                 .formatted(function))
@@ -54,7 +54,7 @@ final class FailedWritesTest {
     failed("txn", Value.sequence(step("r", Value.nil()), step("append", SEVENTEEN)));
     read("txn", Value.sequence(step("r", Value.sequence(SEVENTEEN))));
 
-    assertThat(finding("list-append")).startsWith("17 was read");
+    assertThat(result("list-append")).startsWith("17 was read");
   }
 
   private static Value step(String function, Value value) {
@@ -68,7 +68,7 @@ final class FailedWritesTest {
     failed("write", Value.of(18));
     read("read", SEVENTEEN);
 
-    assertThat(finding("register")).isEmpty();
+    assertThat(result("register")).isEmpty();
   }
 
   /// With few distinct values, a read does not identify its write.
@@ -77,6 +77,6 @@ final class FailedWritesTest {
     failed("write", SEVENTEEN);
     read("read", SEVENTEEN);
 
-    assertThat(finding("cas-register")).isEmpty();
+    assertThat(result("cas-register")).isEmpty();
   }
 }

@@ -3,7 +3,7 @@ package dev.labrys.checker.run.coverage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
@@ -49,9 +49,9 @@ final class FaultCoverageTest {
   }
 
   private String reason(Status expected) {
-    Finding finding = run.finding("faults");
-    assertThat(finding.status()).as(finding.reason()).isEqualTo(expected);
-    return finding.reason();
+    CheckResult result = run.result("faults");
+    assertThat(result.status()).as(result.reason()).isEqualTo(expected);
+    return result.reason();
   }
 
   @Test
@@ -150,7 +150,7 @@ final class FaultCoverageTest {
     script.change(fault, FaultPhase.MISSED, "");
     script.heal(fault);
 
-    assertThat(script.finding("faults").reason())
+    assertThat(script.result("faults").reason())
         .contains("ended before it was confirmed: 1 remove")
         .doesNotContain("injected");
   }

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.crash;
 
-import static dev.labrys.record.FaultEffect.DAMAGES_DATA;
+import static dev.labrys.record.FaultEffect.CORRUPTS_DATA;
 import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
 import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
 import static dev.labrys.record.FaultEffect.MAY_DEPOSE_LEADER;
@@ -8,7 +8,7 @@ import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -32,7 +32,7 @@ final class CrashesTest {
 
   private List<String> verdicts() {
     return Crashes.check(run.events()).stream()
-        .map(finding -> finding.checker() + " " + finding.status())
+        .map(result -> result.checker() + " " + result.status())
         .toList();
   }
 
@@ -46,7 +46,7 @@ final class CrashesTest {
     run.at(3).exit("n1", 2, PANIC, 0);
 
     assertThat(Crashes.check(run.events()))
-        .extracting(Finding::reason)
+        .extracting(CheckResult::reason)
         .containsExactly(
             "crash: 3.00 s after the start, n1 crashed with exit code 2; its last output: panic:"
                 + " index out of range goroutine 1");
@@ -93,8 +93,8 @@ final class CrashesTest {
     "FAILS_WRITES, n2, 7, crash INVALID",
     "DELAYS_WRITES, n1, 6, crash INVALID",
     "LOSES_UNSYNCED_DATA, n1, 6, crash INVALID",
-    "DAMAGES_DATA, n1, 60, excused VALID",
-    "DAMAGES_DATA, n2, 7, crash INVALID",
+    "CORRUPTS_DATA, n1, 60, excused VALID",
+    "CORRUPTS_DATA, n2, 7, crash INVALID",
     "LOSES_DURABLE_DATA, n2, 60, excused VALID",
     "STOPS_PROCESS, n1, 6, crash INVALID",
     "PAUSES_PROCESS, n1, 6, crash INVALID",
@@ -147,7 +147,7 @@ final class CrashesTest {
 
   @Test
   void excusesDamagedNodeOnlyUntilItIsRepaired() {
-    long damage = run.inject("n1", STOPS_PROCESS, DAMAGES_DATA);
+    long damage = run.inject("n1", STOPS_PROCESS, CORRUPTS_DATA);
     run.at(1).change(damage, FaultPhase.HEALING, "");
     run.at(2).exit("n1", 1, "panic: checksum mismatch", 2);
     run.record(new Entry.Repaired("n1"));
@@ -164,7 +164,7 @@ final class CrashesTest {
     run.at(1).heal(run.inject("n2", STOPS_PROCESS, LOSES_DURABLE_DATA));
     run.at(9).record(new Entry.Panicked("n1", "tocommit is out of range"));
 
-    assertThat(run.finding("excused").reason())
+    assertThat(run.result("excused").reason())
         .contains("fault:target=n2 at 1.00 s", "n1 crashed: tocommit is out of range");
   }
 
@@ -186,7 +186,7 @@ final class CrashesTest {
     script.inject("n1", FaultEffect.FAILS_WRITES);
     script.at(1).record(new Entry.Panicked("n1", "index out of range"));
 
-    assertThat(script.finding("crash").status()).isEqualTo(Status.INVALID);
+    assertThat(script.result("crash").status()).isEqualTo(Status.INVALID);
   }
 
   @Test

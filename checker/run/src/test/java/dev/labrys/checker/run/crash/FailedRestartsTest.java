@@ -7,8 +7,8 @@ import static dev.labrys.record.FaultEffect.MAY_RESTART_PROCESS;
 import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -36,7 +36,7 @@ final class FailedRestartsTest {
   }
 
   private List<Violation> violations() {
-    return Finding.violations(Crashes.check(run.events()));
+    return CheckResult.violations(Crashes.check(run.events()));
   }
 
   private List<Violation.Kind> kinds() {

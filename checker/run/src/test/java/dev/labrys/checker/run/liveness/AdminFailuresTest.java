@@ -2,8 +2,8 @@ package dev.labrys.checker.run.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -39,7 +39,7 @@ final class AdminFailuresTest {
 
   private List<Violation> violations() {
     run.finish();
-    return Finding.violations(run.findings("admin"));
+    return CheckResult.violations(run.results("admin"));
   }
 
   @ParameterizedTest

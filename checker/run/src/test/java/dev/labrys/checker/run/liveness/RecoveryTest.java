@@ -3,7 +3,7 @@ package dev.labrys.checker.run.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -33,9 +33,9 @@ final class RecoveryTest {
   private String verdict(Status expected) {
     run.phase(Entry.Phase.FINAL_READS);
     run.finish();
-    Finding finding = Liveness.check(run.recorder().toRecord()).getFirst();
-    assertThat(finding.status()).as(finding.reason()).isEqualTo(expected);
-    return finding.reason();
+    CheckResult result = Liveness.check(run.recorder().toRecord()).getFirst();
+    assertThat(result.status()).as(result.reason()).isEqualTo(expected);
+    return result.reason();
   }
 
   @Test
@@ -196,11 +196,11 @@ final class RecoveryTest {
   void judgesKilledRunOnlyAsFarAsHostWasMonitored() {
     startOutage();
     run.at(20).leader("n1", 3);
-    assertThat(run.finding("recovery").status()).isEqualTo(Status.INCONCLUSIVE);
-    assertThat(run.finding("recovery").reason()).contains("the host was not monitored");
+    assertThat(run.result("recovery").status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(run.result("recovery").reason()).contains("the host was not monitored");
 
     run.record(new Entry.HostMonitored(19 * RunScript.SECOND, 0));
-    assertThat(run.finding("recovery").status()).isEqualTo(Status.INVALID);
+    assertThat(run.result("recovery").status()).isEqualTo(Status.INVALID);
   }
 
   @Test
@@ -210,6 +210,6 @@ final class RecoveryTest {
     script.at(1).phase(Entry.Phase.QUIET);
     script.serveUntil(3);
 
-    assertThat(script.finding("recovery").reason()).contains("only fault:target=n1 remained");
+    assertThat(script.result("recovery").reason()).contains("only fault:target=n1 remained");
   }
 }

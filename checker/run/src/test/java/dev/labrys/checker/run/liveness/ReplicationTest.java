@@ -2,7 +2,7 @@ package dev.labrys.checker.run.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -38,7 +38,7 @@ final class ReplicationTest {
   private List<String> reasons(String checker) {
     run.phase(Entry.Phase.FINAL_READS);
     run.finish();
-    return run.findings(checker).stream().map(Finding::reason).toList();
+    return run.results(checker).stream().map(CheckResult::reason).toList();
   }
 
   @Test
@@ -98,9 +98,9 @@ final class ReplicationTest {
     silent.phase(Entry.Phase.FINAL_READS);
     silent.finish();
 
-    assertThat(silent.findings("replicas"))
+    assertThat(silent.results("replicas"))
         .hasSize(violations)
-        .allMatch(finding -> finding.reason().contains("unresponsive node: n2"));
+        .allMatch(result -> result.reason().contains("unresponsive node: n2"));
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.labrys.checker.run.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.checker.finding.Finding;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.node.ViolationException;
@@ -27,7 +27,7 @@ final class RaftCheckTest {
     check.output(0, 2, new Output.Source("raft.go:7"));
 
     assertThatThrownBy(() -> lead(2)).isInstanceOf(ViolationException.class);
-    assertThat(check.findings().getFirst().reason())
+    assertThat(check.checkResults().getFirst().reason())
         .endsWith("n1 and n2 both led term 1; sent by raft.go:7");
   }
 
@@ -43,6 +43,6 @@ final class RaftCheckTest {
     run.at(1).inject("n3", FaultEffect.LOSES_DURABLE_DATA);
     lead(2);
 
-    assertThat(check.findings().stream().map(Finding::checker)).contains("excused");
+    assertThat(check.checkResults().stream().map(CheckResult::checker)).contains("excused");
   }
 }

@@ -1,12 +1,12 @@
 package dev.labrys.checker.run.raft;
 
-import static dev.labrys.record.FaultEffect.DAMAGES_DATA;
+import static dev.labrys.record.FaultEffect.CORRUPTS_DATA;
 import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
 import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.finding.Finding;
-import dev.labrys.checker.finding.Violation;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
@@ -23,7 +23,7 @@ final class StatusCheckTest {
 
   private List<String> violations() {
     return StatusCheck.check(run.events())
-        .flatMap(Finding::violation)
+        .flatMap(CheckResult::violation)
         .map(Violation::evidence)
         .stream()
         .toList();
@@ -50,7 +50,7 @@ final class StatusCheckTest {
     named.leader("etcd-0", 4);
     named.leader("etcd-1", 4);
 
-    assertThat(named.finding("invariant").reason()).contains("etcd-0 and etcd-1 both led");
+    assertThat(named.result("invariant").reason()).contains("etcd-0 and etcd-1 both led");
   }
 
   @Test
@@ -70,14 +70,14 @@ final class StatusCheckTest {
     run.at(4).leader("n3", 4);
 
     assertThat(violations()).isEmpty();
-    assertThat(run.finding("excused").reason())
+    assertThat(run.result("excused").reason())
         .contains("fault:target=n2", "Election Safety", "no invariants were checked after that");
   }
 
   @Test
   void doesNotExcuseOtherNodesForDetectableDamage() {
     run.at(1).leader("n1", 4);
-    run.at(2).heal(run.inject("n2", STOPS_PROCESS, DAMAGES_DATA));
+    run.at(2).heal(run.inject("n2", STOPS_PROCESS, CORRUPTS_DATA));
     run.at(4).leader("n3", 4);
 
     assertThat(violations()).hasSize(1);
@@ -112,7 +112,7 @@ final class StatusCheckTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"LOSES_DURABLE_DATA", "DAMAGES_DATA", "FAILS_WRITES", "DELAYS_WRITES"})
+  @EnumSource(names = {"LOSES_DURABLE_DATA", "CORRUPTS_DATA", "FAILS_WRITES", "DELAYS_WRITES"})
   void acceptsLossOfTermThatDiskDidNotKeep(FaultEffect effect) {
     persists(7);
     run.heal(run.inject("n1", effect));

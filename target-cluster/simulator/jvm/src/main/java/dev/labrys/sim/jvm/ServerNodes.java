@@ -57,7 +57,7 @@ public final class ServerNodes implements Nodes {
     Boot boot(int node, List<Integer> members, boolean hasLostPower) throws IOException;
 
     /// Returns the texts in a log that mean a crash.
-    List<String> crashTexts();
+    List<String> crashMessages();
   }
 
   public ServerNodes(Nodes host, Program program) {
@@ -284,7 +284,7 @@ public final class ServerNodes implements Nodes {
       }
       tail.add(line);
       outputs.accept(new Output.Print(line));
-      if (program.crashTexts().stream().anyMatch(line::contains)) {
+      if (program.crashMessages().stream().anyMatch(line::contains)) {
         outputs.accept(new Output.Crash(line));
       }
     }

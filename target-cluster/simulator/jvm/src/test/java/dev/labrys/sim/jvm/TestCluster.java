@@ -31,7 +31,7 @@ final class TestCluster implements AutoCloseable {
   /// What the nodes have printed, and their crashes and violations.
   final List<String> lines = new ArrayList<>();
 
-  private record Program(Boot.DiskModel model, List<String> arguments, List<String> crashTexts)
+  private record Program(Boot.DiskModel model, List<String> arguments, List<String> crashMessages)
       implements ServerNodes.Program {
     @Override
     public Boot boot(int node, List<Integer> members, boolean hasLostPower) {

@@ -65,7 +65,7 @@ final class Disk {
   /// @throws IOException if the folder is in use, belongs to another node, or lacks a file
   SortedMap<String, byte[]> open(String identity, Map<String, byte[]> initial) throws IOException {
     if (lock.tryLock() == null) {
-      throw new IOException(folder + " is in use by another server; use a different folder");
+      throw new IOException(folder + " is in use by another server; use a different directory");
     }
     if (!Files.exists(folder.resolve(IDENTITY))) {
       for (Map.Entry<String, byte[]> file : initial.entrySet()) {
@@ -78,7 +78,7 @@ final class Disk {
     String owner = Files.readString(folder.resolve(IDENTITY));
     if (!owner.equals(identity)) {
       throw new IOException(
-          "%s belongs to %s, but this is %s; use a different folder"
+          "%s belongs to %s, but this is %s; use a different directory"
               .formatted(folder, owner, identity));
     }
     SortedMap<String, byte[]> files = new TreeMap<>();

@@ -79,7 +79,7 @@ final class Host {
       step(new Input.Start(options.node(), seed, options.members(), Map.of(), files));
     } catch (IllegalStateException | IllegalArgumentException e) {
       throw new IOException(
-          "%s is corrupt: %s; remove this server from its cluster, clear the folder, and add it back"
+          "%s is corrupt: %s; remove this server from its cluster, clear the directory, and add it back"
               .formatted(options.data(), e.getMessage()),
           e);
     }

@@ -26,7 +26,7 @@ public final class Conformance {
   /// Runs the case `NAME` in the empty directory `FOLDER`, and prints `passed`.
   public static void main(String[] args) throws Throwable {
     if (args.length != 2) {
-      throw new IllegalArgumentException("usage: Conformance NAME FOLDER");
+      throw new IllegalArgumentException("usage: Conformance NAME DIR");
     }
     run(args[0], Path.of(args[1]));
     System.out.println("passed");

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Adapts the key/value API of one Consul agent to the line protocol.
-final class ConsulAdapter implements LineServer.Store {
+final class ConsulGateway implements LineServer.Store {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
   private static final Pattern VALUE = Pattern.compile("\"Value\":\"([^\"]*)\"");
@@ -28,7 +28,7 @@ final class ConsulAdapter implements LineServer.Store {
   private final URI node;
   private final String reads;
 
-  private ConsulAdapter(URI node, String reads) {
+  private ConsulGateway(URI node, String reads) {
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     Tls.fromEnvironment().map(Tls::context).ifPresent(builder::sslContext);
     this.client = builder.build();
@@ -40,7 +40,7 @@ final class ConsulAdapter implements LineServer.Store {
   ///   consistency mode for reads: `consistent`, `default` or `stale`
   public static void main(String[] args) throws IOException {
     URI node = URI.create((Tls.fromEnvironment().isPresent() ? "https://" : "http://") + args[2]);
-    LineServer.serve(args[0], Integer.parseInt(args[1]), new ConsulAdapter(node, args[3]));
+    LineServer.serve(args[0], Integer.parseInt(args[1]), new ConsulGateway(node, args[3]));
   }
 
   @Override

@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /// Adapts one NATS server to the line protocol. Data is stored in a stream or a key/value bucket
 /// with three replicas.
-final class NatsAdapter {
+final class NatsGateway {
   private static final String NAME = "labrys";
   private static final int REPLICAS = 3;
   private static final int WRONG_REVISION = 10071;
@@ -27,7 +27,7 @@ final class NatsAdapter {
   private final Options options;
   private Connection connection;
 
-  private NatsAdapter(String node) {
+  private NatsGateway(String node) {
     Options.Builder builder =
         Options.builder()
             .server("nats://" + node)
@@ -44,15 +44,15 @@ final class NatsAdapter {
   /// @param args the host and port on which to listen, the address of the server, and `log` or
   ///   `bucket`
   public static void main(String[] args) throws Exception {
-    NatsAdapter adapter = new NatsAdapter(args[2]);
-    while (!adapter.tryCreateStores()) {
+    NatsGateway gateway = new NatsGateway(args[2]);
+    while (!gateway.tryCreateStores()) {
       // The server is still starting. The harness enforces the startup timeout.
       Thread.sleep(RETRY_MILLIS);
     }
     LineServer.serve(
         args[0],
         Integer.parseInt(args[1]),
-        args[3].equals("bucket") ? adapter.new Bucket() : adapter.new Log());
+        args[3].equals("bucket") ? gateway.new Bucket() : gateway.new Log());
   }
 
   /// Creates the log and the bucket if they are missing.
@@ -87,7 +87,7 @@ final class NatsAdapter {
     private final String id = UUID.randomUUID().toString();
     private final KeyValues values = new KeyValues();
 
-    /// The results of this adapter's requests, by sequence number.
+    /// The results of this gateway's requests, by sequence number.
     private final Map<Long, String> results = new HashMap<>();
 
     private long applied;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-final class AdapterTest {
+final class GatewayTest {
 
   private static final NodeId N1 = NodeId.numbered(1);
   private static final String ANSWER = "ok leader 5\n";
@@ -63,26 +63,26 @@ final class AdapterTest {
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-cp",
         System.getProperty("java.class.path"),
-        AdapterTest.class.getName(),
+        GatewayTest.class.getName(),
         Integer.toString(listen.port()));
   }
 
   @Test
-  void adapterServesUntilItIsClosed() throws IOException {
-    Adapter adapter = Adapter.start(AdapterTest::command, Credentials.NONE);
+  void gatewayServesUntilItIsClosed() throws IOException {
+    Gateway gateway = Gateway.start(GatewayTest::command, Credentials.NONE);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    try (LineConnection client = LineConnection.open("n1", adapter.address(), deadline)) {
+    try (LineConnection client = LineConnection.open("n1", gateway.address(), deadline)) {
       assertThat(client.send("status", deadline)).isEqualTo("leader 5");
     }
 
-    adapter.close();
+    gateway.close();
 
-    assertThat(adapter.process().isAlive()).isFalse();
-    assertThat(adapter.address().isOpen()).isFalse();
+    assertThat(gateway.process().isAlive()).isFalse();
+    assertThat(gateway.address().isOpen()).isFalse();
   }
 
   @Test
-  void adapterReportsTheStatusOfItsNode(@TempDir Path folder) throws IOException {
+  void gatewayReportsTheStatusOfItsNode(@TempDir Path folder) throws IOException {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path file = folder.resolve("mystore.yaml");
     Files.writeString(
@@ -91,9 +91,9 @@ final class AdapterTest {
         name: mystore
         start: mystore
         election-timeout: 1s
-        adapter: ["%s", -cp, "%s", %s, "{listen-port}"]
+        gateway: ["%s", -cp, "%s", %s, "{listen-port}"]
         """
-            .formatted(java, System.getProperty("java.class.path"), AdapterTest.class.getName()));
+            .formatted(java, System.getProperty("java.class.path"), GatewayTest.class.getName()));
     Address own = new Address("127.0.0.1", 9);
     Address proxy = new Address("127.0.0.1", 10);
     Program program =
@@ -111,16 +111,16 @@ final class AdapterTest {
 
   /// `timeout` and service managers send SIGTERM to all processes of a runner.
   @Test
-  void adapterDoesNotOutliveTerminatedShell() throws IOException {
+  void gatewayDoesNotOutliveTerminatedShell() throws IOException {
     List<ProcessHandle> others = ProcessHandle.current().descendants().toList();
-    Adapter adapter = Adapter.start(AdapterTest::command, Credentials.NONE);
+    Gateway gateway = Gateway.start(GatewayTest::command, Credentials.NONE);
     List<ProcessHandle> processes =
         ProcessHandle.current().descendants().filter(process -> !others.contains(process)).toList();
     ProcessHandle serving =
         processes.stream().filter(process -> isOf(process, "java")).findFirst().orElseThrow();
     processes.stream().filter(process -> isOf(process, "sh")).forEach(ProcessHandle::destroy);
 
-    adapter.close();
+    gateway.close();
 
     serving.onExit().orTimeout(30, TimeUnit.SECONDS).join();
   }
@@ -130,31 +130,31 @@ final class AdapterTest {
   }
 
   @Test
-  void reportsExitedAdapterWithLastOutput() {
+  void reportsExitedGatewayWithLastOutput() {
     List<String> failing = List.of("sh", "-c", "echo there is no module etcd3; exit 3");
 
-    assertThatThrownBy(() -> Adapter.start(listen -> failing, Credentials.NONE))
+    assertThatThrownBy(() -> Gateway.start(listen -> failing, Credentials.NONE))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("exited during startup: there is no module etcd3");
   }
 
   @Test
-  void adapterGetsCredentialsInItsEnvironment(@TempDir Path folder) throws IOException {
+  void gatewayGetsCredentialsInItsEnvironment(@TempDir Path folder) throws IOException {
     Path password = Files.writeString(folder.resolve("password"), "hunter2\n");
     Optional<Path> ca = Optional.of(Path.of("/ca.pem"));
     Credentials credentials =
         new Credentials(
             Optional.of(new Tls(ca, Optional.empty(), Optional.empty(), Optional.empty())),
             Optional.of(Credentials.Login.fromFile("tester", password)));
-    String adapter =
+    String gateway =
         """
         name: mystore
         start: mystore
         election-timeout: 1s
-        adapter: [sh, -c, "echo $LABRYS_TLS $LABRYS_TLS_CA $LABRYS_USER $LABRYS_PASSWORD"]
+        gateway: [sh, -c, "echo $LABRYS_TLS $LABRYS_TLS_CA $LABRYS_USER $LABRYS_PASSWORD"]
         credentials: [tls, password]
         """;
-    SystemUnderTest system = DescribedSystem.parse(folder.resolve("mystore.yaml"), adapter);
+    SystemUnderTest system = DescribedSystem.parse(folder.resolve("mystore.yaml"), gateway);
     Program program =
         system.program(new SystemSettings(Deployment.RUNNING, List.of(), "", "", credentials));
     TreeMap<NodeId, Address> nodes = new TreeMap<>(Map.of(N1, new Address("127.0.0.1", 9)));

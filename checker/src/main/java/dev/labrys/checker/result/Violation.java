@@ -1,4 +1,4 @@
-package dev.labrys.checker.finding;
+package dev.labrys.checker.result;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
-package dev.labrys.checker.finding;
+package dev.labrys.checker.result;
 
 import dev.labrys.checker.Status;
 import java.util.List;
 
 /// The overall verdict of a run.
 ///
-/// @param status the worst status of all findings
+/// @param status the worst status of all check results
 /// @param reasons at least one sentence, the most important first
 public record Conclusion(Status status, List<String> reasons) {
   public Conclusion {
@@ -15,17 +15,17 @@ public record Conclusion(Status status, List<String> reasons) {
     }
   }
 
-  /// Returns the conclusion of a run with these findings.
-  public static Conclusion of(List<Finding> findings) {
-    Status status = findings.stream().map(Finding::status).reduce(Status.VALID, Status::worse);
+  /// Returns the conclusion of a run with these check results.
+  public static Conclusion of(List<CheckResult> results) {
+    Status status = results.stream().map(CheckResult::status).reduce(Status.VALID, Status::worse);
     if (status == Status.VALID) {
       return new Conclusion(status, List.of("no problems found"));
     }
     return new Conclusion(
         status,
-        findings.stream()
-            .filter(finding -> finding.status() == status)
-            .map(finding -> "%s: %s".formatted(finding.checker(), finding.reason()))
+        results.stream()
+            .filter(result -> result.status() == status)
+            .map(result -> "%s: %s".formatted(result.checker(), result.reason()))
             .toList());
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /// A process that translates the line protocol to a node's native protocol. Faults never affect it,
 /// and it terminates with this JVM, even if the JVM is killed.
-record Adapter(Process process, Address address, Path folder) implements Closeable {
+record Gateway(Process process, Address address, Path folder) implements Closeable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /// Runs a command until standard input is closed. The kernel closes it when this JVM exits for
@@ -28,40 +28,40 @@ record Adapter(Process process, Address address, Path folder) implements Closeab
       alone=setsid
       command -v setsid >/dev/null || alone=
       $alone "$@" </dev/null 3<&- &
-      adapter=$!
+      gateway=$!
       {
         trap '' HUP TERM
         read -r nothing
-        kill -s KILL -- "-$adapter" || kill -s KILL "$adapter"
+        kill -s KILL -- "-$gateway" || kill -s KILL "$gateway"
       } <&3 >/dev/null 2>&1 &
       exec 3<&-
-      wait "$adapter"
+      wait "$gateway"
       code=$?
       kill -s KILL $! 2>/dev/null
-      kill -s KILL -- "-$adapter" 2>/dev/null
+      kill -s KILL -- "-$gateway" 2>/dev/null
       exit $code
       """;
 
-  /// Starts an adapter and waits until it accepts connections.
+  /// Starts a gateway and waits until it accepts connections.
   ///
   /// @param command returns the command line for a listen address
   /// @param credentials the credentials to pass in its environment
   /// @throws IOException if it exits or times out; the message includes its last output
-  static Adapter start(Function<Address, List<String>> command, Credentials credentials)
+  static Gateway start(Function<Address, List<String>> command, Credentials credentials)
       throws IOException {
     Address address = new Address("127.0.0.1", FreePorts.take(1).getFirst());
-    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "adapter"));
+    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "gateway"));
     arguments.addAll(command.apply(address));
     ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
     credentials.export(builder.environment());
-    Path folder = new TemporaryFolders().create("adapter");
-    Adapter adapter =
-        new Adapter(builder.redirectOutput(log(folder).toFile()).start(), address, folder);
+    Path folder = new TemporaryFolders().create("gateway");
+    Gateway gateway =
+        new Gateway(builder.redirectOutput(log(folder).toFile()).start(), address, folder);
     try {
-      adapter.awaitReady(credentials);
-      return adapter;
+      gateway.awaitReady(credentials);
+      return gateway;
     } catch (IOException | RuntimeException e) {
-      adapter.close();
+      gateway.close();
       throw e;
     }
   }
@@ -73,7 +73,7 @@ record Adapter(Process process, Address address, Path folder) implements Closeab
   private void awaitReady(Credentials credentials) throws IOException {
     if (!Await.until(TIMEOUT, () -> !process.isAlive() || address.isOpen()) || !address.isOpen()) {
       throw new IOException(
-          "the adapter %s: %s"
+          "the gateway %s: %s"
               .formatted(
                   process.isAlive() ? "did not start within 30 s" : "exited during startup",
                   credentials.redact(LogTail.brief(log(folder), 0))));

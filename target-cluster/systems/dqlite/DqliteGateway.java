@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /// Adapts one `dqlite-demo` node to the line protocol. The demo has get and put, but no
 /// compare-and-set.
-final class DqliteAdapter implements LineServer.Store {
+final class DqliteGateway implements LineServer.Store {
   private static final String ERROR = "Error: ";
   private static final String NO_VALUE = ERROR + "sql: no rows in result set";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -18,14 +18,14 @@ final class DqliteAdapter implements LineServer.Store {
 
   private final URI node;
 
-  private DqliteAdapter(URI node) {
+  private DqliteGateway(URI node) {
     this.node = node;
   }
 
   /// @param args the host and port on which to listen, and the address of the node
   public static void main(String[] args) throws IOException {
     LineServer.serve(
-        args[0], Integer.parseInt(args[1]), new DqliteAdapter(URI.create("http://" + args[2])));
+        args[0], Integer.parseInt(args[1]), new DqliteGateway(URI.create("http://" + args[2])));
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.labrys.checker.finding;
+package dev.labrys.checker.result;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
@@ -9,7 +9,7 @@ import java.util.Locale;
 ///
 /// @param source a display name for the history, such as a file name or run name
 /// @param checker the name of the checker, such as `linearizable register`
-public record CheckResult(String source, String checker, History history, Verdict verdict) {
+public record CheckedHistory(String source, String checker, History history, Verdict verdict) {
 
   /// Returns the status of the verdict.
   public Status status() {

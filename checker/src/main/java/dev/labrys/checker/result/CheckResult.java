@@ -1,4 +1,4 @@
-package dev.labrys.checker.finding;
+package dev.labrys.checker.result;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The verdict of one checker.
-public sealed interface Finding {
+public sealed interface CheckResult {
   /// Returns the display name of the checker.
   String checker();
 
@@ -27,7 +27,7 @@ public sealed interface Finding {
     return List.of();
   }
 
-  /// Returns a label for grouping findings that have the same cause.
+  /// Returns a label for grouping check results that have the same cause.
   default String cause() {
     return checker();
   }
@@ -37,11 +37,11 @@ public sealed interface Finding {
     return 0;
   }
 
-  /// Returns the violations in `findings`, deduplicated by [Violation#id], data loss first.
-  static List<Violation> violations(List<Finding> findings) {
+  /// Returns the violations in `results`, deduplicated by [Violation#id], data loss first.
+  static List<Violation> violations(List<CheckResult> results) {
     Set<Violation.Id> seen = new HashSet<>();
-    return findings.stream()
-        .flatMap(finding -> finding.violation().stream())
+    return results.stream()
+        .flatMap(result -> result.violation().stream())
         .sorted(Violation.BY_SEVERITY)
         .filter(violation -> seen.add(violation.id()))
         .toList();
@@ -54,18 +54,19 @@ public sealed interface Finding {
 
   /// A verdict with a certificate or counterexample that the page can show. The checked history may
   /// be a subset of the run's, or have different keys; its operations keep their indices.
-  record Checked(CheckResult checkResult, Optional<Violation> violation) implements Finding {
+  record Checked(CheckedHistory checkedHistory, Optional<Violation> violation)
+      implements CheckResult {
     public Checked {
-      if (violation.isPresent() != checkResult.verdict() instanceof Verdict.Invalid) {
+      if (violation.isPresent() != checkedHistory.verdict() instanceof Verdict.Invalid) {
         throw new IllegalArgumentException(
             "the verdict is %s, but the violation is %s"
-                .formatted(checkResult.status(), violation));
+                .formatted(checkedHistory.status(), violation));
       }
     }
 
     @Override
     public String reason() {
-      return switch (checkResult.verdict()) {
+      return switch (checkedHistory.verdict()) {
         case Verdict.Valid valid ->
             "%s in %s, each with a verified linearization"
                 .formatted(
@@ -78,17 +79,17 @@ public sealed interface Finding {
 
     @Override
     public String checker() {
-      return checkResult.checker();
+      return checkedHistory.checker();
     }
 
     @Override
     public Status status() {
-      return checkResult.status();
+      return checkedHistory.status();
     }
 
     @Override
     public List<Operation> operations() {
-      return checkResult.verdict() instanceof Verdict.Invalid invalid
+      return checkedHistory.verdict() instanceof Verdict.Invalid invalid
           ? invalid.counterexample().minimal().stream()
               .map(Verdict.Contribution::operation)
               .toList()
@@ -97,12 +98,13 @@ public sealed interface Finding {
 
     @Override
     public long nanos() {
-      return checkResult.verdict().effort().nanos();
+      return checkedHistory.verdict().effort().nanos();
     }
   }
 
   /// A violation that was found without a search.
-  record Violated(String checker, Violation proven, List<Operation> operations) implements Finding {
+  record Violated(String checker, Violation proven, List<Operation> operations)
+      implements CheckResult {
     public Violated(String checker, Violation proven) {
       this(checker, proven, List.of());
     }
@@ -124,14 +126,15 @@ public sealed interface Finding {
   }
 
   /// A verdict other than invalid that has only a reason, and no certificate.
-  record StatusOnly(String checker, Status status, String cause, String reason) implements Finding {
+  record StatusOnly(String checker, Status status, String cause, String reason)
+      implements CheckResult {
     public StatusOnly(String checker, Status status, String reason) {
       this(checker, status, checker, reason);
     }
 
     public StatusOnly {
       if (status == Status.INVALID) {
-        throw new IllegalArgumentException("an invalid finding needs a Violation: " + reason);
+        throw new IllegalArgumentException("an invalid result needs a Violation: " + reason);
       }
     }
 

@@ -6,7 +6,7 @@ import dev.labrys.checker.Verdict.Certificate;
 import dev.labrys.checker.Verdict.Contribution;
 import dev.labrys.checker.Verdict.Counterexample;
 import dev.labrys.checker.Verdict.Effort;
-import dev.labrys.checker.finding.CheckResult;
+import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
@@ -19,15 +19,15 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Handwritten check results for use as test fixtures.
-final class CheckResults {
+final class CheckedHistories {
   static final String CHECKER = "linearizable register";
 
   private static final long PER_MICRO = 1000L;
 
-  private CheckResults() {}
+  private CheckedHistories() {}
 
   /// Five clients on one register. After a partition heals, a client reads a stale value.
-  static CheckResult staleRead() {
+  static CheckedHistory staleRead() {
     Simulation run = new Simulation(new Seed(7), 5, Value.keyword("x"));
     run.operations(18);
     run.fault(1, "partition", "n1 n2 | n3 n4 n5");
@@ -55,15 +55,15 @@ final class CheckResults {
                 new Contribution(stale, true)),
             List.of(attempt(before, stale), attempt(before.subList(0, before.size() - 1), stale)),
             "register zones");
-    return checkResult("stale-read.jsonl", history, found, 57);
+    return checkedHistory("stale-read.jsonl", history, found, 57);
   }
 
   /// A valid history of any size, with the linearization from its simulation.
-  static CheckResult valid(int operations, int clients) {
+  static CheckedHistory valid(int operations, int clients) {
     Simulation run = new Simulation(new Seed(11), clients, Value.nil());
     run.operations(operations);
     History history = run.history();
-    return new CheckResult(
+    return new CheckedHistory(
         "run-11.jsonl",
         CHECKER,
         history,
@@ -73,7 +73,7 @@ final class CheckResults {
   }
 
   /// A long history with a stale read near its end.
-  static CheckResult longStaleRead(int operations, int clients) {
+  static CheckedHistory longStaleRead(int operations, int clients) {
     Simulation run = new Simulation(new Seed(3), clients, Value.nil());
     run.operations(operations / 2);
     run.fault(1, "kill", "n2");
@@ -100,11 +100,11 @@ final class CheckResults {
                 new Contribution(stale, true)),
             List.of(attempt(before, stale)),
             "register zones");
-    return checkResult("long.jsonl", history, found, operations);
+    return checkedHistory("long.jsonl", history, found, operations);
   }
 
   /// Four operations, one of unknown outcome and one that failed.
-  static CheckResult withUnknown() {
+  static CheckedHistory withUnknown() {
     HistoryBuilder builder = new HistoryBuilder();
     builder.add(invoked(0, "write", 1, 1_000));
     builder.add(new Event.Completed(0, Outcome.ok(Value.nil()), 3_000_000));
@@ -130,11 +130,11 @@ final class CheckResults {
                 new Attempt(List.of(all.get(0), all.get(1)), List.of("nil", "1", "3"), all.get(3)),
                 new Attempt(List.of(all.get(0)), List.of("nil", "1"), all.get(3))),
             "search");
-    return checkResult("failed-write.edn", history, found, 5);
+    return checkedHistory("failed-write.edn", history, found, 5);
   }
 
   /// Two keys, each with a write and a read.
-  static CheckResult twoKeys() {
+  static CheckedHistory twoKeys() {
     HistoryBuilder builder = new HistoryBuilder();
     for (int i = 0; i < 2; i++) {
       Value key = Value.keyword(i == 0 ? "a" : "b");
@@ -146,7 +146,7 @@ final class CheckResults {
     }
     History history = builder.build();
     List<Operation> all = history.operations();
-    return new CheckResult(
+    return new CheckedHistory(
         "two-keys.jsonl",
         CHECKER,
         history,
@@ -158,7 +158,7 @@ final class CheckResults {
   }
 
   /// A history with `text` in every text field.
-  static CheckResult hostile(String text) {
+  static CheckedHistory hostile(String text) {
     Value value = Value.of(text);
     HistoryBuilder builder = new HistoryBuilder();
     builder.add(new Event.FaultStarted(1, text, value, 500, Value.MapOf.empty()));
@@ -178,13 +178,13 @@ final class CheckResults {
             List.of(new Contribution(first, true), new Contribution(second, true)),
             List.of(new Attempt(List.of(first), List.of(text, text), second)),
             text);
-    return new CheckResult(
+    return new CheckedHistory(
         text, text, history, new Verdict.Invalid(found, new Effort(2, 1, 3, 4_000)));
   }
 
-  static CheckResult undecided() {
+  static CheckedHistory undecided() {
     History history = valid(40, 5).history();
-    return new CheckResult(
+    return new CheckedHistory(
         "hard.jsonl",
         "linearizable queue",
         history,
@@ -196,9 +196,9 @@ final class CheckResults {
             new Effort(40, 1, 98_765_432, 60_004_000_000L)));
   }
 
-  private static CheckResult checkResult(
+  private static CheckedHistory checkedHistory(
       String source, History history, Counterexample found, long configurations) {
-    return new CheckResult(
+    return new CheckedHistory(
         source,
         CHECKER,
         history,
