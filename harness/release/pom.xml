@@ -13,6 +13,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <release.root>${project.basedir}/../..</release.root>
     <release.system>linux</release.system>
     <release.processor>x64</release.processor>
     <release.name>labrys-${project.version}-${release.system}-${release.processor}</release.name>
@@ -76,6 +77,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>site</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>mdbook</executable>
+              <commandlineArgs>build "${release.root}/docs" --dest-dir "${project.build.directory}/site"</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>completion</id>
             <phase>prepare-package</phase>
             <goals>
@@ -102,6 +114,67 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.7.1</version>
+        <executions>
+          <execution>
+            <id>third-party</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <acceptPomPackaging>true</acceptPomPackaging>
+              <force>true</force>
+              <excludedScopes>test</excludedScopes>
+              <excludedGroups>dev\.labrys</excludedGroups>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <!-- To allow another license, also add its text below, and update src/NOTICE. -->
+              <includedLicenses>Apache-2.0|BSD-3-Clause|EPL-2.0|MIT</includedLicenses>
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+              </licenseMerges>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>license-texts</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <!-- This jar contains the texts of the SPDX License List. -->
+              <artifact>org.cyclonedx:cyclonedx-core-java:9.0.5</artifact>
+              <includes>licenses/Apache-2.0.txt,licenses/BSD-3-Clause.txt,licenses/EPL-2.0.txt,licenses/MIT.txt</includes>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>notices</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>dev.labrys</excludeGroupIds>
+              <includes>META-INF/*LICENSE*,META-INF/*NOTICE*,licenses/*</includes>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
         <version>2.9.1</version>
@@ -113,6 +186,8 @@
               <goal>makeBom</goal>
             </goals>
             <configuration>
+              <skipNotDeployed>false</skipNotDeployed>
+              <projectType>application</projectType>
               <outputFormat>json</outputFormat>
               <outputName>${release.name}.cdx</outputName>
             </configuration>
@@ -138,38 +213,6 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>net.nicoulaj.maven.plugins</groupId>
-        <artifactId>checksum-maven-plugin</artifactId>
-        <version>1.11</version>
-        <executions>
-          <execution>
-            <id>checksum</id>
-            <phase>package</phase>
-            <goals>
-              <goal>files</goal>
-            </goals>
-            <configuration>
-              <algorithms>
-                <algorithm>SHA-256</algorithm>
-              </algorithms>
-              <fileSets>
-                <fileSet>
-                  <directory>${project.build.directory}</directory>
-                  <includes>
-                    <include>${release.name}.tar.gz</include>
-                    <include>${release.name}.cdx.json</include>
-                  </includes>
-                </fileSet>
-              </fileSets>
-              <individualFiles>false</individualFiles>
-              <csvSummary>false</csvSummary>
-              <shasumSummary>true</shasumSummary>
-              <shasumSummaryFile>SHA256SUMS</shasumSummaryFile>
             </configuration>
           </execution>
         </executions>

@@ -34,12 +34,37 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/share</directory>
-      <outputDirectory>share</outputDirectory>
+      <directory>${project.build.directory}</directory>
+      <outputDirectory/>
+      <includes>
+        <include>licenses/*.txt</include>
+        <include>licenses/*/*/*</include>
+        <include>share/**</include>
+        <include>site/**</include>
+      </includes>
+      <excludes>
+        <exclude>site/**/target/**</exclude>
+      </excludes>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../../docs</directory>
-      <outputDirectory>docs</outputDirectory>
+      <!-- These have the same paths as in a clone, so that projects can be linked to either. -->
+      <directory>${release.root}</directory>
+      <outputDirectory/>
+      <includes>
+        <include>LICENSE</include>
+        <include>action.yml</include>
+        <include>docs/**</include>
+        <include>examples/**</include>
+        <include>target-cluster/simulator/sdk/**</include>
+      </includes>
+      <!-- The default would exclude the .gitignore files of the examples. -->
+      <useDefaultExcludes>false</useDefaultExcludes>
+      <excludes>
+        <exclude>**/.labrys/**</exclude>
+        <exclude>**/__pycache__/**</exclude>
+        <exclude>**/runs/**</exclude>
+        <exclude>**/target/**</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
   <files>
@@ -52,7 +77,11 @@
       <source>${project.basedir}/src/README.md</source>
     </file>
     <file>
-      <source>${project.basedir}/../../LICENSE</source>
+      <source>${project.basedir}/src/NOTICE</source>
+    </file>
+    <file>
+      <source>${project.build.directory}/${release.name}.cdx.json</source>
+      <destName>sbom.cdx.json</destName>
     </file>
   </files>
 </assembly>

@@ -11,7 +11,7 @@ final class BuildTest {
     assertThat(
             Checkout.files("pom.xml").stream()
                 .flatMap(pom -> Checkout.text(pom).orElseThrow().lines())
-                .filter(line -> line.contains("<executable>")))
+                .filter(line -> line.contains("<executable>") && !line.contains(">mdbook<")))
         .isNotEmpty()
         .allMatch(line -> line.contains("<executable>${jdk.bin}"));
   }
