@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.labrys</groupId>
   <artifactId>labrys</artifactId>
@@ -7,6 +7,8 @@
   <packaging>pom</packaging>
   <name>Labrys</name>
   <description>A correctness tester for Raft and other replicated systems.</description>
+  <!-- A placeholder until the project is public. After you change it or the version, run harness/release/sync.py. -->
+  <url>https://labrys.invalid/labrys/labrys</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -18,6 +20,10 @@
       <name>The Labrys authors</name>
     </developer>
   </developers>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${project.url}</url>
+    <connection>scm:git:${project.url}.git</connection>
+  </scm>
   <modules>
     <module>bom</module>
     <module>target-cluster/simulator/sdk/java</module>
@@ -405,6 +411,14 @@
                 junit.jupiter.execution.parallel.config.executor-service=WORKER_THREAD_POOL
               </configurationParameters>
             </properties>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.jreleaser</groupId>
+          <artifactId>jreleaser-maven-plugin</artifactId>
+          <version>1.22.0</version>
+          <configuration>
+            <configFile>harness/release/jreleaser.yml</configFile>
           </configuration>
         </plugin>
         <plugin>

@@ -7,12 +7,22 @@
   <packaging>pom</packaging>
   <name>Labrys libraries</name>
   <description>The bill of materials for the Labrys test libraries.</description>
+  <url>https://labrys.invalid/labrys/labrys</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The Labrys authors</name>
+    </developer>
+  </developers>
+  <scm>
+    <url>${project.url}</url>
+    <connection>scm:git:${project.url}.git</connection>
+  </scm>
   <dependencyManagement>
     <dependencies>
       <dependency>

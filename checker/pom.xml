@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-checker</artifactId>
+  <name>${project.artifactId}</name>
   <description>Checks histories for linearizability, and explains violations.</description>
   <properties>
     <!-- Users of this library may still be on Java 21. -->

@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-harness</artifactId>
+  <name>${project.artifactId}</name>
   <description>The command line: runs, hunts, suites and reproductions.</description>
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->

@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-histories</artifactId>
+  <name>${project.artifactId}</name>
   <description>The history data model, its recorder and its file formats.</description>
   <properties>
     <!-- Users of this library may still be on Java 21. -->

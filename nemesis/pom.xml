@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-nemesis</artifactId>
+  <name>${project.artifactId}</name>
   <description>Schedules, injects and heals faults.</description>
   <dependencies>
     <dependency>

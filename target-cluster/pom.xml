@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-cluster</artifactId>
+  <name>${project.artifactId}</name>
   <description>Clusters of processes and containers, with link proxies and machine faults.</description>
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->

@@ -8,6 +8,7 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-workload</artifactId>
+  <name>${project.artifactId}</name>
   <description>Workloads, generators and the client pool.</description>
   <dependencies>
     <dependency>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-run-checker</artifactId>
+  <name>${project.artifactId}</name>
   <description>The checks of a run: consistency, Raft's invariants, liveness, crashes and coverage.</description>
   <dependencies>
     <dependency>

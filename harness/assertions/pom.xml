@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-junit</artifactId>
+  <name>${project.artifactId}</name>
   <description>JUnit assertions that check a history for linearizability, and explain failures.</description>
   <properties>
     <!-- Users of this library may still be on Java 21. -->

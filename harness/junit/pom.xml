@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-junit-cluster</artifactId>
+  <name>${project.artifactId}</name>
   <description>A JUnit extension that provides clusters with clients and faults.</description>
   <dependencies>
     <dependency>

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-report</artifactId>
+  <name>${project.artifactId}</name>
   <description>Renders verdicts and runs as text, HTML and JSON.</description>
   <properties>
     <!-- Users of labrys-junit, which depends on this library, may still be on Java 21. -->

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-record</artifactId>
+  <name>${project.artifactId}</name>
   <description>The record of a run: operations, faults, node events, statuses, exits and host stalls.</description>
   <dependencies>
     <dependency>

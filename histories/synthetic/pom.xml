@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-synthetic</artifactId>
+  <name>${project.artifactId}</name>
   <description>Generates histories whose verdict is known by construction.</description>
   <properties>
     <!-- Users of this library may still be on Java 21. -->

@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-toxiproxy</artifactId>
+  <name>${project.artifactId}</name>
   <description>A fault-injecting TCP proxy that is wire-compatible with Toxiproxy.</description>
   <properties>
     <toxiproxy.url/>

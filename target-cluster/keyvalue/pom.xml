@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-keyvalue</artifactId>
+  <name>${project.artifactId}</name>
   <description>Runs every workload on a store that offers only get, put and compare-and-set.</description>
   <dependencies>
     <dependency>

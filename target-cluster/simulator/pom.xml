@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-simulator</artifactId>
+  <name>${project.artifactId}</name>
   <description>The deterministic cluster simulator.</description>
   <dependencies>
     <dependency>

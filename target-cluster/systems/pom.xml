@@ -8,6 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-systems</artifactId>
+  <name>${project.artifactId}</name>
   <description>Systems under test: etcd, and those that a YAML file describes.</description>
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->

@@ -8,6 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-jvm-simulator</artifactId>
+  <name>${project.artifactId}</name>
   <description>The simulator's driver for unmodified Java servers.</description>
   <dependencies>
     <dependency>

@@ -8,6 +8,7 @@
     <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>labrys-raft</artifactId>
+  <name>${project.artifactId}</name>
   <description>labrys-raft, a test subject: the algorithm, its state machine, its server and its planted bugs.</description>
   <dependencies>
     <dependency>
