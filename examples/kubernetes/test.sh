@@ -120,20 +120,20 @@ replace() {
 
 # start_run CLUSTER_FILE SCHEDULE LOG TIME: sets runner to the ID of the process.
 start_run() {
-  KUBECONFIG=$work/secrets/kubeconfig "$LABRYS" run --cluster "$1" --schedule "$2" --time "$4" --workload register --name "${2%.txt}" &>"$3" &
+  KUBECONFIG=$work/secrets/kubeconfig "$LABRYS" run "$1" --faults "$2" --time "$4" --workload register --out "runs/${2%.txt}" &>"$3" &
   runner=$!
 }
 
 test_check() {
-  labrys 0 check.log cluster check staging.yaml
+  labrys 0 check.log systems check staging.yaml
   expect check.log '^can +kill'
   expect check.log '^can +cut links'
   ! grep 'missing permission' check.log || fail "role.yaml is incomplete"
   cluster_file no-image 'image: "localhost/missing:dev"'
-  labrys 0 no-image.log cluster check no-image.yaml
+  labrys 0 no-image.log systems check no-image.yaml
   expect no-image.log '^cannot cut links.*localhost/missing:dev does not start'
   grep -v ephemeralcontainers "$here/role.yaml" | sed 's|, pods/log||; s|, pods/exec||' | admin replace --filename - >/dev/null
-  labrys 0 no-rights.log cluster check staging.yaml
+  labrys 0 no-rights.log systems check staging.yaml
   admin replace --filename "$here/role.yaml" >/dev/null
   for permission in 'get pods/log' 'create pods/exec' 'patch pods/ephemeralcontainers'; do
     expect no-rights.log "missing permission '$permission'"
@@ -145,17 +145,17 @@ test_faults() {
   # Kubernetes delays the restart after the second kill.
   printf '%s\n' '12s..24s isolate:target=etcd-0' '40s..48s pause:target=etcd-2' '60s..61s kill:target=etcd-1' \
     '75s..76s kill:target=etcd-1' >faults.txt
-  labrys 0 faults.log run --cluster staging.yaml --schedule faults.txt --time 100s --workload register --name faults
+  labrys 0 faults.log run staging.yaml --faults faults.txt --time 100s --workload register --out runs/faults
   expect faults.log 'faults +verified: 1 isolate, [12] kill, 1 pause$'
-  (($(grep -c '"starting an etcd server"' runs/*-faults/nodes/etcd-1.log) >= 2)) || fail "the log lacks restarted containers"
-  ! grep 'received signal' runs/*-faults/nodes/*.log || fail "a kill was a graceful shutdown"
+  (($(grep -c '"starting an etcd server"' runs/faults/*/nodes/etcd-1.log) >= 2)) || fail "the log lacks restarted containers"
+  ! grep 'received signal' runs/faults/*/nodes/*.log || fail "a kill was a graceful shutdown"
   replace etcd-1
 }
 
 test_stale_reads() {
   cluster_file stale '' 'set: {reads: local}'
   echo '2s..15s isolate:target=etcd-0' >stale.txt
-  labrys 1 stale.log run --cluster stale.yaml --schedule stale.txt --time 25s --workload register
+  labrys 1 stale.log run stale.yaml --faults stale.txt --time 25s --workload register
   expect stale.log 'invalid +linearizable'
 }
 
@@ -165,7 +165,7 @@ test_replacement() {
   echo '1s..55s isolate:target=etcd-0' >replacement.txt
   start_run staging.yaml replacement.txt replacement.log 70s
   # A replacement during the injection would make it fail.
-  await 120 sh -c 'grep -q IN_FORCE runs/*-replacement/history.jsonl'
+  await 120 sh -c 'grep -q IN_FORCE runs/replacement/*/history.jsonl'
   admin delete pod etcd-1 >/dev/null
   await 60 pid etcd-1
   await 30 is_cut "$isolated" "$(admin get pod etcd-1 --output 'jsonpath={.status.podIP}')"
@@ -197,7 +197,7 @@ test_runner_killed() {
     echo "round $round: healed after $((SECONDS - start)) s"
     await_healthy
     ! pgrep --full 'kubectl.*--namespace=db (port-forward|logs)' || fail "kubectl outlived the runner"
-    labrys 0 "clean-$round.log" clean --cluster all.yaml
+    labrys 0 "clean-$round.log" clean all.yaml
     replace etcd-2
   done
 }
@@ -205,14 +205,14 @@ test_runner_killed() {
 test_host_pid() {
   admin patch statefulset etcd --patch '{"spec": {"template": {"spec": {"shareProcessNamespace": false}}}}' >/dev/null
   replace etcd-{0,1,2}
-  labrys 0 unshared.log cluster check staging.yaml
+  labrys 0 unshared.log systems check staging.yaml
   expect unshared.log '^cannot kill.*shareProcessNamespace'
   expect unshared.log '^can +cut links'
   admin create role host-pid --verb get,create,delete --resource pods,pods/exec >/dev/null
   admin create rolebinding host-pid --role host-pid --serviceaccount db:labrys >/dev/null
   cluster_file host-pid 'image: "localhost/tools:dev", host-pid: yes'
   printf '%s\n' '4s..14s pause:target=leader' '22s..23s kill:target=etcd-1' >host-pid.txt
-  labrys 0 host-pid.log run --cluster host-pid.yaml --schedule host-pid.txt --time 35s --workload register
+  labrys 0 host-pid.log run host-pid.yaml --faults host-pid.txt --time 35s --workload register
   expect host-pid.log 'faults +verified: 1 kill, 1 pause$'
 }
 

@@ -1,6 +1,6 @@
 # Nodes written for Maelstrom, unmodified: see docs/reference/systems.md.
 name: maelstrom
-description: "a node written for Maelstrom's workload lin-kv: --bin 'python3 raft.py'"
+description: "a node written for Maelstrom's workload lin-kv: --set bin='python3 raft.py'"
 needs:
   python3: "install Debian's package python3"
 start: python3 {here}/bridge.py {working-directory} {bin} {id} {peer} {client} {others}

@@ -10,7 +10,7 @@ status: true             # the nodes report their state, so faults can wait for 
 settings:
   reads: log
 
-# The runs of "labrys systems verify".
+# The runs of "labrys systems check --verify".
 verify:
   - {expect: valid}
   - {set: reads=local, expect: invalid}

@@ -10,11 +10,9 @@ final class CommandGroups {
 
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Test a cluster", List.of("run", "hunt", "suite", "lab", "repro")),
-          new Group("Work with saved runs", List.of("replay", "shrink")),
-          new Group("Work with histories", List.of("check", "gen", "convert", "models")),
-          new Group(
-              "Set up systems and faults", List.of("systems", "cluster", "faults", "toxiproxy")),
+          new Group("Test a system", List.of("systems", "hunt", "run", "suite", "lab", "repro")),
+          new Group("Work with results", List.of("replay", "shrink", "keep", "merge")),
+          new Group("Work with histories", List.of("check", "convert")),
           new Group("Maintain this machine", List.of("doctor", "clean", "completion")));
 
   private CommandGroups() {}

@@ -3,13 +3,11 @@ package dev.labrys.cli;
 import dev.labrys.cli.history.CheckCommand;
 import dev.labrys.cli.history.ConvertCommand;
 import dev.labrys.cli.history.GenCommand;
-import dev.labrys.cli.history.ModelsCommand;
 import dev.labrys.cli.machine.CleanCommand;
 import dev.labrys.cli.machine.DoctorCommand;
 import dev.labrys.cli.machine.ToxiproxyCommand;
-import dev.labrys.cli.run.ClusterCommand;
+import dev.labrys.cli.run.CheckSystemCommand;
 import dev.labrys.cli.run.CompletionCommand;
-import dev.labrys.cli.run.FaultsCommand;
 import dev.labrys.cli.run.HuntCommand;
 import dev.labrys.cli.run.LabCommand;
 import dev.labrys.cli.run.ManualCommand;
@@ -68,28 +66,33 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = "labrys",
     header = "Test Raft implementations for correctness under faults.",
-    description =
-        "Labrys starts a cluster, runs clients against it while injecting faults, and"
-            + " records every request and response in a history. It then checks that the"
-            + " history is linearizable and that the cluster recovered, and explains any"
-            + " violation. It can also check histories recorded by other tools, such as"
-            + " Jepsen.",
+    description = {
+      "Labrys runs clients against a cluster while it injects faults. It then checks that the"
+          + " history of their requests is linearizable and that the cluster recovered, and"
+          + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
+          + " containers. It also checks histories from other tools, such as Jepsen.",
+          "",
+      "To test your own code, connect it with 'systems new', and search for bugs with 'hunt'."
+              + " Then 'replay' a failing run to debug it, and 'keep' it as a regression test.",
+          "",
+      "Run 'labrys COMMAND --help' for the options of a command. Times need a unit, as in 500ms"
+              + " or 2m. LABRYS_DEBUG=1 prints the stack traces of errors, and NO_COLOR=1 disables"
+              + " color."
+    },
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
     footer = {
-      "  # Test the built-in Raft implementation for 30 seconds",
-      "  labrys run",
+      "  # Find a planted bug in the built-in Raft implementation",
+      "  labrys hunt --set mutant=commits-old-terms --fail-fast",
       "",
-      "  # Create a template for testing your own system",
-      "  labrys systems new mystore",
+      "  # Connect the Raft library in this directory to the simulator",
+      "  labrys systems new labrys --simulated",
       "",
       "  # Search etcd for violations with randomized runs",
       "  labrys hunt etcd --for 10m",
       "",
       "  # Check a recorded history",
-      "  labrys check history.edn --model cas-register",
-      "",
-      "Run 'labrys COMMAND --help' for more information on a command."
+      "  labrys check history.edn --model cas-register"
     })
 public final class Labrys {
   private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
@@ -113,20 +116,8 @@ public final class Labrys {
 
   private final Terminal terminal;
 
-  private Labrys(Terminal terminal) {
+  Labrys(Terminal terminal) {
     this.terminal = terminal;
-  }
-
-  // Called by picocli only.
-  @SuppressWarnings("UnusedMethod")
-  @Option(
-      names = "--debug",
-      scope = ScopeType.INHERIT,
-      description = "Print stack traces for errors. Same as LABRYS_DEBUG=1.")
-  private void debug(boolean enabled) {
-    if (enabled) {
-      terminal.showTraces();
-    }
   }
 
   // Called by picocli only.
@@ -207,7 +198,7 @@ public final class Labrys {
     }
   }
 
-  private CommandLine commandLine() {
+  CommandLine commandLine() {
     CommandLine commandLine = new CommandLine(this);
     commandLine.addSubcommand(new RunCommand(terminal));
     commandLine.addSubcommand(new ReplayCommand(terminal));
@@ -224,7 +215,7 @@ public final class Labrys {
     commandLine.addSubcommand(new CheckCommand(terminal));
     commandLine.addSubcommand(new GenCommand(terminal));
     commandLine.addSubcommand(new ConvertCommand(terminal));
-    commandLine.addSubcommand(new ModelsCommand(terminal));
+
     commandLine.addSubcommand(
         new CommandLine(new ReproCommand()).addSubcommand(new SleepStallCommand(terminal)));
 
@@ -232,11 +223,8 @@ public final class Labrys {
     commandLine.addSubcommand(
         new CommandLine(new SystemsCommand(terminal))
             .addSubcommand(new NewSystemCommand(terminal))
-            .addSubcommand(new SystemsCommand.Check(terminal))
-            .addSubcommand(new SystemsCommand.Verify(terminal)));
-    commandLine.addSubcommand(
-        new CommandLine(new ClusterCommand()).addSubcommand(new ClusterCommand.Check(terminal)));
-    commandLine.addSubcommand(new FaultsCommand(terminal));
+            .addSubcommand(new CheckSystemCommand(terminal)));
+
     commandLine.addSubcommand(new DoctorCommand(terminal));
     commandLine.addSubcommand(new CleanCommand(terminal));
     commandLine.addSubcommand(new CompletionCommand(terminal));
@@ -302,7 +290,7 @@ public final class Labrys {
     }
     String kind =
         command.getCommandSpec().usageMessage().synopsisSubcommandLabel().toLowerCase(Locale.ROOT);
-    Set<String> names = command.getSubcommands().keySet();
+    Set<String> names = command.getHelp().subcommands().keySet();
     throw new ParameterException(
         command,
         "missing %s; expected%s: %s"

@@ -29,7 +29,7 @@ record ClusterLock(Client client, Value owner) implements Closeable {
       Value previous = read(client);
       if (isHeld(previous)) {
         throw new IOException(
-            "another run is testing this cluster; if it has finished, `labrys clean --all --cluster"
+            "another run is testing this cluster; if it has finished, `labrys clean --all"
                 + " FILE` releases its claim");
       }
       Reply reply = claim.replace(previous, claim.owner);

@@ -31,7 +31,7 @@ final class DamagedFile {
           new Scenario.Weight(1, 26, 26),
           List.of(
               Need.SPARE_NODE,
-              Need.tolerance(Tolerance.DAMAGED_FILES),
+              Need.tolerance(Tolerance.CORRUPT_FILES),
               Need.fault(BIT_FLIP),
               Need.anyFault(Steps.DEPOSING)),
           DamagedFile::draw);

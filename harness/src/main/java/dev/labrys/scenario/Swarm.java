@@ -123,7 +123,7 @@ public final class Swarm {
           cluster
               .running()
               .map(file ->
-                  "a hunt needs faults, but none is possible in %s: see 'labrys cluster check %s'"
+                  "a hunt needs faults, but none is possible in %s: see 'labrys systems check %s'"
                       .formatted(file.name(), file.file()))
               .orElse(
                   "no fault that %s tolerates is possible in this cluster: use more nodes, or remove an entry from 'does-not-tolerate'"

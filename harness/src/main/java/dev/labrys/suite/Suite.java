@@ -25,7 +25,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -225,7 +224,7 @@ public record Suite(
       boolean isFile = system.endsWith(".yaml") || system.endsWith(".yml");
       String nameOrPath = isFile ? path.toString() : system;
       ClusterPlan cluster =
-          isFile && describesCluster(path)
+          isFile && ClusterFile.isClusterFile(path)
               ? ClusterPlan.of(ClusterFile.read(path), settings)
               : new ClusterPlan(
                       nameOrPath,
@@ -243,12 +242,6 @@ public record Suite(
     } catch (IOException e) {
       throw yaml.error("can't read " + e.getMessage());
     }
-  }
-
-  /// Returns whether a file describes a running cluster, and not a system.
-  private static boolean describesCluster(Path file) throws IOException {
-    Map<String, Yaml> fields = YamlFields.of(YamlReader.read(Files.readString(file))).fields();
-    return fields.containsKey("nodes") || fields.containsKey("kubernetes");
   }
 
   private static String workload(Yaml yaml) {

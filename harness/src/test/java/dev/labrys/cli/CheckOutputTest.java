@@ -21,11 +21,9 @@ final class CheckOutputTest {
 
   @BeforeEach
   void makeHistories() throws IOException {
+    CommandLineResult.in(directory, "gen", "register", "-n", "50", "-s", "1", "good.jsonl");
     CommandLineResult.in(
-        directory, "gen", "-m", "register", "-n", "50", "-s", "1", "-o", "good.jsonl");
-    CommandLineResult.in(
-        directory,
-        "gen --model register --ops 50 --seed 1 --corrupt stale-read -o bad.jsonl".split(" "));
+        directory, "gen register --ops 50 --seed 1 --corrupt stale-read bad.jsonl".split(" "));
     Files.writeString(directory.resolve("torn.edn"), "{:process 0");
     Files.writeString(directory.resolve("none.jsonl"), "{\"labrys-history\":1}\n");
   }

@@ -35,7 +35,7 @@ final class DocumentationTest {
   @Execution(ExecutionMode.CONCURRENT)
   List<DynamicTest> commandsPrintDocumentedOutput() throws IOException {
     // The documented output of `clean` assumes that there are no leftovers from other builds.
-    CommandLineResult.in(temporary, "clean", "--deploy", "processes", "--registry", "notes");
+    CommandLineResult.in(temporary, "clean", "--deploy", "processes");
     return documents().stream()
         .map(file -> DynamicTest.dynamicTest(ROOT.relativize(file).toString(), () -> check(file)))
         .toList();

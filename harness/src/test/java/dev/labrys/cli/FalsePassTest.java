@@ -32,8 +32,7 @@ final class FalsePassTest {
 
   private CommandLineResult run(String schedule) throws IOException {
     Files.writeString(folder.resolve("faults"), schedule);
-    String command =
-        "run --system %s --schedule faults --nodes 2 --workload register --time 4s --rate 100";
+    String command = "run %s --faults ./faults --nodes 2 --workload register --time 4s --rate 100";
     return CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 final class JavaServerTest {
   private static final String RUN =
-      "run --system store/store.yaml --deploy simulation --nodes 3 --workload append --time 5s"
+      "run store/store.yaml --deploy simulation --nodes 3 --workload append --time 5s"
           + " --seed 1 -o simulated";
 
   @TempDir private Path folder;
@@ -39,7 +39,7 @@ final class JavaServerTest {
     Files.writeString(
         folder.resolve("faults"), "1s..2s stall-timers:target=n2\n2s..3s kill:target=all\n");
 
-    CommandLineResult simulated = labrys(RUN + " --schedule faults --set data-after-a-crash=lost");
+    CommandLineResult simulated = labrys(RUN + " --faults ./faults --set data-after-a-crash=lost");
 
     assertThat(simulated.exitCode()).as("%s", simulated).isEqualTo(1);
     assertThat(simulated.out()).contains("the file system does not matter");

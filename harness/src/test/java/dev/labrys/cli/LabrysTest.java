@@ -23,18 +23,17 @@ final class LabrysTest {
 
   @Test
   void helpListsEveryCommandInAGroup() {
-    // The usage error names all commands, including the hidden one.
+    // The usage error names all visible commands.
     String error = CommandLineResult.in(HERE).err().lines().findFirst().orElseThrow();
     List<String> commands = List.of(error.substring(error.lastIndexOf(": ") + 2).split(", ", -1));
     CommandLineResult result = CommandLineResult.in(HERE, "--help");
 
     assertThat(result.exitCode()).isZero();
     assertThat(result.out())
-        .containsSubsequence("Test a cluster:", "  hunt ", "Work with histories:", "  check ");
+        .containsSubsequence("Test a system:", "  hunt ", "Work with histories:", "  check ");
     assertThat(commands)
-        .hasSizeLessThanOrEqualTo(20)
-        .filteredOn(name -> !result.out().contains("\n  " + name + " "))
-        .containsExactly("manual");
+        .contains("hunt")
+        .allMatch(name -> result.out().contains("\n  " + name + " "));
   }
 
   @ParameterizedTest
@@ -44,9 +43,7 @@ final class LabrysTest {
         "check",
         "gen",
         "convert",
-        "models",
         "hunt",
-        "faults",
         "clean",
         "shrink",
         "suite",
@@ -89,7 +86,7 @@ final class LabrysTest {
     CommandLineResult result = CommandLineResult.in(HERE);
 
     assertThat(result.exitCode()).isEqualTo(64);
-    assertThat(result.err()).contains("check, gen, convert, models", "labrys --help");
+    assertThat(result.err()).contains("check, convert", "labrys --help");
     assertThat(result.out()).isEmpty();
   }
 

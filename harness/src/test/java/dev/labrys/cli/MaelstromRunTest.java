@@ -24,12 +24,11 @@ final class MaelstromRunTest {
     return CommandLineResult.in(
         folder,
         "run",
-        "--system",
         "maelstrom",
-        "--bin",
-        command,
-        "--schedule",
-        "faults",
+        "--set",
+        "bin=" + command,
+        "--faults",
+        "./faults",
         "--nodes",
         "3",
         "--time",
@@ -58,7 +57,7 @@ final class MaelstromRunTest {
 
   @Test
   void rejectsNodeWithoutCommand() {
-    CommandLineResult result = CommandLineResult.in(folder, "run", "--system", "maelstrom");
+    CommandLineResult result = CommandLineResult.in(folder, "run", "maelstrom");
 
     assertThat(result.exitCode()).isEqualTo(64);
     assertThat(result.err()).contains("maelstrom requires the setting 'bin'");

@@ -98,8 +98,7 @@ final class ReadyMadeSystemsTest {
   }
 
   private CommandLineResult run(String system) {
-    String options =
-        "run --nodes 3 --faults none --time 3s --clients 3 --rate 50 --seed 1 --system";
+    String options = "run --nodes 3 --faults none --time 3s --clients 3 --rate 50 --seed 1";
     List<String> arguments = new ArrayList<>(List.of(options.split(" ", -1)));
     arguments.add(system);
     if (SystemUnderTest.named(system).defaultWorkload().equals("mixed")) {

@@ -37,15 +37,11 @@ final class RunFilesTest {
       textBlock =
           """
           run --out file                    | 64 | file is a file; expected a directory
-          run --out file/below              | 69 | can't create a folder for runs at
-          run --schedule dir                | 64 | dir is a directory
-          run --schedule file               | 64 | line 1: expected
-          run --schedule binary             | 64 | binary is not UTF-8 text
-          run --schedule /dev/zero          | 64 | /dev/zero is not a file
-          run --replay-faults dir           | 64 | dir is not a run folder
-          run --replay-faults file          | 64 | file is not a run folder
-          run --replay-faults binary        | 64 | binary is not a run folder
-          run --schedule file --replay-faults file | 64 | cannot be combined with
+          run --out file/below              | 69 | can't create a directory for runs at
+          run --faults ./file               | 64 | line 1: expected
+          run --faults ./binary             | 64 | binary is not UTF-8 text
+          run --faults /dev/zero          | 64 | /dev/zero is not a file
+          run --faults ./dir           | 64 | dir is not a run directory
           run --seed 99999999999999999999   | 64 | is not a long
           run --nodes 1.5                   | 64 | '1.5' is not an int
           run --rate -1                     | 64 | is not a count
@@ -59,8 +55,7 @@ final class RunFilesTest {
         CommandLineResult.in(
             folder,
             isRun
-                ? Stream.concat(
-                        Arrays.stream(words), Stream.of("--deploy", "simulation", "--quiet"))
+                ? Stream.concat(Arrays.stream(words), Stream.of("--deploy", "simulation"))
                     .toArray(String[]::new)
                 : words);
 
@@ -71,19 +66,10 @@ final class RunFilesTest {
             runs -> assertThat(runs).doesNotExist(), runs -> assertThat(runs).isEmptyDirectory());
   }
 
-  @Test
-  void rejectsEmptyRunName() {
-    CommandLineResult result =
-        CommandLineResult.in(folder, "run", "--deploy", "simulation", "--name", "");
-
-    assertThat(result.exitCode()).isEqualTo(64);
-    assertThat(result.err()).contains("the run name must not be blank");
-  }
-
   private Path run() throws IOException {
     CommandLineResult made =
         CommandLineResult.in(
-            folder, "run --deploy simulation -w register -f none -t 1s --seed 1 -q".split(" ", -1));
+            folder, "run --deploy simulation -w register -f none -t 1s --seed 1".split(" ", -1));
     assertThat(made.exitCode()).as(made.err()).isZero();
     try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {
       return runs.findFirst().orElseThrow();

@@ -71,8 +71,8 @@ final class RunningClusterTest {
                   + "4500ms..5500ms kill:target=n2\n"
                   + "6s..7s pause:target=n3\n");
 
-      CommandLineResult checked = CommandLineResult.in(folder, "cluster", "check", file.toString());
-      CommandLineResult right = run(file, "--time", "14s", "--schedule", schedule.toString());
+      CommandLineResult checked = CommandLineResult.in(folder, "systems", "check", file.toString());
+      CommandLineResult right = run(file, "--time", "14s", "--faults", schedule.toString());
       // The run stops at the first violation.
       CommandLineResult wrong =
           run(
@@ -103,7 +103,7 @@ final class RunningClusterTest {
 
   private CommandLineResult run(Path file, String... options) {
     List<String> arguments =
-        new ArrayList<>(List.of("run", "--cluster", file.toString(), "--workload", "register"));
+        new ArrayList<>(List.of("run", file.toString(), "--workload", "register"));
     arguments.addAll(List.of(options));
     return CommandLineResult.in(folder, arguments.toArray(String[]::new));
   }
@@ -138,19 +138,12 @@ final class RunningClusterTest {
                 folder.resolve("faults.txt"),
                 "100ms..50s %s\n".formatted(faults.get(kill % faults.size())));
         Process runner =
-            runner(
-                "run",
-                "--cluster",
-                file.toString(),
-                "--schedule",
-                schedule.toString(),
-                "--time",
-                "60s");
+            runner("run", file.toString(), "--faults", schedule.toString(), "--time", "60s");
         try {
           await(() -> !timers().isEmpty() || !runner.isAlive());
           assertThat(runner.isAlive()).as(() -> output(runner)).isTrue();
           if (kill == 0) {
-            assertThat(output(runner("run", "--cluster", file.toString())))
+            assertThat(output(runner("run", file.toString())))
                 .contains("another run is testing this cluster");
           }
         } finally {
@@ -161,7 +154,7 @@ final class RunningClusterTest {
 
         assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
       }
-      assertThat(output(runner("cluster", "check", file.toString())))
+      assertThat(output(runner("systems", "check", file.toString())))
           .doesNotContain("accepts no clients", "does not accept", "accepts clients")
           .contains("leads term", "follows in term");
     }

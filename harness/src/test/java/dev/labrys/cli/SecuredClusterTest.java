@@ -77,13 +77,12 @@ final class SecuredClusterTest {
   }
 
   private CommandLineResult on(String file, String command) {
-    Stream<String> words =
-        Stream.concat(Stream.of(command.split(" ")), Stream.of("--cluster", file));
+    Stream<String> words = Stream.concat(Stream.of(command.split(" ")), Stream.of(file));
     return CommandLineResult.retryingIfOverloaded(folder, words.toArray(String[]::new));
   }
 
   private CommandLineResult check(String fields, Object client) throws IOException {
-    return CommandLineResult.in(folder, "cluster", "check", clusterFile(fields, client));
+    return CommandLineResult.in(folder, "systems", "check", clusterFile(fields, client));
   }
 
   @ParameterizedTest
@@ -146,8 +145,7 @@ final class SecuredClusterTest {
     String fields = TLS + "user: tester\npassword-file: wrong\n";
 
     CommandLineResult run =
-        CommandLineResult.in(
-            folder, "run", "--cluster", clusterFile(fields, STARTED.getFirst().client(0)));
+        CommandLineResult.in(folder, "run", clusterFile(fields, STARTED.getFirst().client(0)));
 
     assertThat(run.exitCode()).isNotZero();
     assertThat(run.out() + run.err()).contains("cannot use n1: wrong password");
@@ -216,7 +214,7 @@ final class SecuredClusterTest {
     Path raft = Path.of(clusterFile(TLS, "127.0.0.1:9"));
     Files.writeString(raft, Files.readString(raft).replace("etcd", "labrys-raft"));
 
-    assertThat(CommandLineResult.in(folder, "cluster", "check", raft.toString()).err())
+    assertThat(CommandLineResult.in(folder, "systems", "check", raft.toString()).err())
         .contains("labrys-raft do not support 'tls'");
     assertThat(check("user: tester\npassword: hunter2\n", "127.0.0.1:9").err())
         .contains("use 'password-file'")

@@ -44,9 +44,7 @@ final class SimulatedSystemFileTest {
     labrys(0, "systems new myraft --simulated --language " + language);
 
     String run =
-        "run --system "
-            + FILE
-            + " -n 3 --seed 1 -w register --rate 100 --time 4s --schedule faults";
+        "run " + FILE + " -n 3 --seed 1 -w register --rate 100 --time 4s --faults ./faults";
     Files.writeString(
         folder.resolve("faults"),
         "400ms..1s isolate:target=leader\n1400ms..1600ms kill:target=all\n");

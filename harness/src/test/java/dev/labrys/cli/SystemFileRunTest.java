@@ -45,10 +45,9 @@ final class SystemFileRunTest {
   private CommandLineResult run(String... more) {
     String[] defaults = {
       "run",
-      "--system",
       FILE,
-      "--schedule",
-      "faults",
+      "--faults",
+      "./faults",
       "--nodes",
       "3",
       "--workload",
@@ -228,7 +227,7 @@ final class SystemFileRunTest {
         """);
 
     CommandLineResult result =
-        CommandLineResult.retryingIfOverloaded(folder, "repro", "sleep-stall", "--system", FILE);
+        CommandLineResult.retryingIfOverloaded(folder, "repro", "sleep-stall", FILE);
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
     assertThat(result.out()).contains("A node stalls for ", "\nINVALID  no recovery");
@@ -244,7 +243,7 @@ final class SystemFileRunTest {
     CommandLineResult result =
         CommandLineResult.in(
             folder,
-            ("run --system mystore/mystore.yaml --nodes 3 --workload register --rate 100"
+            ("run mystore/mystore.yaml --nodes 3 --workload register --rate 100"
                     + " --faults none --time 2s")
                 .split(" ", -1));
 
@@ -272,7 +271,7 @@ final class SystemFileRunTest {
     CommandLineResult result =
         CommandLineResult.in(
             folder,
-            ("run --system mystore/mystore.yaml --nodes 3 --rate 100 --time 1s"
+            ("run mystore/mystore.yaml --nodes 3 --rate 100 --time 1s"
                     + " --faults pause:target=n2,interval=0.2elections,duration=0.5elections")
                 .split(" ", -1));
 

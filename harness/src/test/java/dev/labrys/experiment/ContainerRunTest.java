@@ -58,7 +58,7 @@ final class ContainerRunTest {
                 "FROM %s%nENTRYPOINT [\"java\", \"%s\"]%n"
                     .formatted(base, ToxiproxyMain.class.getName()))
             .get();
-    LinkPlan links = LinkPlan.parse("container:" + image);
+    LinkPlan links = LinkPlan.parse("toxiproxy:" + image);
     Experiment experiment =
         new Experiment(
             "register",

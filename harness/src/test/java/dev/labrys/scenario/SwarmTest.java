@@ -182,7 +182,7 @@ final class SwarmTest {
   @Test
   void filesAreDamagedOnOneNodeAndOnlyIfThatIsTolerated(@TempDir Path folder) throws IOException {
     assertThat(plans(swarm(folder, ""))).doesNotContain("corrupt:");
-    assertThat(runs(swarm(folder, "tolerates: [damaged-files]\n")))
+    assertThat(runs(swarm(folder, "tolerates: [corrupt-files]\n")))
         .extracting(run -> run.nemesis().faults().fileText().orElseThrow())
         .anyMatch(plan -> plan.contains("corrupt:target=one"))
         .noneMatch(plan -> plan.indexOf("corrupt:") != plan.lastIndexOf("corrupt:"));
@@ -219,7 +219,7 @@ final class SwarmTest {
     assertThatThrownBy(() -> running("")).hasMessageContaining("a hunt needs faults");
     assertThatThrownBy(() -> Hunt.parallel(swarm.cluster(), 2))
         .hasMessageContaining("one run at a time");
-    assertThat(Replay.hunt(swarm.cluster(), 7)).endsWith("hunt --cluster staging.yaml --seed 7");
+    assertThat(Replay.hunt(swarm.cluster(), 7)).endsWith("hunt staging.yaml --seed 7");
   }
 
   @Test

@@ -10,6 +10,9 @@ import java.util.List;
 /// @param faults the kinds of faults; empty for the default
 /// @param isValid whether the run is expected to pass
 public record Control(List<String> settings, String workload, String faults, boolean isValid) {
+  /// The workload of a control that names none.
+  public static final String DEFAULT_WORKLOAD = "register";
+
   public Control {
     settings = List.copyOf(settings);
   }

@@ -23,6 +23,9 @@ public interface SystemUnderTest {
   /// The name of the system that is tested by default.
   String DEFAULT = "labrys-raft";
 
+  String DEFAULT_WORKLOAD = "mixed";
+  String DEFAULT_FAULTS = "partition,latency,kill,pause";
+
   /// Returns the user-visible name of the system.
   String name();
 
@@ -141,12 +144,12 @@ public interface SystemUnderTest {
 
   /// Returns the default workload of a run.
   default String defaultWorkload() {
-    return workloads().isEmpty() ? "mixed" : workloads().getFirst();
+    return workloads().isEmpty() ? DEFAULT_WORKLOAD : workloads().getFirst();
   }
 
   /// Returns the default fault kinds, separated by commas. Unsupported kinds are skipped.
   default String defaultFaults() {
-    return "partition,latency,kill,pause";
+    return DEFAULT_FAULTS;
   }
 
   /// Returns the hazards that the system does not tolerate. Hunts and default faults avoid them,
@@ -163,14 +166,15 @@ public interface SystemUnderTest {
     return List.of();
   }
 
-  /// Returns the description of each setting, by its default as `KEY=VALUE`. Empty by default.
+  /// Returns the description of each setting, by `KEY=DEFAULT`, or by `KEY` if it has no default.
   default SequencedMap<String, String> settingDescriptions() {
     return new LinkedHashMap<>();
   }
 
   /// Returns the default value of each setting that has one.
   default Map<String, String> defaultSettings() {
-    return SystemSettings.parse(settingDescriptions().keySet());
+    return SystemSettings.parse(
+        settingDescriptions().keySet().stream().filter(key -> key.contains("=")).toList());
   }
 
   /// Returns whether a setting from an untrusted source is safe to use. Settings can name a program

@@ -23,7 +23,7 @@ public enum Tolerance {
   CLOCK_SKEW,
   /// A node may find a flipped bit in one of its files. It must not harm the others, but may refuse
   /// to start.
-  DAMAGED_FILES;
+  CORRUPT_FILES;
 
   /// Returns the name in system files, such as `idle-periods`.
   @Override

@@ -40,7 +40,7 @@ final class CheckerRun implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "OBJECT",
-      description = "Type of object, as in 'labrys gen --model'. Default: register.")
+      description = "Type of object, as in 'labrys gen'. Default: register.")
   private List<String> objects = List.of("register");
 
   @Option(

@@ -56,8 +56,7 @@ final class RunReports {
           "4711",
           30 * SECOND,
           "./labrys run --nodes 5 --workload register --faults partitions,kills --seed 4711",
-          "./labrys run --nodes 5 --workload register --replay-faults"
-              + " runs/20260301T101500-register",
+          "./labrys run --nodes 5 --workload register --faults" + " runs/20260301T101500-register",
           "./labrys shrink runs/20260301T101500-register");
 
   /// The start, active, healing and healed times, in tenths of a second.

@@ -3,6 +3,8 @@ package dev.labrys.cli.history;
 import dev.labrys.checker.Algorithm;
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.model.ModelDescription;
+import dev.labrys.checker.model.Models;
 import dev.labrys.cli.output.FileVerdict;
 import dev.labrys.cli.output.HtmlPages;
 import dev.labrys.cli.output.JsonOutput;
@@ -14,23 +16,26 @@ import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.SizeArgument;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.history.io.HistoryFormat;
 import dev.labrys.history.io.ReadOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `labrys check`: checks histories against a model.
 @Command(
     name = "check",
     header = "Check recorded histories for linearizability.",
     description = {
-      "Checks each history against a model, such as a register or a queue. For a"
+      "Checks each history against a model: the sequential specification of an object such as"
+          + " a register or a queue. The formats of 'labrys convert' are detected. For a"
           + " single history, prints the verdict with an explanation. For several, prints"
           + " one line each and exits with the code of the worst result. From worst to best,"
           + " the results are invalid, error, inconclusive, unknown, vacuous and valid.",
@@ -57,7 +62,7 @@ import picocli.CommandLine.Parameters;
       "",
       "  # Use the result in a script",
       "  labrys check *.jsonl --json | jq .totals",
-      "  zcat run.edn.gz | labrys check - -m set -q && echo valid"
+      "  zcat run.edn.gz | labrys check - -m set && echo valid"
     })
 public final class CheckCommand implements Callable<Integer> {
   private final Terminal terminal;
@@ -65,23 +70,18 @@ public final class CheckCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description = "History files, directories to search recursively, or - for standard input.")
+      description =
+          "History files, run directories, - for standard input, or directories to search for"
+              + " *.jsonl, *.edn, *.log and *.txt files, with or without .gz.")
   private List<String> files = List.of();
 
   @Option(
       names = {"-m", "--model"},
       paramLabel = "MODEL",
       description =
-          "Model to check against; see 'labrys models'. Required unless the history"
+          "Model to check against; see the list above. Required unless the history"
               + " specifies its model.")
   private @Nullable String model;
-
-  @Option(
-      names = {"-f", "--format"},
-      paramLabel = "FORMAT",
-      description =
-          "Input format: jsonl, edn, etcd-log or kv-log. Default: detected from the" + " content.")
-  private @Nullable HistoryFormat format;
 
   @Option(
       names = "--keys",
@@ -90,10 +90,13 @@ public final class CheckCommand implements Callable<Integer> {
           "Where to find each operation's key: 'field' (a key field), 'tuple' (values are"
               + " [key value] pairs), 'none' (all operations apply to one object) or 'auto'."
               + " 'auto' means 'tuple' if the model is kv, kv-append or kv-string and no"
-              + " operation has a key field, and 'field' otherwise. Default: auto.")
+              + " operation has a key field, and 'field' otherwise. Default: ${DEFAULT-VALUE}.",
+      defaultValue = "auto")
   private KeyRule keys = KeyRule.AUTO;
 
-  @Option(names = "--json", description = "Print JSON instead of text.")
+  @Option(
+      names = "--json",
+      description = "Print JSON: one document for all histories, or one for each run.")
   private boolean json;
 
   @Option(
@@ -109,8 +112,9 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "TIME",
       description =
           "Time limit per history, such as 500ms, 30s or 2m. If it is exceeded, the"
-              + " verdict is unknown. Default: 1m.")
-  private Duration timeout = Duration.ofMinutes(1);
+              + " verdict is unknown. Default: ${DEFAULT-VALUE}.",
+      defaultValue = "1m")
+  private Duration timeout = Duration.ZERO;
 
   @Option(
       names = "--memory",
@@ -127,7 +131,8 @@ public final class CheckCommand implements Callable<Integer> {
       description =
           "Algorithm to use: 'auto'; 'generic' for the general-purpose searches only;"
               + " 'depth-first' or 'frontier' for one particular search; or 'specialized' for"
-              + " model-specific algorithms only. Default: auto.")
+              + " model-specific algorithms only. Default: ${DEFAULT-VALUE}.",
+      defaultValue = "auto")
   private Algorithm algorithm = Algorithm.AUTO;
 
   @Option(
@@ -141,30 +146,36 @@ public final class CheckCommand implements Callable<Integer> {
       description = "Explain every verdict, even when checking several histories.")
   private boolean explain;
 
-  @Option(
-      names = {"-q", "--quiet"},
-      description = "Print errors only. The exit code reports the verdict.")
-  private boolean quiet;
-
   public CheckCommand(Terminal terminal) {
     this.terminal = terminal;
+  }
+
+  /// Appends the models and their functions to the help.
+  @Spec
+  void describeModels(CommandSpec spec) {
+    List<String> lines = new ArrayList<>(List.of(spec.usageMessage().description()));
+    lines.addAll(List.of("", "Models, with the input → output of their functions:"));
+    for (ModelDescription each : Models.descriptions()) {
+      lines.add("  %-16s %s".formatted(each.name(), each.summary()));
+      each.functions().forEach(function -> lines.add(" ".repeat(21) + function));
+    }
+    spec.usageMessage().description(lines.toArray(String[]::new));
   }
 
   @Override
   public Integer call() throws IOException {
     SearchBudget budget = budget();
-    SavedRunChecker runs = new SavedRunChecker(terminal, budget, json, quiet, explain);
+    SavedRunChecker runs = new SavedRunChecker(terminal, budget, json, explain);
     List<String> runFolders = model == null ? runs.runs(files) : List.of();
     if (!runFolders.isEmpty()) {
       return runs.check(runFolders).code();
     }
     ModelChoice models = new ModelChoice(model, keys);
     HistoryFiles histories = HistoryFiles.of(terminal, files);
-    ReadOptions standard = ReadOptions.standard();
-    ReadOptions options = format == null ? standard : standard.withFormat(format);
+
     FileChecker judge =
         new FileChecker(
-            new HistoryInput(terminal, options),
+            new HistoryInput(terminal, ReadOptions.standard()),
             models,
             keys,
             chosen -> LinearizabilityChecker.of(chosen).within(budget).using(algorithm));
@@ -178,9 +189,7 @@ public final class CheckCommand implements Callable<Integer> {
     HtmlPages pages = html == null ? null : HtmlPages.in(terminal, html, histories);
     int done = 0;
     for (String name : histories.names()) {
-      if (!quiet) {
-        progress.show(done++, name);
-      }
+      progress.show(done++, name);
       FileVerdict verdict = judge.check(name);
       progress.clear();
       output.add(verdict);
@@ -199,9 +208,7 @@ public final class CheckCommand implements Callable<Integer> {
     if (json) {
       return new JsonOutput(terminal, tally);
     }
-    if (quiet) {
-      return VerdictOutput.silent(terminal);
-    }
+
     return new TextOutput(terminal, explain || !histories.isMultiple(), tally, histories);
   }
 

@@ -68,7 +68,8 @@ public final class ConvertCommand implements Callable<Integer> {
       paramLabel = "WHERE",
       description =
           "Where to find the keys in the input: field, tuple ([key value] pairs) or none."
-              + " Default: field.")
+              + " Default: ${DEFAULT-VALUE}.",
+      defaultValue = "field")
   private Keys keys = Keys.FIELD;
 
   public ConvertCommand(Terminal terminal) {

@@ -26,17 +26,16 @@ public final class SavedRunChecker {
   private final Terminal terminal;
   private final SearchBudget budget;
   private final boolean isJson;
-  private final boolean isQuiet;
+
   private final boolean explain;
 
   /// @param budget the search budget for each part of a run's history
   /// @param explain whether to print the counterexample of each violation
-  public SavedRunChecker(
-      Terminal terminal, SearchBudget budget, boolean isJson, boolean isQuiet, boolean explain) {
+  public SavedRunChecker(Terminal terminal, SearchBudget budget, boolean isJson, boolean explain) {
     this.terminal = terminal;
     this.budget = budget;
     this.isJson = isJson;
-    this.isQuiet = isQuiet;
+
     this.explain = explain;
   }
 
@@ -65,17 +64,14 @@ public final class SavedRunChecker {
     ExitCode worst = ExitCode.SUCCESS;
     int done = 0;
     for (String name : runs) {
-      if (!isQuiet) {
-        progress.show(done, name);
-      }
-      done++;
+      progress.show(done++, name);
       try {
         RunFolder folder = new RunFolder(terminal.path(name)).requireFinished();
         RunReport report = RunChecker.check(folder, budget);
         progress.clear();
         if (isJson) {
           terminal.print(Files.readString(folder.results()));
-        } else if (!isQuiet) {
+        } else {
           Path displayPath = terminal.displayPath(folder.path());
           terminal.print(
               runs.size() > 1 && !explain

@@ -11,13 +11,13 @@ final class SyntheticKinds {
 
   static String list() {
     StringBuilder table = new StringBuilder();
-    table.append("%-18s %s%n".formatted("--model", "--corrupt"));
+    table.append("Models, with their values of --corrupt:\n");
     for (ObjectKind kind : ObjectKind.values()) {
       String corruptions =
           Corruption.of(kind).stream().map(Corruption::label).collect(Collectors.joining(", "));
       table.append("  %-16s %s%n".formatted(kind.label(), corruptions));
     }
-    table.append("%n%-28s %-18s %s%n".formatted("--adversary", "model", "verdict"));
+    table.append("\nAdversaries, with their models and verdicts:\n");
     for (Adversary adversary : Adversary.values()) {
       table.append(
           "  %-26s %-18s %s%n"

@@ -1,6 +1,6 @@
 package dev.labrys.cli.machine;
 
-import dev.labrys.cli.run.ClusterCommand;
+import dev.labrys.cli.run.ClusterCheck;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
@@ -24,8 +24,6 @@ import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.StartedCluster;
 import dev.labrys.nemesis.links.ProxyLeftovers;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -35,6 +33,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /// `labrys clean`: removes resources left behind by killed runs.
 @Command(
@@ -47,7 +46,9 @@ import picocli.CommandLine.Option;
           + " Labrys registered or labeled, and it does not delete saved runs.",
       "",
       "Runs in progress are skipped unless --all is given. Containers are skipped"
-          + " with a warning if Docker is not available."
+          + " with a warning if Docker is not available. Processes are registered under"
+          + " $XDG_STATE_HOME/labrys, or ~/.local/state/labrys. Exits with 69 if something"
+          + " could not be removed."
     },
     footer = {
       "  # List what would be removed",
@@ -67,6 +68,14 @@ public final class CleanCommand implements Callable<Integer> {
 
   private final Terminal terminal;
 
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "CLUSTER",
+      description =
+          "Clean up the running cluster in this cluster file instead of this machine: undo"
+              + " leftover faults, delete test keys and release locks.")
+  private @Nullable String cluster;
+
   @Option(
       names = "--all",
       description =
@@ -84,27 +93,11 @@ public final class CleanCommand implements Callable<Integer> {
   private @Nullable Deployment deployment;
 
   @Option(
-      names = "--registry",
-      paramLabel = "DIR",
-      description =
-          "Directory in which runs register their processes and namespaces. Default:"
-              + " $XDG_STATE_HOME/labrys/nodes, or ~/.local/state/labrys/nodes.")
-  private @Nullable String registry;
-
-  @Option(
       names = "--toxiproxy",
       paramLabel = "URL",
       converter = ToxiproxyArgument.class,
       description = "Also remove leftover proxies from the Toxiproxy server at this URL.")
   private @Nullable Address toxiproxy;
-
-  @Option(
-      names = "--cluster",
-      paramLabel = "FILE",
-      description =
-          "Clean up the running cluster described in FILE instead of this machine: undo"
-              + " leftover faults, delete test keys and release locks.")
-  private @Nullable String cluster;
 
   private final DiskLeftovers disks = new DiskLeftovers();
   private boolean hasPrinted;
@@ -116,7 +109,11 @@ public final class CleanCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (cluster != null) {
-      StartedCluster.clean(ClusterCommand.read(terminal, cluster), all)
+      if (dryRun || deployment != null || toxiproxy != null) {
+        throw CommandFailure.usage(
+            "--dry-run, --deploy and --toxiproxy don't apply to a cluster file");
+      }
+      StartedCluster.clean(ClusterCheck.read(terminal, cluster), all)
           .forEach(undone -> print("undone:", undone));
       return ExitCode.SUCCESS.code();
     }
@@ -126,7 +123,7 @@ public final class CleanCommand implements Callable<Integer> {
     }
     List<Leftovers> sources = new ArrayList<>();
     if (deployment == null || deployment == Deployment.PROCESSES) {
-      sources.add(new ProcessLeftovers(registry()));
+      sources.add(new ProcessLeftovers(Registry.ofUser(terminal.environment())));
     }
     if (deployment == null || deployment == Deployment.CONTAINERS) {
       addContainers(sources);
@@ -142,18 +139,6 @@ public final class CleanCommand implements Callable<Integer> {
     }
     removeAll(sources);
     return ExitCode.SUCCESS.code();
-  }
-
-  /// Returns the folder of the registry, which need not exist.
-  private Path registry() {
-    if (registry == null) {
-      return Registry.ofUser();
-    }
-    Path folder = terminal.path(registry);
-    if (Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw CommandFailure.usage("--registry: %s is not a directory".formatted(registry));
-    }
-    return folder;
   }
 
   private void addContainers(List<Leftovers> sources) throws ContainersUnavailable {

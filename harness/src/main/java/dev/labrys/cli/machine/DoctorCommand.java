@@ -68,12 +68,6 @@ public final class DoctorCommand implements Callable<Integer> {
   private boolean isUsable = true;
 
   @Option(
-      names = {"-o", "--out"},
-      paramLabel = "DIR",
-      description = "Output directory to check for free space. Default: runs.")
-  private String out = "runs";
-
-  @Option(
       names = "--stalls",
       paramLabel = "TIME",
       description =
@@ -168,7 +162,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private void checkDisk() throws IOException {
-    Path folder = terminal.path(out).toAbsolutePath();
+    Path folder = terminal.path("runs").toAbsolutePath();
     while (folder.getParent() != null && !Files.exists(folder)) {
       folder = folder.getParent();
     }
@@ -181,7 +175,7 @@ public final class DoctorCommand implements Callable<Integer> {
       missing(
           "disk",
           isWritable ? space : "not writable: " + folder,
-          "runs cannot be saved; choose another directory with --out");
+          "runs cannot be saved here; pass --out to the commands that save them");
     }
     isUsable &= isWritable;
   }

@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 /// `labrys toxiproxy`: runs the embedded Toxiproxy as a standalone server until it is interrupted.
 @Command(
     name = "toxiproxy",
+    hidden = true,
     header = "Run a Toxiproxy-compatible server for injecting network faults.",
     description = {
       "Serves the Toxiproxy HTTP API until interrupted. Works with any Toxiproxy"

@@ -72,7 +72,7 @@ import picocli.CommandLine.Spec;
       "  labrys hunt etcd --scenario failover,stale-leader",
       "",
       "  # Test a cluster that is already running",
-      "  labrys hunt --cluster staging.yaml --for 1h",
+      "  labrys hunt staging.yaml --for 1h",
       "",
       "  # Test your solution to the MIT Raft lab",
       "  labrys hunt ~/6.5840",
@@ -94,7 +94,7 @@ public final class HuntCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "SYSTEM",
-      description = "System name, system file, or directory of the MIT labs. Default: labrys-raft.")
+      description = ClusterOptions.SYSTEM + " Default: " + SystemUnderTest.DEFAULT + ".")
   private @Nullable String system;
 
   @Option(

@@ -24,7 +24,9 @@ import picocli.CommandLine.Parameters;
     header = "Run the tests of an MIT Raft lab many times, in virtual time.",
     description =
         "Prints the passes and failures of each test in your tree, and commands that replay the"
-            + " failures. This runs the tree's code with your rights. See docs/tutorials/labs.md.",
+            + " failures. The tree's code is not sandboxed. Exits with 1 if a run failed or"
+            + " hung, 4 if one was aborted, 3 if all were skipped, 64 if no test matches, and 69"
+            + " if the tests can't be built. See docs/tutorials/labs.md.",
     footer = {"  # Run each test of part 3B 1,000 times", "  labrys lab ~/6.5840 3B --runs 1000"})
 public final class LabCommand implements Callable<Integer> {
   /// The tool adds this to the exit code of a result, to distinguish it from its own failures.
@@ -34,17 +36,21 @@ public final class LabCommand implements Callable<Integer> {
 
   private final Terminal terminal;
 
-  @Parameters(index = "0", paramLabel = "DIR", description = "Your tree of the labs.")
+  @Parameters(index = "0", paramLabel = "DIR", description = "Your checkout of the labs.")
   private String directory = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "TESTS", description = "A part or a test.")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "TESTS",
+      description = "A part such as 3B, a test, or a regular expression. Default: all.")
   private String tests = "";
 
   @Option(
       names = "--runs",
       paramLabel = "N",
       converter = CountArgument.class,
-      description = "Runs of each test; a single run prints its output. Default: 10.")
+      description = "Runs of each test; a single run prints its output. Default: ${DEFAULT-VALUE}.")
   private long runs = 10;
 
   @Option(
@@ -62,8 +68,9 @@ public final class LabCommand implements Callable<Integer> {
   @Option(
       names = "--cpu-limit",
       paramLabel = "TIME",
-      description = "CPU time after which a run is aborted. Default: 1m.")
-  private Duration cpuLimit = Duration.ofMinutes(1);
+      description = "CPU time after which a run is aborted. Default: ${DEFAULT-VALUE}.",
+      defaultValue = "1m")
+  private Duration cpuLimit = Duration.ZERO;
 
   public LabCommand(Terminal terminal) {
     this.terminal = terminal;

@@ -2,6 +2,7 @@ package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.spec.ExperimentBuilder;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,14 +16,18 @@ final class LoadOptions {
       names = {"-w", "--workload"},
       paramLabel = "NAME",
       description =
-          "Workload to run; see --list. Default: mixed, unless the system defines its own"
-              + " default.")
+          "What the clients do; see --list. Default: "
+              + SystemUnderTest.DEFAULT_WORKLOAD
+              + ", unless the system has its own.")
   private @Nullable String workload;
 
   @Option(
       names = {"-t", "--time"},
       paramLabel = "TIME",
-      description = "Minimum duration of the workload, such as 30s or 5m. Default: 30s.")
+      description =
+          "Minimum duration of the workload, such as 30s or 5m. Default: "
+              + ExperimentBuilder.DEFAULT_TIME_SECONDS
+              + "s.")
   private @Nullable Duration time;
 
   @Option(
@@ -30,15 +35,21 @@ final class LoadOptions {
       paramLabel = "N",
       converter = CountArgument.class,
       description =
-          "Maximum operations per second across all clients, or 0 for no limit. Default: 1000; for"
-              + " simulated Java servers, 30; with --cluster, max-rate from the cluster file.")
+          "Maximum operations per second across all clients, or 0 for no limit. Default: "
+              + ExperimentBuilder.DEFAULT_RATE
+              + "; for"
+              + " simulated Java servers, "
+              + ExperimentBuilder.SIMULATED_SERVER_RATE
+              + "; for a running cluster, max-rate from the cluster file.")
   private @Nullable Long rate;
 
   @Option(
       names = {"-c", "--clients"},
       paramLabel = "N",
       description =
-          "Number of concurrent clients. Default: 20; with --cluster, max-clients from"
+          "Number of concurrent clients. Default: "
+              + ExperimentBuilder.DEFAULT_CLIENTS
+              + "; for a running cluster, max-clients from"
               + " the cluster file.")
   private @Nullable Integer clients;
 
@@ -55,7 +66,9 @@ final class LoadOptions {
       paramLabel = "TIME",
       description =
           "Maximum time to wait for a response. The outcome of an operation that times"
-              + " out is recorded as unknown. Default: 2s.")
+              + " out is recorded as unknown. Default: "
+              + ExperimentBuilder.DEFAULT_TIMEOUT_SECONDS
+              + "s.")
   private @Nullable Duration timeout;
 
   /// Sets the options that the user specified.

@@ -2,6 +2,7 @@ package dev.labrys.cli.run;
 
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.store.RunFolder;
@@ -10,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,38 +20,32 @@ final class NemesisOptions {
   private static final long MAX_FILE_BYTES = 16 << 20;
   private static final String NONE = "none";
 
+  /// The options of a fault may contain dots and slashes, but its name does not.
+  private static final Pattern PATH = Pattern.compile("[^:,]*[./]");
+
   @Option(
       names = {"-f", "--faults"},
-      paramLabel = "KINDS",
-      description =
-          "Comma-separated faults to inject; see --list. 'none' disables faults, 'auto'"
-              + " selects all that this machine supports, and 'auto:KINDS' skips the unsupported"
-              + " ones among KINDS. Default: auto:partition,latency,kill,pause, plus"
-              + " stall-timers for labrys-raft.")
+      paramLabel = "FAULTS",
+      description = {
+        "Kinds of faults to inject at random times, as in 'kill,isolate:target=leader'; see"
+            + " --list. 'auto' selects the possible ones that Raft must tolerate, 'auto:KINDS'"
+            + " skips those that are impossible here, and 'none' injects nothing.",
+        "A path, which must contain . or /, selects a schedule, a plan, or the directory of a"
+            + " saved run whose faults to repeat. See docs/reference/faults.md.",
+        "Default: auto:" + SystemUnderTest.DEFAULT_FAULTS + ", unless the system has its own."
+      })
   private @Nullable String faults;
-
-  @Option(
-      names = "--schedule",
-      paramLabel = "FILE",
-      description =
-          "Inject the faults from this schedule or plan instead of random ones. See"
-              + " docs/reference/faults.md.")
-  private @Nullable String schedule;
-
-  @Option(
-      names = "--replay-faults",
-      paramLabel = "RUN",
-      description =
-          "Inject the faults recorded in the run directory RUN, at the same times and on"
-              + " the same nodes.")
-  private @Nullable String replayed;
 
   @Option(
       names = "--recovery",
       paramLabel = "TIME",
       description =
           "Report a violation if the cluster does not recover within this time after the"
-              + " last fault. Default: 5s or three times the system's maximum election timeout,"
+              + " last fault. Default: "
+              + Experiment.ClusterPlan.MIN_RECOVERY_SECONDS
+              + "s or "
+              + Experiment.ClusterPlan.RECOVERY_ELECTIONS
+              + " election timeouts,"
               + " whichever is longer.")
   private @Nullable Duration recovery;
 
@@ -69,14 +65,11 @@ final class NemesisOptions {
   }
 
   private Faults faults(Experiment.ClusterPlan cluster, Terminal terminal) throws IOException {
-    if (schedule != null && replayed != null) {
-      throw CommandFailure.usage("--schedule cannot be combined with --replay-faults");
-    }
-    if (schedule != null) {
-      return Faults.parse(text(terminal.path(schedule), schedule), cluster.electionTimeout());
-    }
-    if (replayed != null) {
-      return injectedIn(terminal.path(replayed), replayed);
+    if (faults != null && PATH.matcher(faults).lookingAt()) {
+      Path path = terminal.path(faults);
+      return Files.isDirectory(path)
+          ? injectedIn(path, faults)
+          : Faults.parse(text(path, faults), cluster.electionTimeout());
     }
     String kinds = faults == null ? defaultFaults(cluster) : faults;
     if (kinds.isBlank()) {
@@ -98,9 +91,7 @@ final class NemesisOptions {
   }
 
   private static String text(Path file, String name) throws IOException {
-    if (Files.isDirectory(file)) {
-      throw CommandFailure.usage(name + " is a directory; expected a schedule file");
-    }
+
     if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES)) {
       throw CommandFailure.usage(name + " is not a file, or is too large for a schedule");
     }

@@ -109,9 +109,7 @@ public final class NewSystemCommand implements Callable<Integer> {
         """
             .formatted(
                 description,
-                isSimulated
-                    ? "hunt " + description
-                    : "run --system " + description + " --nodes 3"));
+                isSimulated ? "hunt " + description : "run " + description + " --nodes 3"));
     return ExitCode.SUCCESS.code();
   }
 

@@ -6,6 +6,7 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.SystemUnderTest;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
@@ -22,26 +23,31 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 
 /// `labrys run`: tests a cluster.
 @Command(
     name = "run",
-    header = "Test a cluster under faults and check the resulting history.",
+    header = "Run one test with the workload and faults that you choose.",
     description = {
-      "By default, starts five nodes of labrys-raft, the built-in Raft implementation,"
-          + " as local"
-          + " processes and runs a mixed workload for 30 seconds while injecting partitions,"
-          + " latency, crashes, pauses and timer stalls. The history, the node logs and an"
-          + " HTML report are saved in a new directory under runs/. Use 'labrys check DIR'"
-          + " to check a saved run again.",
+      "Starts a cluster, runs clients against it while injecting faults, lets it recover, and"
+          + " checks what happened. The history, the node logs and an HTML report are saved in a"
+          + " new run directory. To search for bugs, use 'labrys hunt', which chooses the workloads"
+          + " and faults of many runs.",
       "",
       "All random choices are derived from the seed. A simulated run is fully"
           + " deterministic. On a real cluster, the same seed produces the same operations"
-          + " and faults, but their timing varies."
+          + " and faults, but their timing varies.",
+      "",
+      "After Ctrl-C, the partial history is checked. If the command is killed, use"
+          + " 'labrys check DIR' to get a verdict, and 'labrys clean' to remove the cluster."
     },
     footer = {
       "  # Test the built-in Raft implementation with the default settings",
       "  labrys run",
+      "",
+      "  # See which settings and faults etcd supports on this machine",
+      "  labrys run etcd --list",
       "",
       "  # Choose the workload, the faults and the duration",
       "  labrys run --workload register --faults isolate,kill,pause --time 2m",
@@ -56,17 +62,23 @@ import picocli.CommandLine.Command;
       "  labrys run --set reads=local --fail-fast",
       "",
       "  # Inject the faults listed in a file",
-      "  labrys run --schedule plan.yaml",
+      "  labrys run --faults plan.yaml",
       "",
       "  # Test a cluster that is already running",
-      "  labrys run --cluster staging.yaml",
+      "  labrys run staging.yaml",
       "",
       "  # Inject the faults from an earlier run under a different workload",
-      "  labrys run --replay-faults runs/20261121T101500-mixed --workload register"
+      "  labrys run --faults runs/20261121T101500-mixed --workload register"
     })
 public final class RunCommand implements Callable<Integer> {
 
   private final Terminal terminal;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "SYSTEM",
+      description = ClusterOptions.SYSTEM + " Default: ${DEFAULT-VALUE}.")
+  private String system = SystemUnderTest.DEFAULT;
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")
   private ClusterOptions cluster = new ClusterOptions();
@@ -87,7 +99,7 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (output.isList()) {
-      terminal.print(RunList.text());
+      terminal.print(RunList.text(plan()));
       return ExitCode.SUCCESS.code();
     }
     Path parent = terminal.folder(output.out());
@@ -101,12 +113,11 @@ public final class RunCommand implements Callable<Integer> {
 
     // An interrupted run still prints a verdict for the partial history.
     try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
-      RunReport report = new RunScreen(terminal, experiment, output.isQuiet()).watch(run);
-      if (!output.isQuiet()) {
-        terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
-      }
+      RunReport report = new RunScreen(terminal, experiment, output.isJson()).watch(run);
       if (output.isJson()) {
         terminal.printAsIs(Files.readString(folder.results()));
+      } else {
+        terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
       }
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
@@ -119,21 +130,25 @@ public final class RunCommand implements Callable<Integer> {
         Diagnosis.messageOf(reason) + "\n  use --faults auto:KINDS to skip unsupported faults");
   }
 
+  private Experiment.ClusterPlan plan() throws IOException {
+    return cluster.plan(terminal, system, SystemUnderTest::defaultDeployment);
+  }
+
   private Experiment experiment() throws IOException {
     try {
-      Experiment.ClusterPlan plan = cluster.plan(terminal);
+      Experiment.ClusterPlan plan = plan();
       ExperimentBuilder builder = Experiment.builder(plan).seed(output.seed());
       builder.huntContext(
           new HuntContext(List.of(), cluster.chosenNodes().isPresent(), "", List.of()));
       load.applyTo(builder);
-      output.name().ifPresent(builder::name);
+
       Experiment experiment = builder.nemesis(nemesis.nemesis(plan, terminal)).build();
-      if (!output.isQuiet()) {
+      if (!output.isJson()) {
         terminal.warn(HuntText.sources(plan));
       }
       // Validate before starting the cluster.
       List<String> omitted = Run.check(experiment);
-      if (!output.isQuiet()) {
+      if (!output.isJson()) {
         omitted.forEach(message -> terminal.warn("labrys: %s%n".formatted(message)));
       }
       return experiment;

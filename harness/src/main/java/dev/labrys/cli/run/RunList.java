@@ -1,47 +1,88 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.experiment.Run;
+import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.workload.Workloads;
+import java.io.IOException;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Formats the output of `labrys run --list`.
 final class RunList {
   private RunList() {}
 
-  static String text() {
-    StringBuilder text = new StringBuilder("Workloads:\n");
-    Workloads.all()
+  static String text(Experiment.ClusterPlan cluster) throws IOException {
+    cluster.check();
+    return String.join(
+        "\n",
+        workloads(cluster.tested()),
+        settings(cluster.tested()),
+        faults(Run.capabilities(cluster)),
+        groups());
+  }
+
+  private static String workloads(SystemUnderTest system) {
+    return Workloads.all().stream()
+        .filter(each -> system.workloads().isEmpty() || system.workloads().contains(each.name()))
+        .map(each -> row(each.name(), each.summary()))
+        .collect(Collectors.joining("", "Workloads (--workload):\n", ""));
+  }
+
+  private static String settings(SystemUnderTest system) {
+    StringBuilder text =
+        new StringBuilder(
+            "Settings of %s (--set), with their defaults:\n".formatted(system.name()));
+    system
+        .settingDescriptions()
         .forEach(
-            workload -> text.append("  %-14s %s%n".formatted(workload.name(), workload.summary())));
-    text.append("\nFaults:\n");
+            (setting, description) -> text.append(setting.indent(2)).append(description.indent(6)));
+    return text.toString();
+  }
+
+  private static String faults(Capabilities capabilities) {
+    StringBuilder possible =
+        new StringBuilder("Faults (--faults), with their [effects] and options:\n");
+    StringBuilder impossible =
+        new StringBuilder("Faults that are impossible with this system, deployment or machine:\n");
     for (FaultKind kind : FaultKind.values()) {
-      text.append("  %-14s %s%n".formatted(kind, kind.description()));
-      text.append("  %-14s   %s%n".formatted("", String.join(", ", kind.optionTexts())));
+      String obstacles =
+          kind.example().needs().stream()
+              .flatMap(need -> capabilities.unsupportedReason(need).stream())
+              .distinct()
+              .collect(Collectors.joining("; "));
+      if (obstacles.isEmpty()) {
+        Set<FaultEffect> effects = kind.example().effects();
+        possible.append(row(kind, kind.description() + (effects.isEmpty() ? "" : " " + effects)));
+        possible.append(row("", "  " + String.join(", ", kind.optionTexts())));
+      } else {
+        impossible.append(row(kind, obstacles));
+      }
     }
-    text.append("\nFault groups:\n");
+    return possible + "\n" + impossible;
+  }
+
+  private static String groups() {
+    StringBuilder text = new StringBuilder("Fault groups:\n");
     RandomFaults.groups()
         .forEach((name, kinds) ->
             text.append(
-                "  %-14s %s%n"
-                    .formatted(
-                        name,
-                        kinds.stream()
-                            .map(FaultKind::toString)
-                            .collect(Collectors.joining(", ")))));
-    text.append(
-        """
+                row(
+                    name,
+                    kinds.stream().map(FaultKind::toString).collect(Collectors.joining(", ")))));
+    return text
+        + """
 
         Every fault also accepts interval=1s..4s and duration=1s..5s. latency, unreliable and
         lose-packets accept links=n1>n2 instead of a target and a direction.
-        """);
-    SystemUnderTest system = SystemUnderTest.named(SystemUnderTest.DEFAULT);
-    text.append("\nSettings of %s (--set), with their defaults:\n".formatted(system.name()));
-    system
-        .settingDescriptions()
-        .forEach((setting, description) ->
-            text.append("  %s%n      %s%n".formatted(setting, description)));
-    return text.toString();
+        """;
+  }
+
+  private static String row(Object name, String text) {
+    return "  %-14s %s%n".formatted(name, text);
   }
 }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,8 +28,8 @@ import picocli.CommandLine.Option;
     header = "Reduce a failing run to a minimal reproduction.",
     description = {
       "Truncates the run at the violation, then repeatedly removes faults, clients,"
-          + " nodes and options and shortens the run, as long as the same violation still"
-          + " occurs. Options and a number of nodes that you chose are kept. The result is saved"
+          + " nodes and settings and shortens the run, as long as the same violation still"
+          + " occurs. Settings and a number of nodes that you chose are kept. The result is saved"
           + " as a new run; the original is not modified.",
       "",
       "Shrinking a simulated run usually takes less than a minute. On a real cluster,"
@@ -49,20 +48,16 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      description = "Directory in which to save the result. Default: runs.")
+      description = "Directory in which to save the result. Default: ${DEFAULT-VALUE}.")
   private String out = "runs";
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
-      description = "Stop after this time and keep the smallest run found. Default: 10m.")
-  private Duration time = Duration.ofMinutes(10);
-
-  @Option(
-      names = {"-p", "--parallel"},
-      paramLabel = "N",
-      description = "Number of concurrent runs. Default: the number of CPUs.")
-  private @Nullable Integer parallel;
+      description =
+          "Stop after this time and keep the smallest run found. Default: ${DEFAULT-VALUE}.",
+      defaultValue = "10m")
+  private Duration time = Duration.ZERO;
 
   public ShrinkCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -83,10 +78,9 @@ public final class ShrinkCommand implements Callable<Integer> {
                     folder.name() + " has no violation, so there is nothing to shrink"));
     Experiment failing = stored.authorize(folder.readExperiment(), terminal);
     terminal.warn(HuntText.sources(failing.cluster()));
-    int parallelism = Hunt.parallel(failing.cluster(), parallel);
-    if (parallel == null) {
-      parallelism = Math.min(parallelism, Runtime.getRuntime().availableProcessors());
-    }
+    int parallelism =
+        Math.min(
+            Hunt.parallel(failing.cluster(), null), Runtime.getRuntime().availableProcessors());
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
     try (Closeable _ = terminal.stopOnInterrupt(trials::stop);
         Closeable _ = trials.stopAt(deadlineNanos)) {

@@ -45,7 +45,8 @@ import picocli.CommandLine.Parameters;
           + " The stall is then repeated with each possible fix. This takes a few minutes.",
       "",
       "With a system or --set, runs the same plan on that system and reports whether it is"
-          + " affected. Each run is saved under runs/. See docs/background/sleep-stall.md."
+          + " affected. Being affected is not a violation: the exit code is 0 either way."
+          + " See docs/background/sleep-stall.md."
     },
     footer = {
       "  # Reproduce the stall and try each fix",
@@ -55,10 +56,10 @@ import picocli.CommandLine.Parameters;
       "  labrys repro sleep-stall --deploy containers",
       "",
       "  # Test whether your own system is affected",
-      "  labrys repro sleep-stall --system mystore.yaml"
+      "  labrys repro sleep-stall mystore.yaml"
     })
 public final class SleepStallCommand implements Callable<Integer> {
-  private static final int DEFAULT_NODES = 3;
+  static final int DEFAULT_NODES = 3;
 
   /// The maximum number of runs of one stall. An election on a busy machine can spoil a run.
   private static final int MAX_ATTEMPTS = 3;
@@ -70,10 +71,7 @@ public final class SleepStallCommand implements Callable<Integer> {
   private final List<StallRun> runs = new ArrayList<>();
   private volatile boolean isInterrupted;
 
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "SYSTEM",
-      description = "System name, system file, or directory of the MIT labs.")
+  @Parameters(arity = "0..1", paramLabel = "SYSTEM", description = ClusterOptions.SYSTEM)
   private @Nullable String system;
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")
@@ -90,7 +88,7 @@ public final class SleepStallCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      description = "Directory in which to save the runs. Default: runs.")
+      description = "Directory in which to save the runs. Default: ${DEFAULT-VALUE}.")
   private String out = "runs";
 
   public SleepStallCommand(Terminal terminal) {
@@ -104,8 +102,7 @@ public final class SleepStallCommand implements Callable<Integer> {
       cluster =
           cluster.with(clusterOptions.chosenNodes().orElse(DEFAULT_NODES), cluster.settings());
     }
-    boolean isDemonstration =
-        system == null && !clusterOptions.hasSystem() && cluster.settings().isEmpty();
+    boolean isDemonstration = system == null && cluster.settings().isEmpty();
     if (isDemonstration && length != null) {
       throw CommandFailure.usage("--stall requires a system");
     }

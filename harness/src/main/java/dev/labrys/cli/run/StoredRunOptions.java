@@ -166,7 +166,7 @@ final class StoredRunOptions {
     }
     List<String> own = new ArrayList<>(stored.settings());
     stored.running().orElseThrow().settings().forEach(own::remove);
-    ClusterFile file = ClusterCommand.read(terminal, clusterFile).running().orElseThrow();
+    ClusterFile file = ClusterCheck.read(terminal, clusterFile).running().orElseThrow();
     return ClusterPlan.of(file, own);
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /// `labrys suite accept`: marks a finding as known, so that it does not fail the suite.
 @Command(
@@ -31,6 +32,8 @@ import picocli.CommandLine.Parameters;
     })
 public final class SuiteAcceptCommand implements Callable<Integer> {
   private final Terminal terminal;
+
+  @ParentCommand private SuiteCommand shared = new SuiteCommand();
 
   @Parameters(
       index = "0",
@@ -55,12 +58,6 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
       description = "Expiry date, as YYYY-MM-DD.")
   private String until = "";
 
-  @Option(
-      names = {"-o", "--out"},
-      paramLabel = "DIR",
-      description = "Directory that holds the results of suite runs. Default: suite-runs.")
-  private String out = "suite-runs";
-
   public SuiteAcceptCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -75,11 +72,11 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
     }
     Suite suite = SuiteCommand.read(terminal, file);
     boolean isKnownFinding =
-        NightlyRun.all(terminal.folder(out), suite.name()).stream()
+        NightlyRun.all(terminal.folder(shared.out()), suite.name()).stream()
             .anyMatch(night -> night.hasFinding(finding));
     if (!isKnownFinding) {
       throw CommandFailure.usage(
-          "no run of suite %s in %s reported %s".formatted(suite.name(), out, finding));
+          "no run of suite %s in %s reported %s".formatted(suite.name(), shared.out(), finding));
     }
     Path path = terminal.path(file);
     String updated = updated(Files.readAllLines(path), KnownFinding.of(finding, issue, date()));

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+import picocli.CommandLine.ScopeType;
 
 /// `labrys suite`: runs a test matrix and compares the results with earlier suite runs.
 @Command(
@@ -45,7 +47,7 @@ import picocli.CommandLine.Parameters;
     description =
         "A suite file lists systems, workloads and faults. Labrys tests every"
             + " combination, compares the results with earlier runs of the suite, and writes"
-            + " an HTML report of new and known violations. See docs/how-to/nightly.md.",
+            + " an HTML report of new and known findings. See docs/how-to/nightly.md.",
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "%nCommands:%n",
     footer = {
@@ -56,6 +58,17 @@ import picocli.CommandLine.Parameters;
 public final class SuiteCommand {
   /// The maximum time between results that count as the same suite run.
   private static final Duration MAX_RUN_AGE = Duration.ofHours(16);
+
+  @Option(
+      names = {"-o", "--out"},
+      paramLabel = "DIR",
+      scope = ScopeType.INHERIT,
+      description = "Directory that holds the results of suite runs. Default: ${DEFAULT-VALUE}.")
+  private String out = "suite-runs";
+
+  String out() {
+    return out;
+  }
 
   static Suite read(Terminal terminal, String file) throws IOException {
     return read(terminal, file, Optional.empty());
@@ -103,6 +116,8 @@ public final class SuiteCommand {
   public static final class Run implements Callable<Integer> {
     private final Terminal terminal;
 
+    @ParentCommand private SuiteCommand shared = new SuiteCommand();
+
     @Parameters(paramLabel = "FILE", description = "Suite file.")
     private String file = "";
 
@@ -132,7 +147,7 @@ public final class SuiteCommand {
     @Option(
         names = {"-p", "--parallel"},
         paramLabel = "N",
-        description = "Number of concurrent runs. Default: 1.")
+        description = "Number of concurrent runs. Default: ${DEFAULT-VALUE}.")
     private int parallel = 1;
 
     @Option(
@@ -141,17 +156,11 @@ public final class SuiteCommand {
     private boolean resume;
 
     @Option(
-        names = {"-o", "--out"},
-        paramLabel = "DIR",
-        description = "Directory that holds the results of suite runs. Default: suite-runs.")
-    private String out = "suite-runs";
-
-    @Option(
         names = "--history",
         paramLabel = "DIR",
         description =
-            "Directory with the merged results of earlier nights, for a shard. Default: the value"
-                + " of --out.")
+            "Directory with the merged results of earlier suite runs, for a shard. Default: the"
+                + " value of --out.")
     private @Nullable String history;
 
     public Run(Terminal terminal) {
@@ -165,7 +174,7 @@ public final class SuiteCommand {
         throw CommandFailure.usage("--parallel must be at least 1");
       }
       check(suite);
-      Path parent = terminal.folder(out).toAbsolutePath().normalize();
+      Path parent = terminal.folder(shared.out()).toAbsolutePath().normalize();
       List<NightlyRun> earlier = new ArrayList<>(NightlyRun.all(parent, suite.name()));
       NightlyRun night = night(suite, parent, earlier);
       if (history != null) {
@@ -315,6 +324,8 @@ public final class SuiteCommand {
   public static final class Merge implements Callable<Integer> {
     private final Terminal terminal;
 
+    @ParentCommand private SuiteCommand shared = new SuiteCommand();
+
     @Parameters(index = "0", paramLabel = "FILE", description = "Suite file.")
     private String file = "";
 
@@ -325,12 +336,6 @@ public final class SuiteCommand {
         description = "Result directory of each shard.")
     private List<String> parts = List.of();
 
-    @Option(
-        names = {"-o", "--out"},
-        paramLabel = "DIR",
-        description = "Directory that holds the results of suite runs. Default: suite-runs.")
-    private String out = "suite-runs";
-
     public Merge(Terminal terminal) {
       this.terminal = terminal;
     }
@@ -338,7 +343,7 @@ public final class SuiteCommand {
     @Override
     public Integer call() throws IOException {
       Suite suite = read(terminal, file);
-      Path parent = terminal.folder(out).toAbsolutePath().normalize();
+      Path parent = terminal.folder(shared.out()).toAbsolutePath().normalize();
       List<NightlyRun> nights = new ArrayList<>();
       for (String part : new LinkedHashSet<>(parts)) {
         nights.add(NightlyRun.read(terminal.path(part).toAbsolutePath().normalize()));

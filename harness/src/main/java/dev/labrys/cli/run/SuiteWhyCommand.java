@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /// `labrys suite why`: shows the details of a finding.
 @Command(
@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
 public final class SuiteWhyCommand implements Callable<Integer> {
   private final Terminal terminal;
 
+  @ParentCommand private SuiteCommand shared = new SuiteCommand();
+
   @Parameters(
       index = "0",
       paramLabel = "FINDING",
@@ -35,12 +37,6 @@ public final class SuiteWhyCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "FILE", description = "Suite file.")
   private String file = "";
 
-  @Option(
-      names = {"-o", "--out"},
-      paramLabel = "DIR",
-      description = "Directory that holds the results of suite runs. Default: suite-runs.")
-  private String out = "suite-runs";
-
   public SuiteWhyCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -48,7 +44,7 @@ public final class SuiteWhyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Suite suite = SuiteCommand.read(terminal, file);
-    List<NightlyRun> nights = NightlyRun.all(terminal.folder(out), suite.name());
+    List<NightlyRun> nights = NightlyRun.all(terminal.folder(shared.out()), suite.name());
     for (int last = nights.size(); last > 0; last--) {
       NightReport report =
           new NightlyComparison(

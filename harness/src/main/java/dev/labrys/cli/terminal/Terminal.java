@@ -1,12 +1,14 @@
 package dev.labrys.cli.terminal;
 
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.running.ClusterFile;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -29,7 +32,7 @@ public final class Terminal {
   private final Streams streams;
   private final Set<Feature> features;
   private final Path directory;
-  private boolean showsTraces;
+  private final Map<String, String> environment;
   private volatile Runnable interruptHandler = () -> {};
 
   /// Standard input, output and error.
@@ -45,6 +48,12 @@ public final class Terminal {
 
   /// @param directory the working directory
   public Terminal(Streams streams, Set<Feature> features, Path directory) {
+    this(streams, features, directory, System.getenv());
+  }
+
+  private Terminal(
+      Streams streams, Set<Feature> features, Path directory, Map<String, String> environment) {
+    this.environment = Map.copyOf(environment);
     this.streams = streams;
     this.features = features;
     this.directory = directory;
@@ -105,6 +114,14 @@ public final class Terminal {
             || (Files.isDirectory(path(name))
                 && SystemUnderTest.all().stream().noneMatch(system -> system.name().equals(name)));
     return isPath ? path(name).toString() : name;
+  }
+
+  /// Returns whether the system `name` is the file of a running cluster.
+  public boolean isClusterFile(String name) throws IOException {
+    // A plain name is a built-in system, even if a program of that name is in this directory.
+    return (name.contains(".") || name.contains("/"))
+        && Files.isRegularFile(path(name))
+        && ClusterFile.isClusterFile(path(name));
   }
 
   /// Returns the path for display: relative to the working directory if it is inside it.
@@ -175,20 +192,24 @@ public final class Terminal {
     return streams.err();
   }
 
-  /// Enables stack traces.
-  public void showTraces() {
-    showsTraces = true;
+  /// Returns a terminal with these environment variables instead of those of the process.
+  public Terminal withEnvironment(Map<String, String> variables) {
+    return new Terminal(streams, features, directory, variables);
+  }
+
+  public Map<String, String> environment() {
+    return environment;
   }
 
   /// Prints the stack trace of an error if enabled. Otherwise, for an internal error, explains how
   /// to get one.
   public void trace(Diagnosis diagnosis, Throwable error) {
-    if (showsTraces || "1".equals(System.getenv("LABRYS_DEBUG"))) {
+    if ("1".equals(environment.get("LABRYS_DEBUG"))) {
       StringWriter trace = new StringWriter();
       error.printStackTrace(new PrintWriter(trace));
       warn(trace.toString());
     } else if (diagnosis.exitCode() == ExitCode.INTERNAL) {
-      warn("This is a bug in labrys. Use --debug or LABRYS_DEBUG=1 to see the stack trace.\n");
+      warn("This is a bug in labrys. Set LABRYS_DEBUG=1 to see the stack trace.\n");
     }
   }
 

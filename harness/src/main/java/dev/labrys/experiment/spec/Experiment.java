@@ -92,7 +92,9 @@ public record Experiment(
     /// The maximum number of nodes.
     public static final int MAX_NODES = 15;
 
-    private static final Duration MIN_RECOVERY = Duration.ofSeconds(5);
+    public static final int MIN_RECOVERY_SECONDS = 5;
+    public static final int RECOVERY_ELECTIONS = 3;
+    private static final Duration MIN_RECOVERY = Duration.ofSeconds(MIN_RECOVERY_SECONDS);
 
     public ClusterPlan {
       require(
@@ -100,7 +102,7 @@ public record Experiment(
           "the number of nodes must be between 1 and 15, not " + nodes);
       require(
           deployment != Deployment.SIMULATION || links.equals(LinkPlan.EMBEDDED),
-          "--links and --toxiproxy are not supported in simulation");
+          "--links is not supported in simulation");
       require(
           image.isEmpty() || deployment == Deployment.CONTAINERS,
           "--image requires containers, not " + deployment);
@@ -234,7 +236,7 @@ public record Experiment(
     /// Returns the time within which the cluster should recover from a fault.
     public Duration defaultRecovery() {
       // After a split vote, the next election begins another timeout later.
-      Duration elections = electionTimeout().multipliedBy(3);
+      Duration elections = electionTimeout().multipliedBy(RECOVERY_ELECTIONS);
       return elections.compareTo(MIN_RECOVERY) > 0 ? elections : MIN_RECOVERY;
     }
 

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// after that workload, and injects no faults. For a running cluster, the limits in the cluster
 /// file are the default rate and number of clients, and cannot be exceeded.
 public final class ExperimentBuilder {
-  private static final int DEFAULT_CLIENTS = 20;
-  private static final int DEFAULT_RATE = 1_000;
-  private static final int SIMULATED_SERVER_RATE = 30;
-  private static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
+  public static final int DEFAULT_CLIENTS = 20;
+  public static final int DEFAULT_RATE = 1_000;
+  public static final int SIMULATED_SERVER_RATE = 30;
+  public static final int DEFAULT_TIME_SECONDS = 30;
+  public static final int DEFAULT_TIMEOUT_SECONDS = 2;
 
   private static final int LIGHT_CLIENTS = 10;
   private static final int LIGHT_RATE = 300;
@@ -35,8 +35,8 @@ public final class ExperimentBuilder {
   private @Nullable Named<Workload> workload;
   private int clients;
   private double rate;
-  private Duration time = DEFAULT_TIME;
-  private Duration timeout = DEFAULT_TIMEOUT;
+  private Duration time = Duration.ofSeconds(DEFAULT_TIME_SECONDS);
+  private Duration timeout = Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS);
   private Client.Routing routing = Client.Routing.OWN_NODE;
   private @Nullable NemesisPlan nemesis;
   private HuntContext huntContext = HuntContext.NONE;

@@ -21,7 +21,7 @@ public sealed interface LinkPlan {
   record Embedded() implements LinkPlan {
     @Override
     public String text() {
-      return "embedded";
+      return "proxies";
     }
   }
 
@@ -75,7 +75,7 @@ public sealed interface LinkPlan {
 
     @Override
     public String text() {
-      return "container:" + image;
+      return "toxiproxy:" + image;
     }
   }
 
@@ -88,24 +88,19 @@ public sealed interface LinkPlan {
     }
   }
 
-  /// Parses `embedded`, `kernel`, `container:IMAGE` or a URL.
+  /// Parses `proxies`, `kernel`, `toxiproxy`, `toxiproxy:IMAGE` or a URL.
   ///
   /// @throws InvalidInputException if `text` is none of these
   static LinkPlan parse(String text) {
     return switch (text) {
-      case "embedded" -> EMBEDDED;
+      case "proxies" -> EMBEDDED;
       case "kernel" -> new Kernel();
-      default -> toxiproxy(text);
+      case "toxiproxy" -> new Contained(ToxiproxyContainer.IMAGE);
+      case String _ when text.startsWith("toxiproxy:") -> new Contained(text.split(":", 2)[1]);
+      case String _ when text.contains("://") -> Server.of(text);
+      default ->
+          throw new InvalidInputException(
+              "expected proxies, kernel, toxiproxy, toxiproxy:IMAGE or a URL, not " + text);
     };
-  }
-
-  /// Parses an external Toxiproxy: `container`, `container:IMAGE` or a URL.
-  ///
-  /// @throws InvalidInputException if `text` is none of these
-  static LinkPlan toxiproxy(String text) {
-    String[] parts = text.split(":", 2);
-    return parts[0].equals("container")
-        ? new Contained(parts.length == 2 ? parts[1] : ToxiproxyContainer.IMAGE)
-        : Server.of(text);
   }
 }

@@ -47,8 +47,7 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
     List<String> words = new ArrayList<>(List.of(quote(launcher())));
     List<String> settings = cluster.settings();
     if (cluster.running().isPresent()) {
-      words.add("hunt");
-      add(words, "--cluster", cluster.running().get().file().toString());
+      add(words, "hunt", cluster.running().get().file().toString());
       settings = settings.subList(cluster.running().get().settings().size(), settings.size());
     } else {
       add(words, "hunt", cluster.system());

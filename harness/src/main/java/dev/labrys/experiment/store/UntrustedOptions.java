@@ -40,7 +40,7 @@ public final class UntrustedOptions {
     switch (cluster.links()) {
       case LinkPlan.Embedded _, LinkPlan.Kernel _ -> {}
       case LinkPlan.Server _, LinkPlan.Contained _ ->
-          options.add("--toxiproxy " + cluster.links().text());
+          options.add("--links " + cluster.links().text());
     }
     List<String> settings = new ArrayList<>(cluster.settings());
     cluster.running().ifPresent(file -> file.settings().forEach(settings::remove));

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -144,11 +145,11 @@ final class CheckCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "\n\n", OPEN})
+  @ValueSource(strings = {"", OPEN})
   void historyWithoutResponsesIsVacuous(String content) throws IOException {
     write("nothing.edn", content);
 
-    CommandLineResult result = check("nothing.edn", "-m", "register", "--format", "edn");
+    CommandLineResult result = check("nothing.edn", "-m", "register");
 
     assertThat(result.exitCode()).isEqualTo(3);
     assertThat(result.out()).startsWith("VACUOUS").contains("nothing.edn");
@@ -218,17 +219,6 @@ final class CheckCommandTest {
         CommandLineResult.withInput(directory, BAD, "check", "-", "-m", "register");
 
     assertThat(result.exitCode()).isEqualTo(1);
-  }
-
-  @Test
-  void quietPrintsOnlyErrors() {
-    CommandLineResult found = check("bad.edn", "-m", "register", "--quiet");
-    CommandLineResult refused = check("bad.edn", "torn.edn", "-m", "register", "--quiet");
-
-    assertThat(found).isEqualTo(new CommandLineResult(1, "", ""));
-    assertThat(refused.exitCode()).isEqualTo(1);
-    assertThat(refused.out()).isEmpty();
-    assertThat(refused.err()).contains("torn.edn:2:4").hasLineCount(1);
   }
 
   @Test
@@ -302,13 +292,13 @@ final class CheckCommandTest {
 
   @Test
   void reportsInternalErrorWithHint() {
-    CommandLineResult result = failing("check", "-", "-m", "register");
-    CommandLineResult traced = failing("check", "-", "-m", "register", "--debug");
+    CommandLineResult result = failing(Map.of(), "check", "-", "-m", "register");
+    CommandLineResult traced = failing(Map.of("LABRYS_DEBUG", "1"), "check", "-", "-m", "register");
 
     assertThat(result.exitCode()).isEqualTo(70);
     assertThat(result.err())
         .startsWith("labrys: -: internal error: IllegalStateException: boom\n")
-        .contains("--debug", "LABRYS_DEBUG=1")
+        .contains("LABRYS_DEBUG=1")
         .hasLineCount(2);
     assertThat(traced.err()).contains("\tat dev.labrys.cli");
   }
@@ -323,7 +313,7 @@ final class CheckCommandTest {
     assertThat(result.out()).isEmpty();
   }
 
-  private CommandLineResult failing(String... arguments) {
+  private CommandLineResult failing(Map<String, String> environment, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     InputStream broken =
@@ -338,7 +328,9 @@ final class CheckCommandTest {
             broken,
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
-    int exitCode = Labrys.run(new Terminal(streams, Set.of(), directory), arguments);
+    int exitCode =
+        Labrys.run(
+            new Terminal(streams, Set.of(), directory).withEnvironment(environment), arguments);
     return new CommandLineResult(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

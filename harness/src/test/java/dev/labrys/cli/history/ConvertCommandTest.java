@@ -23,8 +23,7 @@ final class ConvertCommandTest {
 
   @BeforeEach
   void makeAHistory() {
-    CommandLineResult.in(
-        directory, "gen", "-m", "register", "-n", "20", "-s", "2", "-o", "run.jsonl");
+    CommandLineResult.in(directory, "gen", "register", "-n", "20", "-s", "2", "run.jsonl");
   }
 
   @ParameterizedTest
@@ -100,7 +99,7 @@ final class ConvertCommandTest {
 
   @Test
   void failsIfTargetFormatCannotRepresentHistory() {
-    CommandLineResult.in(directory, "gen", "-m", "kv", "-n", "5", "-o", "kv.jsonl");
+    CommandLineResult.in(directory, "gen", "kv", "-n", "5", "kv.jsonl");
 
     CommandLineResult result = convert("kv.jsonl", "kv.log");
 

@@ -24,8 +24,7 @@ final class GenCommandTest {
   @ParameterizedTest
   @EnumSource(ObjectKind.class)
   void everyKindHasExpectedVerdict(ObjectKind kind) {
-    CommandLineResult made =
-        gen("--model", kind.label(), "--ops", "60", "--seed", "3", "-o", "run.jsonl");
+    CommandLineResult made = gen(kind.label(), "--ops", "60", "--seed", "3", "run.jsonl");
 
     assertThat(made.exitCode()).isZero();
     assertThat(made.out())
@@ -51,7 +50,7 @@ final class GenCommandTest {
     for (int seed = 1; seed <= 50; seed++) {
       CommandLineResult made =
           gen(
-              "-m %s -n 100 -s %d --corrupt %s -o bad.jsonl"
+              "%s -n 100 -s %d --corrupt %s bad.jsonl"
                   .formatted(kind.label(), seed, corruption.label())
                   .split(" "));
       if (made.exitCode() == 0) {
@@ -71,7 +70,7 @@ final class GenCommandTest {
     "unique-id,duplicate-id"
   })
   void corruptedHistoryIsInvalid(String kind, String corruption) {
-    gen("-m", kind, "-n", "60", "-s", "3", "--corrupt", corruption, "-o", "bad.edn");
+    gen(kind, "-n", "60", "-s", "3", "--corrupt", corruption, "bad.edn");
 
     assertThat(CommandLineResult.in(directory, "check", "bad.edn").exitCode()).isOne();
   }
@@ -79,8 +78,7 @@ final class GenCommandTest {
   @ParameterizedTest
   @EnumSource(Adversary.class)
   void everyAdversaryHasExpectedVerdict(Adversary adversary) {
-    CommandLineResult made =
-        gen("--adversary", adversary.label(), "--size", "4", "-s", "1", "-o", "a.jsonl");
+    CommandLineResult made = gen(adversary.label(), "--ops", "4", "-s", "1", "a.jsonl");
 
     assertThat(made.exitCode()).isZero();
     assertThat(made.out()).contains(adversary.label(), "size 4", "by construction");
@@ -90,7 +88,7 @@ final class GenCommandTest {
 
   @Test
   void writesOnlyHistoryToStandardOutput() {
-    CommandLineResult made = gen("--model", "set", "--ops", "5", "--seed", "9");
+    CommandLineResult made = gen("set", "--ops", "5", "--seed", "9");
 
     assertThat(made.out()).startsWith("{\"labrys-history\":1}\n").hasLineCount(13);
     assertThat(made.err()).contains("set, 5 operations", "seed 9", "valid by construction");
@@ -100,21 +98,21 @@ final class GenCommandTest {
 
   @Test
   void isDeterministicForSeed() {
-    assertThat(gen("-m", "kv", "-s", "4").out()).isEqualTo(gen("-m", "kv", "-s", "4").out());
-    assertThat(gen("-m", "kv", "-s", "4").out()).isNotEqualTo(gen("-m", "kv", "-s", "5").out());
+    assertThat(gen("kv", "-s", "4").out()).isEqualTo(gen("kv", "-s", "4").out());
+    assertThat(gen("kv", "-s", "4").out()).isNotEqualTo(gen("kv", "-s", "5").out());
   }
 
   @Test
   void printsGeneratedSeed() {
-    CommandLineResult made = gen("-m", "kv");
+    CommandLineResult made = gen("kv");
     String seed = made.err().lines().findFirst().orElseThrow().replaceFirst(".*seed ", "");
 
-    assertThat(gen("-m", "kv", "-s", seed).out()).isEqualTo(made.out());
+    assertThat(gen("kv", "-s", seed).out()).isEqualTo(made.out());
   }
 
   @Test
   void recordsVerdictInHistory() throws IOException {
-    gen("-m", "queue", "-s", "1", "--corrupt", "double-dequeue", "-o", "bad.jsonl");
+    gen("queue", "-s", "1", "--corrupt", "double-dequeue", "bad.jsonl");
 
     assertThat(Files.readAllLines(directory.resolve("bad.jsonl")).subList(1, 3))
         .satisfiesExactly(
@@ -126,8 +124,8 @@ final class GenCommandTest {
 
   @Test
   void omitsNotesFromThirdPartyFormats() throws IOException {
-    gen("-m", "register", "-n", "3", "-o", "run.log");
-    gen("-m", "kv-string", "-n", "3", "-o", "run.txt");
+    gen("register", "-n", "3", "run.log");
+    gen("kv-string", "-n", "3", "run.txt");
 
     assertThat(Files.readString(directory.resolve("run.log"))).startsWith("INFO");
     assertThat(Files.readString(directory.resolve("run.txt"))).doesNotContain("labrys");
@@ -135,7 +133,7 @@ final class GenCommandTest {
 
   @Test
   void listsKindsCorruptionsAndAdversaries() {
-    String list = gen("--list").out();
+    String list = gen("--help").out();
 
     for (ObjectKind kind : ObjectKind.values()) {
       assertThat(list).contains(kind.label());
@@ -152,22 +150,17 @@ final class GenCommandTest {
   @ValueSource(
       strings = {
         "",
-        "-m queueue",
-        "-m queue --corrupt nonsense",
-        "-m queue --corrupt stale-read",
-        "-m queue --clients 0",
-        "-m queue --crash 2",
-        "-m queue --ops many",
-        "-m queue --values 0",
-        "-m queue --values some",
-        "-m queue --size 3",
-        "-m queue --format word",
-        "-m queue --adversary aba",
-        "--adversary nobody",
-        "--adversary aba --size 1",
-        "--adversary aba --corrupt stale-read",
-        "-m queue -o nowhere/run.jsonl",
-        "-m kv --keys 3 -o kv.log"
+        "queueue",
+        "queue --corrupt nonsense",
+        "queue --corrupt stale-read",
+        "queue --clients 0",
+        "queue --crash 2",
+        "queue --ops many",
+        "nobody",
+        "aba --ops 1",
+        "aba --corrupt stale-read",
+        "queue nowhere/run.jsonl",
+        "kv --keys 3 kv.log"
       })
   void invalidRecipeIsUsageError(String arguments) {
     CommandLineResult made = gen(arguments.isEmpty() ? new String[0] : arguments.split(" "));

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,21 +30,24 @@ final class CleanCommandTest {
 
   private CommandLineResult clean(String... more) {
     String[] all =
-        Stream.concat(
-                Stream.of("clean", "--deploy", "processes", "--registry", "registry"),
-                Stream.of(more))
+        Stream.concat(Stream.of("clean", "--deploy", "processes"), Stream.of(more))
             .toArray(String[]::new);
-    return CommandLineResult.in(folder, all);
+    return labrys(all);
+  }
+
+  private CommandLineResult labrys(String... arguments) {
+    return CommandLineResult.withEnvironment(
+        folder, Map.of("XDG_STATE_HOME", folder.toString()), arguments);
   }
 
   private List<Path> notes() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("registry"))) {
+    try (Stream<Path> files = Files.list(folder.resolve("labrys/nodes"))) {
       return files.toList();
     }
   }
 
   private Process startRun() throws IOException {
-    return AbandonedRun.start(folder.resolve("run"), folder.resolve("registry"));
+    return AbandonedRun.start(folder.resolve("run"), folder.resolve("labrys/nodes"));
   }
 
   @Test
@@ -108,7 +112,8 @@ final class CleanCommandTest {
   void prunesKilledRunWithItsDisks() throws IOException {
     Path run = Files.createDirectories(folder.resolve("runs/killed"));
     Files.writeString(run.resolve("experiment.json"), "{}");
-    Process killed = AbandonedRun.start(run.resolve("nodes"), folder.resolve("registry"), "disks");
+    Process killed =
+        AbandonedRun.start(run.resolve("nodes"), folder.resolve("labrys/nodes"), "disks");
     kill(killed);
 
     RunStore.prune(RunStore.list(folder.resolve("runs")), 0);
@@ -133,8 +138,7 @@ final class CleanCommandTest {
 
   @Test
   void skipsContainersWithoutEngine() {
-    CommandLineResult result =
-        CommandLineResult.in(folder, "clean", "--registry", "registry", "--dry-run");
+    CommandLineResult result = labrys("clean", "--dry-run");
 
     assertThat(result.exitCode()).isZero();
     try {
@@ -166,6 +170,14 @@ final class CleanCommandTest {
   }
 
   @Test
+  void refusesDryRunOnACluster() {
+    CommandLineResult result = labrys("clean", "staging.yaml", "--dry-run");
+
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains("don't apply to a cluster file");
+  }
+
+  @Test
   void simulationLeavesNothing() {
     CommandLineResult result = CommandLineResult.in(folder, "clean", "--deploy", "simulation");
 
@@ -174,23 +186,12 @@ final class CleanCommandTest {
   }
 
   @Test
-  void rejectsFileAsRegistry() throws IOException {
-    Files.createFile(folder.resolve("registry"));
-
-    CommandLineResult result = clean();
-
-    assertThat(result)
-        .isEqualTo(
-            new CommandLineResult(64, "", "labrys: --registry: registry is not a directory\n"));
-  }
-
-  @Test
   void reportsRemovedResourcesDespiteFailure() throws IOException {
     kill(startRun());
     // No network has such an id, so it can't be removed.
     Path good = notes().getFirst();
     String text = Files.readString(good);
-    Path bad = folder.resolve("registry/zz.note");
+    Path bad = folder.resolve("labrys/nodes/zz.note");
     Files.writeString(
         bad, text.replaceAll("(?m)^node.*\\n", "").stripTrailing() + "\nnetwork=none\n");
 

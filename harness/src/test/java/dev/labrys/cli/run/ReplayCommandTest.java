@@ -41,7 +41,7 @@ final class ReplayCommandTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"--name plain, 0", "--set reads=local --fail-fast, 1"})
+  @CsvSource({"--route own-node, 0", "--set reads=local --fail-fast, 1"})
   void replaysSimulatedRunByteForByte(String options, int exitCode) throws IOException {
     CommandLineResult first = labrys(RUN + options);
 
@@ -65,12 +65,12 @@ final class ReplayCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "etcd, bin=./evil, '', embedded, --set bin=./evil",
-    "evil.yaml, a=b, '', embedded, --system evil.yaml",
-    "FILE.yaml, a=b, '', embedded, --system FILE.yaml",
-    "labrys-raft, reads=local, localhost/evil, embedded, --image localhost/evil",
-    "labrys-raft, reads=local, '', container:localhost/evil, --toxiproxy container:localhost/evil",
-    "labrys-raft, reads=local, '', http://127.0.0.1:1, --toxiproxy http://127.0.0.1:1"
+    "etcd, bin=./evil, '', proxies, --set bin=./evil",
+    "evil.yaml, a=b, '', proxies, --system evil.yaml",
+    "FILE.yaml, a=b, '', proxies, --system FILE.yaml",
+    "labrys-raft, reads=local, localhost/evil, proxies, --image localhost/evil",
+    "labrys-raft, reads=local, '', toxiproxy:localhost/evil, --links toxiproxy:localhost/evil",
+    "labrys-raft, reads=local, '', http://127.0.0.1:1, --links http://127.0.0.1:1"
   })
   void optionsThatCanExecuteCodeRequireTrust(
       String system, String setting, String image, String links, String listed) throws IOException {

@@ -73,19 +73,11 @@ final class RunCommandTest {
   }
 
   @Test
-  void quietPrintsNothing() {
-    CommandLineResult result = run("--quiet");
-
-    assertThat(result).isEqualTo(new CommandLineResult(0, "", ""));
-  }
-
-  @Test
   void replaysStoredRun() throws IOException {
     run();
     String first = kept().getFileName().toString();
 
-    CommandLineResult again =
-        run("--replay-faults", "runs/" + first, "-o", "again", "--name", "again");
+    CommandLineResult again = run("--faults", "runs/" + first, "-o", "again");
 
     assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
     Path other;
@@ -120,8 +112,8 @@ final class RunCommandTest {
 
   @Test
   void checksEveryRunInFolder() throws IOException {
-    run("-q");
-    run("-q", "--set", "reads=local");
+    run();
+    run("--set", "reads=local");
 
     CommandLineResult result = CommandLineResult.in(folder, "check", "runs/");
 
@@ -134,7 +126,7 @@ final class RunCommandTest {
 
   @Test
   void checkRespectsTimeLimit() throws IOException {
-    run("-q");
+    run();
 
     CommandLineResult result =
         CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1us");
@@ -145,7 +137,7 @@ final class RunCommandTest {
 
   @Test
   void neitherChecksNorPrunesActiveRun() throws IOException {
-    run("-q");
+    run();
     Process maker = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
     try {
       ProcessIdentity known = ProcessIdentity.of(maker.toHandle());
@@ -180,7 +172,7 @@ final class RunCommandTest {
       textBlock =
           """
           --workload nonsense        | unknown workload 'nonsense'
-          --system etcd-watch --workload mixed | etcd-watch supports the workloads append and single-shot, not mixed
+          etcd-watch --workload mixed | etcd-watch supports the workloads append and single-shot, not mixed
           --faults earthquake        | is not a fault; faults are
           --faults kill:speed=3      | kill has no option speed
           --nodes 0                  | the number of nodes must be between 1 and 15, not 0
@@ -189,17 +181,15 @@ final class RunCommandTest {
           --deploy cloud             | 'cloud' is not one of processes, containers, simulation
           --image mine               | --image requires containers, not processes
           --deploy containers --image -x | invalid image name: -x
-          --system etcd --deploy simulation | not as simulation
-          --system etcd3             | unknown system 'etcd3'
+          etcd --deploy simulation | not as simulation
+          etcd3             | unknown system 'etcd3'
           --set reads=loud   | reads
-          --toxiproxy 8474           | such as http://127.0.0.1:8474, not 8474
-          --toxiproxy http://u@h:1   | expected the URL of a Toxiproxy server
-          --deploy simulation --toxiproxy http://127.0.0.1:9 | not supported in simulation
-          --links wires              | 'wires' is not one of proxies, kernel
-          --links kernel --toxiproxy http://127.0.0.1:9 | cannot be combined with --links kernel
+          --links 8474           | or a URL, not 8474
+          --links http://u@h:1   | expected the URL of a Toxiproxy server
+          --deploy simulation --links http://127.0.0.1:9 | not supported in simulation
+          --links wires              | expected proxies, kernel
           --deploy simulation --links kernel | not supported in simulation
-          --schedule missing.txt     | no such file
-          --replay-faults missing    | missing is not a run folder
+          --faults missing.txt     | no such file
           """)
   void rejectsInvalidOptionsOnOneLine(String option, String message) {
     String[] words = ("run " + option).split(" ", -1);
@@ -216,7 +206,7 @@ final class RunCommandTest {
     Files.writeString(
         folder.resolve("bad.txt"), "1s..2s kill:target=one\n3s..2s kill:target=one\n");
 
-    CommandLineResult result = run("--schedule", "bad.txt");
+    CommandLineResult result = run("--faults", "bad.txt");
 
     assertThat(result.exitCode()).isEqualTo(64);
     assertThat(result.err()).contains("line 2");
@@ -229,10 +219,10 @@ final class RunCommandTest {
     Files.writeString(folder.resolve("nobody.txt"), "1s..2s kill:target=n9\n");
     Files.writeString(folder.resolve("empty.txt"), "# nothing\n");
 
-    assertThat(run("--schedule", "late.txt").err()).contains("15s", "increase --time");
-    assertThat(run("--schedule", "nobody.txt").err()).contains("n9");
+    assertThat(run("--faults", "late.txt").err()).contains("15s", "increase --time");
+    assertThat(run("--faults", "nobody.txt").err()).contains("n9");
     assertThat(run("--faults", "kill:target=lead").err()).contains("n1", "one, minority");
-    assertThat(run("--schedule", "empty.txt").exitCode()).isEqualTo(64);
+    assertThat(run("--faults", "empty.txt").exitCode()).isEqualTo(64);
     assertThat(run("--faults", "").exitCode()).isEqualTo(64);
     assertThat(folder.resolve("runs")).doesNotExist();
   }
@@ -250,7 +240,7 @@ final class RunCommandTest {
             for: 1s
         """);
 
-    CommandLineResult result = run("--schedule", "plan.yaml");
+    CommandLineResult result = run("--faults", "plan.yaml");
 
     assertThat(result.exitCode()).isEqualTo(4);
     assertThat(result.out()).contains("the fault plan did not finish");
@@ -301,8 +291,7 @@ final class RunCommandTest {
   @Test
   void traceListsMessagesAndDoesNotChangeTheRun() throws IOException {
     CommandLineResult.in(
-        folder,
-        "run --deploy simulation -w register -f kill -t 10s -r 20 --seed 1 -q".split(" ", -1));
+        folder, "run --deploy simulation -w register -f kill -t 10s -r 20 --seed 1".split(" ", -1));
     Path original = Files.move(kept(), folder.resolve("original"));
 
     CommandLineResult text = CommandLineResult.in(folder, "replay", "original", "--trace");

@@ -20,7 +20,7 @@ final class ShrinkCommandTest {
   /// Followers that read their own state return stale values without any fault.
   private static final String STALE =
       "run --nodes 3 --workload register:keys=1 --set reads=local --clients 6 --rate 200"
-          + " --seed 1 --out failed --fail-fast --time 60s --schedule faults.txt";
+          + " --seed 1 --out failed --fail-fast --time 60s --faults faults.txt";
 
   @TempDir private Path folder;
 

@@ -138,7 +138,7 @@ final class SleepStallCommandTest {
       delimiter = '|',
       value = {
         "repro sleep-stall --stall 2s            | --stall requires a system",
-        "repro sleep-stall --system a            | unknown system 'a'",
+        "repro sleep-stall a            | unknown system 'a'",
         "doctor --stalls 721h                    | --stalls must be at most 720h",
       })
   void rejectsIncompatibleOptions(String line, String message) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /// Runs `labrys clean --all` during a run, isolated from other runs, which it would also stop.
 public final class CleanedRun {
@@ -15,13 +16,16 @@ public final class CleanedRun {
   /// Takes the working folder as its argument.
   public static void main(String... arguments) throws IOException {
     Path folder = Path.of(arguments[0]);
-    Process living = AbandonedRun.start(folder.resolve("run"), folder.resolve("registry"), "disks");
+    Process living =
+        AbandonedRun.start(folder.resolve("run"), folder.resolve("labrys/nodes"), "disks");
     try {
       int exitCode =
           Labrys.run(
-              Terminal.ofProcess(),
-              List.of("clean", "--all", "--deploy", "processes", "--registry", folder + "/registry")
-                  .toArray(String[]::new));
+              Terminal.ofProcess().withEnvironment(Map.of("XDG_STATE_HOME", folder.toString())),
+              "clean",
+              "--all",
+              "--deploy",
+              "processes");
       System.out.println("exit code %d, alive: %b".formatted(exitCode, living.isAlive()));
     } finally {
       living.destroyForcibly();

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 
 /// The result of a labrys command.
@@ -33,9 +34,21 @@ public record CommandLineResult(int exitCode, String out, String err) {
 
   /// Runs `labrys arguments...` in `directory`, with `input` as its standard input.
   public static CommandLineResult withInput(Path directory, String input, String... arguments) {
+    return run(directory, input, System.getenv(), arguments);
+  }
+
+  /// Runs `labrys arguments...` in `directory`, with only these environment variables.
+  public static CommandLineResult withEnvironment(
+      Path directory, Map<String, String> environment, String... arguments) {
+    return run(directory, "", environment, arguments);
+  }
+
+  private static CommandLineResult run(
+      Path directory, String input, Map<String, String> environment, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    int exitCode = Labrys.run(terminal(directory, input, out, err), arguments);
+    int exitCode =
+        Labrys.run(terminal(directory, input, out, err).withEnvironment(environment), arguments);
     return new CommandLineResult(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

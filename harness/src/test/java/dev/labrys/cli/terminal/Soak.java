@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// checked, and remounted.
 public final class Soak {
   private static final long BYTES = 8L << 30;
-  private static final String REGISTRY = "state/labrys/nodes";
+
   private static final int MAX_MILLIS = 180_000;
   private static final int KILLED_WITHIN_MILLIS = 9_000;
 
@@ -100,7 +100,7 @@ public final class Soak {
     String end = end(run(millis, arguments(kind)), isKilled);
     boolean hasInjectedFault = hasInjectedFault();
     inspection.recordNetworks();
-    requireSuccess("clean", "--registry", REGISTRY);
+    requireSuccess("clean");
     inspection.requireNone();
     RunStore.prune(RunStore.list(machine.resolve("runs")), 0);
     inspection.requireNoFiles();

@@ -23,13 +23,8 @@ public final class ContainerCapabilities {
 
   private ContainerCapabilities() {}
 
-  /// Queries the engine and probes the host. Some faults require a
+  /// Probes the capabilities for containers that run `program`. Some faults require a
   /// [dev.labrys.cluster.machine.NodeProvision] before nodes start.
-  public static Capabilities probe(Engine engine) throws IOException {
-    return of(engine, MachineConditions::probe);
-  }
-
-  /// Probes the capabilities for containers that run `program`.
   public static Capabilities probe(Engine engine, Program program) throws IOException {
     return of(engine, () -> MachineConditions.probe(program));
   }

@@ -16,7 +16,12 @@ public final class Registry {
   /// Returns the registry of this user: `$XDG_STATE_HOME/labrys/nodes`, by default
   /// `$HOME/.local/state/labrys/nodes`. Falls back to the account's home directory.
   public static Path ofUser() {
-    return of(System.getenv(), Path.of(System.getProperty("user.home", "")));
+    return ofUser(System.getenv());
+  }
+
+  /// Returns the registry that these environment variables select.
+  public static Path ofUser(Map<String, String> environment) {
+    return of(environment, Path.of(System.getProperty("user.home", "")));
   }
 
   /// Returns the folder for what can be built or downloaded again.

@@ -8,6 +8,7 @@ import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.credentials.Credentials;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,6 +97,18 @@ public record ClusterFile(
     return parsed.kubernetes.isPresent()
         ? parsed.withReplicas(parsed.kubernetes.get().replicas())
         : parsed;
+  }
+
+  /// Returns whether a YAML file describes a running cluster, and not a system.
+  public static boolean isClusterFile(Path file) throws IOException {
+    try {
+      Map<String, Yaml> fields = YamlFields.of(YamlReader.read(Files.readString(file))).fields();
+      return Stream.of("system", "nodes", "kubernetes").anyMatch(fields::containsKey);
+    } catch (CharacterCodingException e) {
+      throw new InvalidInputException(file + " is not UTF-8 text", e);
+    } catch (InvalidInputException e) {
+      throw InvalidInputException.in(file, e);
+    }
   }
 
   /// Parses the text of `file`. A StatefulSet has no nodes until [#withReplicas] is called.

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @ExtendWith(ClusterExtension.class)
 public @interface RaftCluster {
-  /// The name of the system, or the path of a system file, as for `labrys run --system`.
+  /// The name of the system, or the path of a system file, as for `labrys run`.
   String system() default "labrys-raft";
 
   /// System settings, each in the form `key=value`.

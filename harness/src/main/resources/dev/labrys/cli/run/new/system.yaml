@@ -1,4 +1,4 @@
-# Describes a system for Labrys. Test it with: labrys run --system NAME/NAME.yaml --nodes 3
+# Describes a system for Labrys. Test it with: labrys run NAME/NAME.yaml --nodes 3
 # docs/reference/system-file.md in Labrys describes all fields.
 name: NAME
 
@@ -20,7 +20,7 @@ faults: "partition,latency,pause,kill:interval=1s..2s,duration=1s..2s"
 settings:
   data-after-a-crash: kept
 
-# Configurations with known verdicts, for 'labrys systems verify'. Include a deliberately broken one
+# Configurations with known verdicts, for 'labrys systems check --verify'. Include a deliberately broken one
 # to confirm that the tests can detect a bug.
 verify:
   - {expect: valid}

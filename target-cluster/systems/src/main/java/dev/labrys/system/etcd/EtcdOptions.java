@@ -3,7 +3,9 @@ package dev.labrys.system.etcd;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -40,6 +42,14 @@ record EtcdOptions(List<String> flags, boolean readsLocally, String executable) 
             .mapToLong(Long::parseLong)
             .reduce(1_000, (_, later) -> later);
     return Duration.ofMillis(2 * millis);
+  }
+
+  static SequencedMap<String, String> descriptions() {
+    SequencedMap<String, String> descriptions = new LinkedHashMap<>();
+    descriptions.put("reads=linearizable", "With 'local', reads may be stale");
+    descriptions.put("bin", "The etcd binary, if not the one on the PATH");
+    FLAGS.forEach(flag -> descriptions.put(flag, "The value of etcd's flag --" + flag));
+    return descriptions;
   }
 
   /// Parses options: `reads=local`, `bin=PATH`, or `KEY=VALUE` for a flag of etcd.

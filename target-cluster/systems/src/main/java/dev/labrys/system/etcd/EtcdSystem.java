@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -74,6 +75,11 @@ public final class EtcdSystem implements SystemUnderTest {
     return settings.image().isEmpty()
         ? new ImageRecipe.Executable(IMAGE, installed(EtcdOptions.parse(settings.options())))
         : SystemUnderTest.super.image(settings);
+  }
+
+  @Override
+  public SequencedMap<String, String> settingDescriptions() {
+    return EtcdOptions.descriptions();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SequencedMap;
 
 /// Tests etcd's watch API.
 public final class EtcdWatchSystem implements SystemUnderTest {
@@ -72,6 +73,14 @@ public final class EtcdWatchSystem implements SystemUnderTest {
   @Override
   public ImageRecipe image(SystemSettings settings) {
     return etcd.image(etcdSettings(settings));
+  }
+
+  @Override
+  public SequencedMap<String, String> settingDescriptions() {
+    SequencedMap<String, String> descriptions = EtcdOptions.descriptions();
+    descriptions.keySet().removeIf(setting -> setting.startsWith("reads="));
+    descriptions.putFirst(COMPACTING, "With 'false', the history of revisions is not compacted");
+    return descriptions;
   }
 
   @Override

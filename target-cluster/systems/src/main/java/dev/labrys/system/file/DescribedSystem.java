@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /// A system defined in a YAML file.
@@ -128,8 +130,10 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
   }
 
   @Override
-  public Map<String, String> defaultSettings() {
-    return file.settings();
+  public SequencedMap<String, String> settingDescriptions() {
+    SequencedMap<String, String> descriptions = new LinkedHashMap<>();
+    file.settings().forEach((name, value) -> descriptions.put(name + "=" + value, ""));
+    return descriptions;
   }
 
   @Override

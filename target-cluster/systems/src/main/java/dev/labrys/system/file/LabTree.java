@@ -158,7 +158,7 @@ final class LabTree {
             .orElse(implemented);
     if (last == Part.D && implemented != Part.D) {
       throw new InvalidInputException(
-          "%s has no implementation of Snapshot(index, snapshot); use --through 3C"
+          "%s has no implementation of Snapshot(index, snapshot); use --set through=3C"
               .formatted(raft));
     }
     return systems.computeIfAbsent(last, this::describe);
@@ -191,7 +191,7 @@ final class LabTree {
             .filter(part -> part.compareTo(Part.parse(last)) > 0)
             .map(part -> "%s (3%s)".formatted(part.title, part))
             .collect(Collectors.joining(", "));
-    return Optional.of("not tested: %s; see --through".formatted(parts))
+    return Optional.of("not tested: %s; use --set through=PART".formatted(parts))
         .filter(_ -> !parts.isEmpty());
   }
 }

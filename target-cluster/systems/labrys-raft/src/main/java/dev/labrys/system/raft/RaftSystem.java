@@ -170,7 +170,7 @@ public final class RaftSystem implements SystemUnderTest {
       tolerances.add(Tolerance.IDLE_PERIODS);
     }
     if (settings.deployment() != Deployment.SIMULATION) {
-      tolerances.add(Tolerance.DAMAGED_FILES);
+      tolerances.add(Tolerance.CORRUPT_FILES);
     }
     return tolerances;
   }

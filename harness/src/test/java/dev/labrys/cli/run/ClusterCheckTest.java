@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class ClusterCommandTest {
+final class ClusterCheckTest {
   private static final String FILE =
       """
       name: staging
@@ -32,8 +32,8 @@ final class ClusterCommandTest {
   void invalidFileIsUsageError(String right, String wrong, String message) throws IOException {
     Files.writeString(folder.resolve("bad.yaml"), FILE.replace(right, wrong));
 
-    CommandLineResult checked = CommandLineResult.in(folder, "cluster", "check", "bad.yaml");
-    CommandLineResult cleaned = CommandLineResult.in(folder, "clean", "--cluster", "bad.yaml");
+    CommandLineResult checked = CommandLineResult.in(folder, "systems", "check", "bad.yaml");
+    CommandLineResult cleaned = CommandLineResult.in(folder, "clean", "bad.yaml");
 
     for (CommandLineResult result : List.of(checked, cleaned)) {
       assertThat(result.exitCode()).as(result.err()).isEqualTo(64);

@@ -1,0 +1,206 @@
+package dev.labrys.cli.run;
+
+import dev.labrys.checker.Status;
+import dev.labrys.cli.terminal.CommandFailure;
+import dev.labrys.cli.terminal.Diagnosis;
+import dev.labrys.cli.terminal.ExitCode;
+import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Control;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.process.Registry;
+import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.experiment.DeterminismCheck;
+import dev.labrys.experiment.Run;
+import dev.labrys.experiment.SystemCheck;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.SourcePaths;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.store.RunStore;
+import dev.labrys.report.RunReport;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `labrys systems check`: checks that tests of a system can be trusted.
+@Command(
+    name = "check",
+    header = "Check that a system is connected to Labrys correctly.",
+    description = {
+      "Run this before the first hunt: a mistake in an adapter or gateway can make a correct"
+              + " implementation look broken. Exits with 1 if it finds a problem.",
+          "",
+      "A simulated system must be deterministic: each seed must give the same run twice. Real"
+              + " nodes are isolated, paused and killed while clients write, and each response must"
+              + " match the data that is read back.",
+          "",
+      "For a cluster file, sends a request to each node and lists the faults that can be injected."
+          + " No data is modified, but pods on Kubernetes get a helper container. Exits with 69 if"
+          + " a request fails."
+    },
+    footer = {
+      "  # Check your own system",
+      "  labrys systems check mystore/mystore.yaml",
+      "",
+      "  # Check the access to a running cluster",
+      "  labrys systems check staging.yaml"
+    })
+public final class CheckSystemCommand implements Callable<Integer> {
+  private static final int NODES = 3;
+  private static final long VERIFY_SEED = 1;
+
+  private final Terminal terminal;
+  private boolean allPassed = true;
+  private volatile boolean isInterrupted;
+
+  @Parameters(paramLabel = "SYSTEM", description = ClusterOptions.SYSTEM)
+  private String system = "";
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "Change a setting of the system. May be repeated.")
+  private List<String> settings = List.of();
+
+  @Option(
+      names = {"-o", "--out"},
+      paramLabel = "DIR",
+      description = "Directory in which to save logs and runs. Default: ${DEFAULT-VALUE}.")
+  private String out = "runs";
+
+  @Option(
+      names = "--simulated",
+      description = "Check it in simulation, although it can also run as processes.")
+  private boolean isSimulated;
+
+  @Option(
+      names = "--verify",
+      description =
+          "Instead, perform the runs under 'verify' in the system file and compare their verdicts."
+              + " A deliberately broken configuration among them shows that tests can fail.")
+  private boolean verifies;
+
+  public CheckSystemCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (terminal.isClusterFile(system)) {
+      if (verifies || isSimulated) {
+        throw CommandFailure.usage(
+            system + " describes a running cluster: omit --verify and --simulated");
+      }
+      ClusterFile file = ClusterFile.read(terminal.path(system));
+      return new ClusterCheck(terminal).perform(Experiment.ClusterPlan.of(file, settings)).code();
+    }
+    String name = terminal.system(system);
+    Deployment deployment =
+        isSimulated ? Deployment.SIMULATION : SystemUnderTest.named(name).defaultDeployment();
+    return verifies ? verify(name, deployment) : check(plan(name, deployment));
+  }
+
+  private int check(Experiment.ClusterPlan plan) throws IOException {
+    plan.check();
+    if (plan.deployment() == Deployment.SIMULATION) {
+      DeterminismCheck.perform(plan, this::showStep, this::show);
+      return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
+    }
+    RunFolder folder = RunFolder.create(terminal.folder(out), "check", Instant.now());
+    CountDownLatch done = new CountDownLatch(1);
+    terminal.onInterrupt(Thread.currentThread()::interrupt, done);
+    try {
+      SystemCheck.perform(plan, folder, Registry.ofUser(), this::showStep, this::show);
+    } catch (UnsupportedOperationException e) {
+      RunStore.delete(folder);
+      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+    } catch (InterruptedIOException e) {
+      RunStore.delete(folder);
+      return ExitCode.INCONCLUSIVE.code();
+    } finally {
+      done.countDown();
+    }
+    if (allPassed) {
+      RunStore.delete(folder);
+      return ExitCode.SUCCESS.code();
+    }
+    terminal.print("the node logs are in %s%n".formatted(terminal.displayPath(folder.nodes())));
+    return ExitCode.VIOLATION.code();
+  }
+
+  private void showStep(String step) {
+    terminal.warn("labrys: %s%n".formatted(step));
+  }
+
+  private void show(SystemCheck.Result result) {
+    allPassed &= result.passed();
+    terminal.print("%-5s %s%n".formatted(result.passed() ? "ok" : "FAIL", result.text()));
+  }
+
+  private int verify(String name, Deployment deployment) throws IOException {
+    List<Control> controls = SystemUnderTest.named(name).controls();
+    if (controls.isEmpty()) {
+      throw CommandFailure.usage(name + " has no entries under 'verify'");
+    }
+    for (Control control : controls) {
+      RunReport report = run(plan(name, deployment).overriding(control.settings()), control);
+      if (isInterrupted) {
+        return ExitCode.INCONCLUSIVE.code();
+      }
+      Status expected = control.isValid() ? Status.VALID : Status.INVALID;
+      String label = (name + " " + String.join(" ", control.settings())).strip();
+      show(
+          new SystemCheck.Result(
+              report.conclusion().status() == expected,
+              label + ": " + report.conclusion().reasons().getFirst()));
+    }
+    return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
+  }
+
+  private Experiment.ClusterPlan plan(String name, Deployment deployment) throws IOException {
+    return new Experiment.ClusterPlan(
+            name, deployment, NODES, SourcePaths.resolve(settings, terminal.path("")))
+        .withCompatibleLinks();
+  }
+
+  private static Experiment experiment(Experiment.ClusterPlan cluster, Control control) {
+    String faults =
+        control.faults().isEmpty() ? "auto:" + cluster.tested().defaultFaults() : control.faults();
+    String workload = control.workload().isEmpty() ? Control.DEFAULT_WORKLOAD : control.workload();
+
+    return Experiment.builder(cluster)
+        .name("verify")
+        .seed(VERIFY_SEED)
+        .workload(workload)
+        .lightLoad()
+        .faults(faults)
+        .build();
+  }
+
+  private RunReport run(Experiment.ClusterPlan cluster, Control control) throws IOException {
+    try {
+      Experiment experiment = experiment(cluster, control);
+      // Validate before starting the cluster.
+      Run.check(experiment);
+      RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
+      Run run = Run.of(experiment, folder, Registry.ofUser()).endingAtViolation(!control.isValid());
+      Runnable stop =
+          () -> {
+            isInterrupted = true;
+            run.stop();
+          };
+      try (Closeable _ = terminal.stopOnInterrupt(stop)) {
+        return run.perform();
+      }
+    } catch (UnsupportedOperationException e) {
+      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+    }
+  }
+}
