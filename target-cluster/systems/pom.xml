@@ -106,11 +106,12 @@
           <include>sdk/**</include>
           <include>goroutines/**</include>
           <include>jvm/runtime/**</include>
-          <include>tokio/**</include>
+          <include>templates/**</include>
         </includes>
         <excludes>
           <exclude>**/target/**</exclude>
-          <exclude>**/*_test.go</exclude>
+          <exclude>goroutines/**/*_test.go</exclude>
+          <exclude>sdk/go/**/*_test.go</exclude>
           <exclude>sdk/conformance/**</exclude>
           <exclude>sdk/rust/examples/**</exclude>
         </excludes>

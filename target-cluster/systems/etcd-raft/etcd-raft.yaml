@@ -4,8 +4,8 @@ description: the Raft library of etcd, in simulation
 library:
   name: go.etcd.io/raft/v3
   versions: ["3.6", "3.7"]
-  # The exceptions only raise errors of the library.
-  adapter-functions: 'main\.(?!check\(|quietLogger)'
+# The exceptions only raise errors of the library.
+adapter-functions: 'main\.(?!check\(|quietLogger)'
 needs:
   go: "install Go 1.26 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}"]

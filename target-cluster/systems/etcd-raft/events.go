@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 var roles = map[raft.StateType]string{

@@ -7,6 +7,6 @@ require (
 	google.golang.org/protobuf v1.36.11
 )
 
-require labrys v0.0.0
+require labrys.invalid/labrys/labrys-go v0.1.0
 
-replace labrys => ../../simulator/sdk/go/labrys
+replace labrys.invalid/labrys/labrys-go => ../../simulator/sdk/go

@@ -8,7 +8,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 // The values of the setting writes.

@@ -8,7 +8,7 @@ import (
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"labrys/labrystest"
+	"labrys.invalid/labrys/labrys-go/labrystest"
 )
 
 func openLog(data []byte) (*storage, *labrystest.Recorder) {

@@ -6,7 +6,7 @@ import (
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 // connections has one stream to each peer and one connection for each snapshot, like etcd.

@@ -18,9 +18,9 @@ installed=$(go version | sed -n 's/.* go1\.\([0-9]*\).*/\1/p')
 
 mkdir adapter
 cp "$adapter"/*.go "$adapter/go.mod" "$adapter/go.sum" adapter
-client=$(cd "$(dirname "$0")/../../simulator/sdk/go/labrys" && pwd)
+client=$(cd "$(dirname "$0")/../../simulator/sdk/go" && pwd)
 cd adapter
-go mod edit "-replace=labrys=$client"
+go mod edit "-replace=labrys.invalid/labrys/labrys-go=$client"
 if [ -d "$library" ]; then
   grep -qsx "module $module" "$library/go.mod" ||
     fail "library=$library: this directory has no go.mod of $module"

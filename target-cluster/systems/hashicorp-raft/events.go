@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 // observed is what the node has reported. The library's accessors for these values may be delayed,

@@ -17,6 +17,6 @@ require (
 	golang.org/x/sys v0.13.0 // indirect
 )
 
-require labrys v0.0.0
+require labrys.invalid/labrys/labrys-go v0.1.0
 
-replace labrys => ../../simulator/sdk/go/labrys
+replace labrys.invalid/labrys/labrys-go => ../../simulator/sdk/go

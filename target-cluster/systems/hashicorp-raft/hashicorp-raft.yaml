@@ -4,8 +4,8 @@ description: HashiCorp's Raft library, behind Consul, Nomad and Vault, in simula
 library:
   name: github.com/hashicorp/raft
   versions: ["1.6", "1.7"]
-  # The exception only raises errors of the library.
-  adapter-functions: 'main\.(?!fatal\()'
+# The exception only raises errors of the library.
+adapter-functions: 'main\.(?!fatal\()'
 needs:
   go: "install Go 1.20 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}"]

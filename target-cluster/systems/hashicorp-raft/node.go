@@ -11,8 +11,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"labrys"
-	"labrys/goroutines"
+	"labrys.invalid/labrys/labrys-go"
+	"labrys.invalid/labrys/labrys-go/goroutines"
 )
 
 const timeout, enqueueTimeout = 500 * time.Millisecond, time.Second

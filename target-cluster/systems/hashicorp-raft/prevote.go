@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 // The library silently turns pre-vote off if the transport does not implement WithPreVote.

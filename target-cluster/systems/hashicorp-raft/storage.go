@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 const journalFile = "journal"

@@ -9,9 +9,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"labrys"
-	"labrys/goroutines"
-	"labrys/labrystest"
+	"labrys.invalid/labrys/labrys-go"
+	"labrys.invalid/labrys/labrys-go/goroutines"
+	"labrys.invalid/labrys/labrys-go/labrystest"
 )
 
 // recoverNode returns a node that is not an initial voter, and on which the library does not run.

@@ -10,8 +10,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"labrys"
-	"labrys/goroutines"
+	"labrys.invalid/labrys/labrys-go"
+	"labrys.invalid/labrys/labrys-go/goroutines"
 )
 
 const (

@@ -4,8 +4,8 @@ description: KRaft, the Raft library of Apache Kafka (simulated)
 library:
   name: org.apache.kafka:kafka-raft
   versions: ["4.4"]
-  # The unnamed package, except for the functions that reject invalid calls of the library.
-  adapter-functions: '(?!Journal\.(appendAsFollower|read|truncateTo)\()[A-Z]'
+# The unnamed package, except for the functions that reject invalid calls of the library.
+adapter-functions: '(?!Journal\.(appendAsFollower|read|truncateTo)\()[A-Z]'
 maven:
   - org.apache.kafka:kafka-raft:{library-version}
 build:

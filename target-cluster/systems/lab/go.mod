@@ -2,6 +2,6 @@ module node
 
 go 1.19
 
-require labrys v0.0.0
+require labrys.invalid/labrys/labrys-go v0.1.0
 
-replace labrys => ../../simulator/sdk/go/labrys
+replace labrys.invalid/labrys/labrys-go => ../../simulator/sdk/go

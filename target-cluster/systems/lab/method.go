@@ -9,7 +9,7 @@ import (
 	"runtime"
 	"strings"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 // Students choose their own names. A field is used only if it is the only one that matches.

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 // student has RPC handlers with unusual names.

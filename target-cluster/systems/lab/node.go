@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"labrys"
-	"labrys/goroutines"
-	"labrys/hook"
+	"labrys.invalid/labrys/labrys-go"
+	"labrys.invalid/labrys/labrys-go/goroutines"
+	"labrys.invalid/labrys/labrys-go/hook"
 )
 
 // The parts of the lab, by their letters.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"labrys"
-	"labrys/goroutines"
+	"labrys.invalid/labrys/labrys-go"
+	"labrys.invalid/labrys/labrys-go/goroutines"
 )
 
 // handling is an RPC that this node is handling.

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"labrys/hook"
+	"labrys.invalid/labrys/labrys-go/hook"
 )
 
 const maxFrames = 3

@@ -4,8 +4,8 @@ description: MicroRaft, a Raft library in Java (simulated)
 library:
   name: io.microraft:microraft
   versions: ["0.7", "0.9"]
-  # The unnamed package, except for the function that rejects invalid calls of the library.
-  adapter-functions: '(?!MicroRaftNode\.send\()[A-Z]'
+# The unnamed package, except for the function that rejects invalid calls of the library.
+adapter-functions: '(?!MicroRaftNode\.send\()[A-Z]'
 maven:
   - io.microraft:microraft:{library-version}
   - org.slf4j:slf4j-jdk14:2.0.17

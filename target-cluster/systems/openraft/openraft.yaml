@@ -4,7 +4,7 @@ description: the async Rust library openraft, in simulation (Linux only)
 library:
   name: openraft
   versions: ["0.9"]
-  adapter-functions: "node::"
+adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
 build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}"]

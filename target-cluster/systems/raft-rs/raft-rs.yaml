@@ -4,7 +4,7 @@ description: the Raft library of TiKV, in simulation
 library:
   name: raft
   versions: ["0.7"]
-  adapter-functions: "node::"
+adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
 build: [sh, "{here}/../rust-crate/build.sh", "{here}", raft, "{library}", "{cache}", "{coverage}"]

@@ -1,7 +1,7 @@
-module labrys/tool
+module labrys.invalid/labrys/labrys-go/tool
 
 go 1.18
 
-require labrys v0.0.0
+require labrys.invalid/labrys/labrys-go v0.1.0
 
-replace labrys => ../../sdk/go/labrys
+replace labrys.invalid/labrys/labrys-go => ../../sdk/go

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"syscall"
 
-	"labrys/internal/wire"
+	"labrys.invalid/labrys/labrys-go/internal/wire"
 )
 
 const (
@@ -185,12 +185,18 @@ func (p *process) describeExit() string {
 	description, count := text[found[0]:found[1]], 0
 	for _, frame := range stackFrame.FindAllStringSubmatch(stack, -1) {
 		file := frame[2]
-		if count < maxStackFrames && !strings.HasPrefix(file, "runtime/") && !strings.HasPrefix(file, "reflect/") {
+		if count < maxStackFrames && p.isUserCode(file) {
 			description += fmt.Sprintf("\tat %s(%s)", path.Base(frame[1]), path.Base(file))
 			count++
 		}
 	}
 	return description
+}
+
+// isUserCode returns whether a file is in neither the SDK nor the standard library, whose panics are
+// the fault of their callers.
+func (p *process) isUserCode(file string) bool {
+	return !isWithin(file, sdkModule) && isDir(filepath.Join(p.dir, "../gopath/src", path.Dir(file)))
 }
 
 func (p *process) wait() (status syscall.WaitStatus) {

@@ -12,7 +12,7 @@ const usage = `usage:
   tool lab-tests DIR
                    build the tests of that package as ./test
   tool test TEST   run the tests in the program TEST; see -help
-  tool adapter DIR PACKAGE[=SOURCE]...
+  tool adapter DIR [PACKAGE | PREFIX/...]...
                    build the adapter in DIR as ./node, and instrument these packages
   tool host NODE   serve the simulator with processes of the program NODE`
 
@@ -20,7 +20,7 @@ func main() {
 	switch args := os.Args[1:]; {
 	case len(args) == 2 && args[0] == "lab":
 		buildLab(args[1])
-	case len(args) >= 3 && args[0] == "adapter":
+	case len(args) >= 2 && args[0] == "adapter":
 		buildAdapter(args[1], args[2:])
 	case len(args) == 2 && args[0] == "host":
 		host(args[1])

@@ -15,7 +15,8 @@ import (
 )
 
 const (
-	hookPackage = "labrys/hook"
+	sdkModule   = "labrys.invalid/labrys/labrys-go"
+	hookPackage = sdkModule + "/hook"
 	nodePackage = "labrys/node"
 )
 
@@ -95,8 +96,8 @@ func (w *workspace) add(importPath, dir string, withTests bool) {
 }
 
 func (w *workspace) require(importPath string) {
-	// The module labrys must match this tool, so compile adds the bundled one.
-	isBundled := isDir(bundledFile("sdk/go/" + importPath))
+	// The SDK must match this tool, so compile adds the bundled one.
+	isBundled := isWithin(importPath, sdkModule)
 	if w.originals[importPath] != "" || isBundled || isDir(filepath.Join(w.goroot, "src", importPath)) {
 		return
 	}
@@ -143,7 +144,7 @@ func languageVersion(dir string) int {
 
 // compile runs "go build" or "go test".
 func (w *workspace) compile(verb string, args ...string) {
-	w.copyMatches(bundledFile("sdk/go/labrys"), "*", "labrys")
+	w.copyMatches(bundledFile("sdk/go"), "*", sdkModule)
 	w.write(hookPackage+"/positions.go", fmt.Sprintf("package hook\n\nvar positions = %#v\n", w.positions))
 	flags := []string{verb, "-trimpath", "-tags=faketime"}
 	if overlay, isExact := w.writeOverlay(); isExact {
@@ -205,6 +206,8 @@ func (w *workspace) write(name, text string) {
 	check(os.MkdirAll(filepath.Dir(file), 0o755))
 	check(os.WriteFile(file, []byte(text), 0o644))
 }
+
+func isWithin(importPath, root string) bool { return strings.HasPrefix(importPath+"/", root+"/") }
 
 func isDir(name string) bool {
 	info, err := os.Stat(name)

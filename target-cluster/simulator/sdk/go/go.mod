@@ -1,7 +1,3 @@
-module node
+module labrys.invalid/labrys/labrys-go
 
 go 1.18
-
-require labrys v0.0.0
-
-replace labrys => ./labrys

@@ -11,8 +11,8 @@ use std::io::Cursor;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
+use labrys::tokio::{Context, Message, Service};
 use labrys::{Event, Input, Reply, Store};
-use labrys_tokio::{Context, Message, Service};
 use openraft::error::{ClientWriteError, ForwardToLeader, RaftError};
 use openraft::{Config, EmptyNode, Raft, ServerState, SnapshotPolicy, TryAsRef};
 use serde::de::DeserializeOwned;
@@ -65,7 +65,7 @@ struct Node {
 }
 
 fn main() -> std::io::Result<()> {
-    labrys_tokio::serve::<Node>()
+    labrys::tokio::serve::<Node>()
 }
 
 impl Service for Node {

@@ -4,7 +4,7 @@ use std::error::Error;
 use std::sync::Arc;
 
 use labrys::Summary;
-use labrys_tokio::Message;
+use labrys::tokio::Message;
 use openraft::error::{InstallSnapshotError, RPCError, RaftError, RemoteError, Unreachable};
 use openraft::network::RPCOption;
 use openraft::raft::{

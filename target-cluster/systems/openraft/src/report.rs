@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use labrys::tokio::Context;
 use labrys::{Event, Position, Role};
-use labrys_tokio::Context;
 use openraft::EntryPayload;
 
 use crate::{Entry, LogId, Members, Vote, encode};

@@ -2,6 +2,6 @@ module node
 
 go 1.18
 
-require labrys v0.0.0
+require labrys.invalid/labrys/labrys-go v0.1.0
 
-replace labrys => ../../go/labrys
+replace labrys.invalid/labrys/labrys-go => ../../go

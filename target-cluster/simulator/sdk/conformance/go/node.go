@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"labrys"
+	"labrys.invalid/labrys/labrys-go"
 )
 
 type node struct {

@@ -35,7 +35,6 @@ final class GoCodeTest {
         "simulator/goroutines/tool",
         "simulator/sdk/conformance/go",
         "simulator/sdk/go",
-        "simulator/sdk/go/labrys",
         "systems/etcd-raft",
         "systems/hashicorp-raft",
         "systems/hashicorp-raft-server",
@@ -55,7 +54,7 @@ final class GoCodeTest {
 
   @Test
   void checksServerTemplate() throws Exception {
-    run(ROOT, "go", "vet", "harness/src/main/resources/dev/labrys/cli/run/new/node.go");
+    run(ROOT, "go", "vet", "harness/src/main/resources/dev/labrys/cli/scaffold/server/node.go");
   }
 
   /// Needs the patched runtime, whose overlay the build of a lab writes.
@@ -63,7 +62,7 @@ final class GoCodeTest {
   void checksHookInVirtualTime() throws Exception {
     Path lab = ROOT.resolve("harness/src/test/resources/lab/raft");
     run(folder, "sh", CLUSTER.resolve("simulator/goroutines/build.sh"), "lab", lab);
-    Path hook = CLUSTER.resolve("simulator/sdk/go/labrys/hook");
+    Path hook = CLUSTER.resolve("simulator/sdk/go/hook");
     String overlay = "-overlay=" + folder.resolve("gopath/src/labrys/overlay.json");
     Path test = folder.resolve("test");
     run(hook, "go", "vet", "-tags=faketime");

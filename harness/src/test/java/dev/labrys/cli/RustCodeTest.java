@@ -23,18 +23,12 @@ final class RustCodeTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({
-    "simulator/sdk/rust/labrys, true",
-    "simulator/sdk/rust, false",
-    "simulator/tokio, true",
-    "systems/raft-rs, false",
-    "systems/openraft, false"
-  })
+  @CsvSource({"simulator/sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
   void checksCrate(String directory, boolean hasTests) throws Exception {
     cargo(directory, "fmt --check");
-    cargo(directory, "clippy --locked --all-targets -- -D warnings");
+    cargo(directory, "clippy --locked --all-targets --all-features -- -D warnings");
     if (hasTests) {
-      cargo(directory, "test --locked");
+      cargo(directory, "test --locked --all-features");
     }
   }
 

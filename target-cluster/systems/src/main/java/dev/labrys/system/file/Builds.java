@@ -51,6 +51,9 @@ final class Builds {
 
   private static Map<String, List<String>> build(
       SystemFile system, Map<String, List<String>> settings) throws IOException {
+    if (system.preparation().linksSdk()) {
+      SdkLinks.restore(system.file());
+    }
     BuildCache cache = new BuildCache(cacheFolder());
     Map<String, List<String>> values = inputs(system, settings, cache);
     Path folder;
@@ -79,7 +82,7 @@ final class Builds {
       throw new IOException(obstacle.get());
     }
     BuildCache cache = new BuildCache(cacheFolder());
-    Path sources = ReadyMadeSystems.simulatorIn(bundled(cache)).resolve("jvm/runtime");
+    Path sources = simulatorSources().resolve("jvm/runtime");
     String key =
         System.getProperty("java.home")
             + Runtime.version()
@@ -113,6 +116,11 @@ final class Builds {
       }
     }
     return hashes.toString();
+  }
+
+  /// Returns a copy of the bundled SDKs and drivers.
+  static Path simulatorSources() throws IOException {
+    return ReadyMadeSystems.simulatorIn(bundled(new BuildCache(cacheFolder())));
   }
 
   private static Path bundled(BuildCache cache) throws IOException {

@@ -26,7 +26,7 @@ record DescribedSimulation(SystemFile file, Map<String, List<String>> values)
   record Command(List<String> words, Map<String, String> environment) {}
 
   /// Keeps a panic in the adapter from being reported as a bug in its library.
-  private record LibraryNodes(Nodes nodes, Library library) implements Nodes {
+  private record LibraryNodes(Nodes nodes, AdapterFunctions adapter) implements Nodes {
     @Override
     public void step(int node, long nowNanos, Input input, Consumer<Output> outputs) {
       nodes.step(
@@ -35,10 +35,8 @@ record DescribedSimulation(SystemFile file, Map<String, List<String>> values)
           input,
           output ->
               outputs.accept(
-                  output instanceof Output.Crash crash && library.isInAdapter(crash)
-                      ? new Output.Abort(
-                          "its own code crashed, not %s: %s"
-                              .formatted(library.name(), crash.reason()))
+                  output instanceof Output.Crash crash && adapter.raised(crash)
+                      ? new Output.Abort("its own code crashed, not the library: " + crash.reason())
                       : output));
     }
 
@@ -63,7 +61,9 @@ record DescribedSimulation(SystemFile file, Map<String, List<String>> values)
   @Override
   public Nodes open() throws IOException {
     Nodes nodes = pool().open();
-    return file.library().<Nodes>map(library -> new LibraryNodes(nodes, library)).orElse(nodes);
+    return file.adapterFunctions()
+        .<Nodes>map(functions -> new LibraryNodes(nodes, functions))
+        .orElse(nodes);
   }
 
   @Override

@@ -4,13 +4,11 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
-import dev.labrys.sdk.node.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
@@ -21,12 +19,7 @@ import java.util.regex.Pattern;
 ///
 /// @param name its name in its registry
 /// @param minorVersions the supported minor versions, such as `3.7`
-/// @param adapterFunctions matches the start of the functions that belong to the adapter instead
-record Library(
-    String name,
-    List<String> minorVersions,
-    String defaultVersion,
-    Optional<Pattern> adapterFunctions) {
+record Library(String name, List<String> minorVersions, String defaultVersion) {
   static final String SETTING = "library";
 
   /// The placeholder for [#version].
@@ -34,22 +27,18 @@ record Library(
 
   private static final Pattern RELEASE = Pattern.compile("v?((\\d+\\.\\d+)([.-][\\w.-]+)?)");
 
-  /// Matches a frame of a crash. The clients of other languages omit their standard library.
-  private static final Pattern FRAME = Pattern.compile("\tat (?!java\\.|jdk\\.)(\\S+)");
-
   /// The revision of each working tree, which a JVM builds only once.
   private static final Map<String, String> REVISIONS = new ConcurrentHashMap<>();
 
   static Library parse(Yaml yaml, Map<String, String> settings) {
-    YamlFields fields = YamlFields.of(yaml, Set.of("name", "versions", "adapter-functions"));
+    YamlFields fields = YamlFields.of(yaml, Set.of("name", "versions"));
     if (!settings.containsKey(SETTING)) {
       throw yaml.error("declare the default version as 'library' under 'settings'");
     }
     return new Library(
         YamlFields.text(fields.required("name")),
         fields.items("versions", YamlFields::text),
-        settings.get(SETTING),
-        fields.optional("adapter-functions", pattern -> Pattern.compile(YamlFields.text(pattern))));
+        settings.get(SETTING));
   }
 
   static boolean isRelease(Map<String, List<String>> values) {
@@ -101,14 +90,5 @@ record Library(
     } catch (IOException | SystemMissingException _) {
       return "working tree";
     }
-  }
-
-  /// Returns whether the innermost frame of a crash is the adapter's own code.
-  boolean isInAdapter(Output.Crash crash) {
-    Matcher frame = FRAME.matcher(crash.reason());
-    return frame.find()
-        && adapterFunctions
-            .filter(pattern -> pattern.matcher(frame.group(1)).lookingAt())
-            .isPresent();
   }
 }

@@ -50,6 +50,7 @@ final class LibraryTest {
   })
   void blamesTheInnermostFunction(String system, String inner, String outer, boolean isAdapter) {
     Output.Crash crash = new Output.Crash("panic\tat %s(a:1)\tat %s(b:2)".formatted(inner, outer));
-    assertThat(of(system).isInAdapter(crash)).isEqualTo(isAdapter);
+    SystemFile file = ((DescribedSystem) SystemUnderTest.named(system)).file();
+    assertThat(file.adapterFunctions().orElseThrow().raised(crash)).isEqualTo(isAdapter);
   }
 }

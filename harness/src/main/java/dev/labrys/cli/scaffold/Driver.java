@@ -1,0 +1,19 @@
+package dev.labrys.cli.scaffold;
+
+import java.util.Optional;
+
+/// How the simulator runs the code of a node.
+enum Driver {
+  STEPPED,
+  GOROUTINES,
+  TOKIO;
+
+  /// Returns the language of this driver, if it supports only one.
+  Optional<Language> language() {
+    return switch (this) {
+      case STEPPED -> Optional.empty();
+      case GOROUTINES -> Optional.of(Language.GO);
+      case TOKIO -> Optional.of(Language.RUST);
+    };
+  }
+}

@@ -1,0 +1,107 @@
+package dev.labrys.cli.scaffold;
+
+import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.system.file.SdkLinks;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The files of a new system, and advice for its user. Nothing is written until all of it is known.
+final class Scaffold {
+  private final Path directory;
+  private final Map<Path, String> files = new TreeMap<>();
+  private final List<String> notes = new ArrayList<>();
+
+  Scaffold(Path directory) {
+    this.directory = directory;
+  }
+
+  String name() {
+    return String.valueOf(directory.getFileName());
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  Path systemFile() {
+    return directory.resolve(name() + ".yaml");
+  }
+
+  /// Returns the path by which a file of the new system refers to `target`.
+  String relative(Path target) throws IOException {
+    return directory.relativize(Files.exists(target) ? target.toRealPath() : target).toString();
+  }
+
+  /// Adds or replaces a file, given its path from the new directory.
+  void add(String file, String text) {
+    files.put(directory.resolve(file).normalize(), text);
+  }
+
+  /// Adds a paragraph to the output.
+  void note(String text) {
+    notes.add(text);
+  }
+
+  /// Adds the files of a directory of the simulator, such as `templates/go`. Replaces `@NAME@`, and
+  /// `@KEY@` for each key of `values`.
+  void addTemplate(String template, Map<String, String> values) throws IOException {
+    String path = "/simulator/" + template + "/system.yaml";
+    URL resource = Objects.requireNonNull(Scaffold.class.getResource(path), path);
+    if (resource.openConnection() instanceof JarURLConnection entry) {
+      try (FileSystem jar = FileSystems.newFileSystem(toPath(entry.getJarFileURL()))) {
+        addSiblings(jar.getPath(path), values);
+      }
+    } else {
+      addSiblings(toPath(resource), values);
+    }
+  }
+
+  private static Path toPath(URL file) {
+    return Path.of(URI.create(file.toString()));
+  }
+
+  private void addSiblings(Path systemFile, Map<String, String> values) throws IOException {
+    Path template = Objects.requireNonNull(systemFile.getParent());
+    try (Stream<Path> paths = Files.walk(template)) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
+        String text = Files.readString(file).replace("@NAME@", name());
+        for (Map.Entry<String, String> value : values.entrySet()) {
+          text = text.replace("@" + value.getKey() + "@", value.getValue());
+        }
+        // The suffix hides an incomplete manifest from the tools that scan this repository.
+        String name = template.relativize(file).toString().replaceFirst("\\.in$", "");
+        add(file.equals(systemFile) ? name() + ".yaml" : name, text.stripTrailing() + "\n");
+      }
+    }
+  }
+
+  /// Writes the files, and prints their names and the notes.
+  void write(Terminal terminal) throws IOException {
+    for (Map.Entry<Path, String> file : files.entrySet()) {
+      Path path = file.getKey();
+      String verb = Files.exists(path) ? "changed" : "created";
+      Files.createDirectories(Objects.requireNonNull(path.getParent()));
+      Files.writeString(path, file.getValue());
+      terminal.print("%s %s%n".formatted(verb, directory.resolveSibling("").relativize(path)));
+    }
+    if (Files.readAllLines(systemFile()).contains("link-sdk: true")) {
+      SdkLinks.restore(systemFile());
+      terminal.print(
+          "linked  %s/%s to this installation; Git ignores it%n"
+              .formatted(name(), SdkLinks.DIRECTORY));
+    }
+    notes.forEach(note -> terminal.print("\n" + note.strip() + "\n"));
+  }
+}

@@ -1,3 +1,0 @@
-module labrys
-
-go 1.18

@@ -1,0 +1,127 @@
+//! Connects a Raft implementation to the Labrys simulator: implement [`Node`], and call [`serve`].
+//!
+//! `docs/reference/simulator-protocol.md` in Labrys defines the protocol. For a library that runs
+//! on tokio, use the crate `labrys-tokio`.
+
+mod env;
+mod input;
+mod output;
+mod replay;
+mod stack;
+mod store;
+#[cfg(feature = "tokio")]
+pub mod tokio;
+
+use std::collections::BTreeMap;
+use std::io::{self, BufRead, BufReader, Write};
+use std::marker::PhantomData;
+use std::os::unix::net::UnixStream;
+use std::panic::{self, AssertUnwindSafe};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::{Arc, OnceLock};
+
+pub use env::Env;
+pub use input::Input;
+pub use output::{Event, Position, Reply, Role, Summary, Vote};
+pub use replay::replay;
+pub use store::{Store, hash, join_records, split_records};
+
+use input::Words;
+use output::{Text, emit};
+
+static IS_ABORTING: AtomicBool = AtomicBool::new(false);
+static SOCKET: OnceLock<UnixStream> = OnceLock::new();
+
+/// A simulated node, from one start to the next crash. A panic crashes the node.
+///
+/// It must be deterministic: no threads, system clocks, real files, global state or unseeded
+/// randomness, and no outputs that depend on the iteration order of a `HashMap`.
+pub trait Node {
+    /// The optional parts of the protocol that the node implements, separated by spaces.
+    const FEATURES: &str;
+
+    /// Starts or restarts the node. Only its files survive a crash.
+    fn start(env: Arc<Env>) -> Self;
+
+    fn handle(&mut self, input: Input);
+}
+
+/// Connects to Labrys, and hosts all nodes until the connection closes.
+pub fn serve<N: Node>() -> io::Result<()> {
+    let mut host = Host::<N>::connect()?;
+    while host.serve_nodes()? {}
+    Ok(())
+}
+
+/// Ends the program because of an error that is not a bug in the system under test, such as an
+/// invalid setting. Labrys shows the reason and the stack, and the run has no verdict.
+pub fn abort(reason: &str) -> ! {
+    IS_ABORTING.store(true, Relaxed);
+    let report = stack::describe(reason, None);
+    let is_sent = |mut socket: &UnixStream| writeln!(socket, "abort{}", Text(&report)).is_ok();
+    if !SOCKET.get().is_some_and(is_sent) {
+        eprintln!("{report}");
+    }
+    std::process::exit(2)
+}
+
+/// Returns whether a panic or an [`abort`] is being reported, which reads debug information.
+#[cfg(feature = "tokio")]
+fn is_failing() -> bool {
+    std::thread::panicking() || IS_ABORTING.load(Relaxed)
+}
+
+/// The connection to Labrys.
+struct Host<N> {
+    socket: BufReader<&'static UnixStream>,
+    node: PhantomData<N>,
+}
+
+impl<N: Node> Host<N> {
+    fn connect() -> io::Result<Self> {
+        let path = std::env::var_os("LABRYS_SOCKET").ok_or_else(|| {
+            io::Error::other("LABRYS_SOCKET is not set; start this program with labrys")
+        })?;
+        let mut socket = UnixStream::connect(path)?;
+        writeln!(socket, "labrys 1{}", Text(N::FEATURES))?;
+        // Unlike catch_unwind, a hook sees the stack, and panics that an async runtime catches.
+        panic::set_hook(Box::new(|info| {
+            let message = format!("panic: {}", info.payload_as_str().unwrap_or_default());
+            let report = stack::describe(&message, info.location());
+            emit!("crash{}", Text(&report));
+        }));
+        Ok(Host { socket: BufReader::new(SOCKET.get_or_init(|| socket)), node: PhantomData })
+    }
+
+    /// Handles inputs until all nodes have stopped. Returns false if the connection has closed.
+    fn serve_nodes(&mut self) -> io::Result<bool> {
+        let (mut nodes, mut line) = (BTreeMap::new(), String::new());
+        while self.socket.read_line(&mut line)? > 0 {
+            let words = Words(line.trim_end_matches('\n'));
+            let _ = panic::catch_unwind(AssertUnwindSafe(|| Self::step(&mut nodes, words)));
+            emit!("done");
+            output::flush(self.socket.get_mut())?;
+            if nodes.is_empty() {
+                return Ok(true);
+            }
+            line.clear();
+        }
+        Ok(false)
+    }
+
+    fn step(nodes: &mut BTreeMap<u64, (Arc<Env>, N)>, mut words: Words) {
+        let (id, now) = (words.number(), words.number());
+        match words.word() {
+            "start" => {
+                let env = Arc::new(Env::parse(id, now, words));
+                nodes.insert(id, (env.clone(), N::start(env)));
+            }
+            "stop" => drop(nodes.remove(&id)),
+            kind => {
+                let (env, node) = nodes.get_mut(&id).expect("the node is running");
+                env.set_now(now);
+                node.handle(Input::parse(kind, words));
+            }
+        }
+    }
+}

@@ -1,0 +1,15 @@
+# docs/reference/system-file.md in Labrys describes all fields.
+name: @NAME@
+needs:
+  go: "install Go; see https://go.dev/dl"
+# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
+link-sdk: true
+build: [sh, -c, 'cd "$0" && go build -trimpath -buildvcs=false -o "$1" .', "{here}", "{build}/node"]
+simulate: "{build}/node"
+# A panic in these functions is an error of the adapter. Any other is a bug in the library.
+adapter-functions: 'main\.(?!fatal\()'
+# The maximum election timeout, in virtual time.
+election-timeout: 300ms
+# Nodes read their settings with Env.Settings. Hunts draw the values under `vary`.
+# settings: {pre-vote: "true"}
+# vary: {pre-vote: ["true", "false"]}

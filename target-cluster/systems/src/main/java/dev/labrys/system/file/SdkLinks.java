@@ -1,0 +1,56 @@
+package dev.labrys.system.file;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+
+/// The directory `.labrys` beside a system file, which Git ignores. Its links `sdk` and `labrys`
+/// lead to the packages and the launcher of this installation, so that committed files need only
+/// relative paths.
+public final class SdkLinks {
+  /// The name of the directory.
+  public static final String DIRECTORY = ".labrys";
+
+  private SdkLinks() {}
+
+  /// Creates or corrects the links. Writes nothing if they are correct.
+  public static void restore(Path systemFile) throws IOException {
+    Path directory = systemFile.resolveSibling(DIRECTORY);
+    try {
+      Path ignored = Files.createDirectories(directory).resolve(".gitignore");
+      if (!Files.exists(ignored)) {
+        Files.writeString(ignored, "*\n");
+      }
+      linkInstallation(directory);
+    } catch (FileSystemException e) {
+      throw new IOException(
+          "cannot link the SDK in %s; delete that directory, and make its parent writable"
+              .formatted(directory),
+          e);
+    }
+  }
+
+  private static void linkInstallation(Path directory) throws IOException {
+    String home = System.getProperty("labrys.home");
+    if (home == null) {
+      // Labrys is being used as a library, so there is no launcher.
+      link(directory.resolve("sdk"), Builds.simulatorSources().resolve("sdk"));
+      return;
+    }
+    Path released = Path.of(home, "bin/labrys");
+    link(directory.resolve("labrys"), Files.exists(released) ? released : Path.of(home, "labrys"));
+    link(directory.resolve("sdk"), Path.of(home, "target-cluster/simulator/sdk"));
+  }
+
+  private static void link(Path link, Path target) throws IOException {
+    if (Files.isSymbolicLink(link) && Files.readSymbolicLink(link).equals(target)) {
+      return;
+    }
+    // Another command may be building through the link, so it must never be absent.
+    Path next = Files.createSymbolicLink(link.resolveSibling(UUID.randomUUID().toString()), target);
+    Files.move(next, link, StandardCopyOption.ATOMIC_MOVE);
+  }
+}
