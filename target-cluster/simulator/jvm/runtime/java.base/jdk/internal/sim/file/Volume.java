@@ -26,9 +26,11 @@ import jdk.internal.sim.Scheduler;
 import jdk.internal.sim.Task;
 
 /// The file system of one host, mounted at `/simulated`. Its state is a function of its [Journal].
-/// All other paths are real, and can only be read.
+/// All other paths are real, and can only be read, except for `/dev/null`.
 public final class Volume {
   private static final String MOUNT_POINT = "/simulated";
+  private static final String NULL_DEVICE = "/dev/null";
+  private static final int NULL = 0;
   private static final int ROOT = 1;
   private static final int DATA = 2;
   private static final int TEMPORARY = 3;
@@ -93,16 +95,20 @@ public final class Volume {
 
   public Optional<Inode> find(Object path) {
     try {
-      return Optional.ofNullable(entry(path).target());
+      return Optional.ofNullable(lookUp(path));
     } catch (FileError _) {
       return Optional.empty();
     }
   }
 
   public Inode get(Object path) throws FileError {
-    Inode inode = entry(path).target();
+    Inode inode = lookUp(path);
     ENOENT.failIf(inode == null);
     return inode;
+  }
+
+  private Inode lookUp(Object path) throws FileError {
+    return path.toString().equals(NULL_DEVICE) ? inode(NULL) : entry(path).target();
   }
 
   public int links(int number) {
@@ -174,7 +180,7 @@ public final class Volume {
     machine.flush();
     if (file.number == EVENTS) {
       machine.hardware.report(data);
-    } else {
+    } else if (file.number != NULL) {
       List<Change> changes = file.changesFor(position, data);
       changes.add(touch(file));
       store(changes);

@@ -63,6 +63,20 @@ final class FileCases {
   }
 
   @Case
+  static void nullDeviceDiscardsWrites(Path folder) throws Exception {
+    Path device = Files.writeString(Path.of("/dev/null"), "abc");
+    try (var out = new FileOutputStream(device.toFile())) {
+      out.write('x');
+    }
+    try (var file = new RandomAccessFile(device.toFile(), "rw")) {
+      file.write('x');
+      file.seek(0);
+      expect(-1, file.read());
+    }
+    expect("", Files.readString(device));
+  }
+
+  @Case
   static void inputStreamSkipsAndSeesGrowth(Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("file"), "abcdef");
     try (var in = new FileInputStream(file.toFile())) {
