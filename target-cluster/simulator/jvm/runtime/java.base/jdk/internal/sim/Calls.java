@@ -8,7 +8,6 @@ public final class Calls {
   /// The initialized [Statics] of the running process, by the number of their class.
   public static Object[] statics;
 
-  /// An exit whose cause has this text is not a finding; see `ExitCause`.
   static final String NOT_SUPPORTED = ", which the simulation does not support";
 
   static Task current;

@@ -18,6 +18,9 @@ public interface Hardware {
   /// Receives what the program appends to its event file.
   void report(byte[] events);
 
+  /// Reports the message of an exception that was thrown only because a call is not simulated.
+  void refused(String message);
+
   void exit(int code);
 
   void deadlock(String description);

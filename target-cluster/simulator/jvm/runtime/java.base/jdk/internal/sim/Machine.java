@@ -4,9 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -33,6 +35,10 @@ public final class Machine {
   public final Map<String, String> environment = new TreeMap<>();
   final Monitors monitors = new Monitors();
   final Statics.Table statics;
+
+  /// See [Hardware#refused]. Programs and failed class initializers may pass on only the message of
+  /// an exception.
+  final Set<String> refusals = new HashSet<>();
 
   private final List<Descriptor> descriptors = new ArrayList<>();
   private final Map<Object, Object> globals = new HashMap<>();

@@ -142,7 +142,11 @@ public final class ProcessHooks {
   /// Logs a call that fails only in simulation, since the program may exit without saying why.
   private static String refuse(String feature) {
     String message = "the program uses " + feature + Calls.NOT_SUPPORTED;
-    Machine.current().hardware.print("labrys: " + message);
+    Machine machine = Machine.current();
+    if (machine.refusals.add(message)) {
+      machine.hardware.refused(message);
+    }
+    machine.hardware.print("labrys: " + message);
     return message;
   }
 

@@ -136,7 +136,7 @@ public final class Task {
         .limit(MAX_FRAMES)
         .filter(error ->
             error instanceof UnsatisfiedLinkError
-                || String.valueOf(error.getMessage()).contains(Calls.NOT_SUPPORTED))
+                || machine.refusals.stream().anyMatch(error.toString()::contains))
         .forEach(error -> abort("fails only in simulation, with " + error));
     try {
       thread.getUncaughtExceptionHandler().uncaughtException(thread, uncaught);

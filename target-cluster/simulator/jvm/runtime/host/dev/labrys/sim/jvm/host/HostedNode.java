@@ -5,6 +5,7 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.jvm.Boot;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -143,6 +144,11 @@ final class HostedNode implements Node, Hardware {
   @Override
   public void report(byte[] events) {
     outputs.accept(new Output.Append(Boot.EVENTS, events));
+  }
+
+  @Override
+  public void refused(String message) {
+    outputs.accept(new Output.Append(Boot.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

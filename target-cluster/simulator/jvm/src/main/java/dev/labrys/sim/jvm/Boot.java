@@ -26,6 +26,7 @@ public record Boot(
   // The host reports these by appending to files that never reach the disk.
   public static final String EVENTS = "events";
   public static final String EXIT_CODE = "exit-code";
+  public static final String REFUSALS = "refusals";
 
   private static final String ARGUMENT = "argument.";
   private static final String PROPERTY = "property.";

@@ -12,16 +12,20 @@ final class ExitCause {
   /// An earlier stack trace is probably unrelated.
   private static final int MAX_LINES_AFTER_TRACE = 3;
 
-  private static final Pattern GAP =
+  /// Failures that the JDK raises without the runtime, so that only the log shows them.
+  private static final Pattern JDK_FAILURE =
       Pattern.compile(
-          "the simulation does not support|UnsatisfiedLinkError|IPv6 not"
-              + " available|direct buffer memory|InstanceNotFoundException: java\\.");
+          "UnsatisfiedLinkError|IPv6 not available|"
+              + "direct buffer memory|InstanceNotFoundException: java\\.");
 
   private ExitCause() {}
 
   /// Returns whether a cause names something that fails only in simulation.
-  static boolean isGapInModel(String cause) {
-    return GAP.matcher(cause).find();
+  ///
+  /// @param refusals the messages of the exceptions that the runtime has thrown at unsupported
+  ///   calls
+  static boolean isGapInModel(String cause, List<String> refusals) {
+    return refusals.stream().anyMatch(cause::contains) || JDK_FAILURE.matcher(cause).find();
   }
 
   /// Returns the last stack trace, shortened, or else the last line. Tabs separate its lines.

@@ -12,6 +12,7 @@ import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -131,6 +132,7 @@ public final class ServerNodes implements Nodes {
     private final Deque<Input> inputs = new ArrayDeque<>();
     private final Map<Long, Consumer<Output.Reply>> callers = new HashMap<>();
     private final Deque<String> tail = new ArrayDeque<>();
+    private final List<String> refusals = new ArrayList<>();
     private final EventLines events = new EventLines();
     private Consumer<Output> outputs = _ -> {};
     private long nowNanos;
@@ -250,6 +252,8 @@ public final class ServerNodes implements Nodes {
             events.append(data, outputs);
         case Output.Append(String file, byte[] code) when file.equals(Boot.EXIT_CODE) ->
             exited(Byte.toUnsignedInt(code[0]));
+        case Output.Append(String file, byte[] message) when file.equals(Boot.REFUSALS) ->
+            refusals.add(new String(message, StandardCharsets.UTF_8));
         case Output.Print(String line) -> print(line);
         case Output.Crash(String reason) ->
             throw new AdapterException("the JVM that simulates the nodes has failed: " + reason);
@@ -293,7 +297,7 @@ public final class ServerNodes implements Nodes {
     private void exited(int code) {
       String cause = ExitCause.of(List.copyOf(tail));
       outputs.accept(
-          code == 0 || ExitCause.isGapInModel(cause)
+          code == 0 || ExitCause.isGapInModel(cause, refusals)
               ? new Output.Abort("n%d exited with code %d: %s".formatted(node, code, cause))
               : new Output.Crash(cause + "\tthe process exited with code " + code));
     }

@@ -171,6 +171,13 @@ final class OperatingSystemTest {
     }
   }
 
+  @Test
+  void reportsAnExceptionThatOnlyResemblesARefusal() throws IOException {
+    try (TestCluster cluster = start(1, "fallback")) {
+      assertThat(cluster.await("crash")).contains("its own words");
+    }
+  }
+
   private static void assertAborts(String program, Path argument, String... texts)
       throws IOException {
     try (TestCluster cluster = start(1, 1, Boot.DiskModel.EXT4, program, argument.toString())) {

@@ -60,6 +60,7 @@ final class Programs {
       case "native" -> System.loadLibrary("rocksdbjni");
       case "foreign" -> System.out.println(Linker.nativeLinker());
       case "child" -> child();
+      case "fallback" -> failAfterFallback();
       case "log-file" -> new FileHandler("log").close();
       case "join-self" -> Thread.currentThread().join();
       case "jvm-state" -> jvmState();
@@ -175,6 +176,14 @@ final class Programs {
       new ProcessBuilder("hostname").start();
     } catch (IOException _) {
       Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private static void failAfterFallback() {
+    try {
+      new ProcessBuilder("hostname").start();
+    } catch (IOException _) {
+      throw new IllegalStateException("its own words, which the simulation does not support");
     }
   }
 
