@@ -1,4 +1,5 @@
 import dev.labrys.cluster.credentials.Tls;
+import dev.labrys.sdk.server.LineServer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -40,7 +41,11 @@ final class ConsulGateway implements LineServer.Store {
   ///   consistency mode for reads: `consistent`, `default` or `stale`
   public static void main(String[] args) throws IOException {
     URI node = URI.create((Tls.fromEnvironment().isPresent() ? "https://" : "http://") + args[2]);
-    LineServer.serve(args[0], Integer.parseInt(args[1]), new ConsulGateway(node, args[3]));
+    LineServer.serve(
+        args[0],
+        Integer.parseInt(args[1]),
+        new ConsulGateway(node, args[3]),
+        Thread.ofVirtual().factory());
   }
 
   @Override

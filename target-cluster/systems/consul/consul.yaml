@@ -3,7 +3,7 @@ description: HashiCorp Consul, a service registry with a key/value store
 needs:
   consul: "install Consul, such as conda-forge's package consul"
 version: consul version
-build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/../line-server/LineServer.java {here}/ConsulGateway.java"
+build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/ConsulGateway.java"
 start:
   - consul
   - agent

@@ -1,3 +1,4 @@
+import dev.labrys.sdk.server.LineServer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -25,7 +26,10 @@ final class DqliteGateway implements LineServer.Store {
   /// @param args the host and port on which to listen, and the address of the node
   public static void main(String[] args) throws IOException {
     LineServer.serve(
-        args[0], Integer.parseInt(args[1]), new DqliteGateway(URI.create("http://" + args[2])));
+        args[0],
+        Integer.parseInt(args[1]),
+        new DqliteGateway(URI.create("http://" + args[2])),
+        Thread.ofVirtual().factory());
   }
 
   @Override

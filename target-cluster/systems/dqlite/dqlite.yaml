@@ -2,7 +2,7 @@ name: dqlite
 description: dqlite, SQLite replicated by Raft, as the key/value store of its demo
 needs:
   dqlite-demo: "install Debian's package go-dqlite"
-build: "{java-home}/bin/javac -d {build} {here}/../line-server/LineServer.java {here}/DqliteGateway.java"
+build: "{java-home}/bin/javac -cp {labrys-sim-jar} -d {build} {here}/DqliteGateway.java"
 # The first node bootstraps the cluster. The others join one at a time, because concurrent joins can
 # find the database locked and exit.
 start:
@@ -16,7 +16,7 @@ gateway:
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
-  - "{build}"
+  - "{build}:{labrys-sim-jar}"
   - DqliteGateway
   - "{listen-host}"
   - "{listen-port}"

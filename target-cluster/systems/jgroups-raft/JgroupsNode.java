@@ -1,3 +1,5 @@
+import dev.labrys.sdk.server.KeyValues;
+import dev.labrys.sdk.server.LineServer;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -28,7 +30,7 @@ import org.jgroups.raft.util.CommitTable;
 
 /// A key/value node built on JGroups-raft. The stack has no `REDIRECT`, so only the leader accepts
 /// requests.
-final class JgroupsNode implements StateMachine, KeyValues.Node {
+final class JgroupsNode implements StateMachine, KeyValues.Replica {
 
   /// Marks a read that is not in the log. The library passes both kinds to `apply`.
   private static final String UNLOGGED = "unlogged ";
@@ -101,7 +103,7 @@ final class JgroupsNode implements StateMachine, KeyValues.Node {
     do {
       node = new JgroupsNode(reads, Resend.valueOf(args[6].toUpperCase()), Long.parseLong(args[7]));
     } while (!node.join(args[0], args[3], Long.parseLong(args[5]), members));
-    LineServer.serve(args[1], Integer.parseInt(args[2]), node);
+    LineServer.serve(args[1], Integer.parseInt(args[2]), node, Thread.ofVirtual().factory());
   }
 
   /// Joins the cluster.
@@ -183,7 +185,7 @@ final class JgroupsNode implements StateMachine, KeyValues.Node {
   /// after appending, so an error after this check means an unknown outcome.
   private void requireLeader() throws LineServer.Refused {
     if (!raft.isLeader()) {
-      throw new LineServer.Refused("not-leader");
+      throw LineServer.Refused.notLeader();
     }
   }
 

@@ -8,9 +8,7 @@ build:
   - -d
   - "{build}"
   - -cp
-  - "{classpath}"
-  - "{here}/../line-server/LineServer.java"
-  - "{here}/../line-server/KeyValues.java"
+  - "{classpath}:{labrys-sim-jar}"
   - "{here}/JgroupsNode.java"
 start:
   - "{java-home}/bin/java"
@@ -21,7 +19,7 @@ start:
   - -Djgroups.use.jdk_logger=true
   - "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n"
   - -cp
-  - "{classpath}:{build}"
+  - "{classpath}:{build}:{labrys-sim-jar}"
   - JgroupsNode
   - "{id}"
   - "{client-host}"

@@ -21,6 +21,9 @@ import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.labrys.sdk.server.EventFile;
+import dev.labrys.sdk.server.KeyValues;
+import dev.labrys.sdk.server.LineServer;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
@@ -32,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 
 /// A key/value node built on SOFAJRaft.
-final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
+final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   private static final String SNAPSHOT_FILE = "values";
 
   private final KeyValues values = new KeyValues();
@@ -103,7 +106,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
     }
     JraftNode node =
         new JraftNode(self, all, options, Path.of(args[4]), reads, new EventFile(args[8]));
-    LineServer.serve(args[2], Integer.parseInt(args[3]), node);
+    LineServer.serve(args[2], Integer.parseInt(args[3]), node, Thread.ofVirtual().factory());
   }
 
   /// A command that this node has proposed.
@@ -190,7 +193,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Node {
   @Override
   public String write(String command) throws Exception {
     if (!node.isLeader()) {
-      throw new LineServer.Refused("not-leader");
+      throw LineServer.Refused.notLeader();
     }
     CompletableFuture<String> result = new CompletableFuture<>();
     ByteBuffer data = ByteBuffer.wrap(command.getBytes(StandardCharsets.US_ASCII));

@@ -8,10 +8,7 @@ build:
   - -d
   - "{build}"
   - -cp
-  - "{classpath}"
-  - "{here}/../line-server/LineServer.java"
-  - "{here}/../line-server/KeyValues.java"
-  - "{here}/../line-server/EventFile.java"
+  - "{classpath}:{labrys-sim-jar}"
   - "{here}/FileLog.java"
   - "{here}/JraftNode.java"
 start:
@@ -22,7 +19,7 @@ start:
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - -cp
-  - "{classpath}:{build}"
+  - "{classpath}:{build}:{labrys-sim-jar}"
   - JraftNode
   - "{peer-host}"
   - "{peer-port}"

@@ -13,7 +13,7 @@ build:
   - "{here}/../java-library/build.sh"
   - "{java-home}"
   - "{here}"
-  - "{classpath}:{labrys-classpath}"
+  - "{classpath}:{labrys-sim-jar}"
   - "{library}"
   - raft
   - org/apache/kafka/raft/KafkaRaftClient.java
@@ -25,7 +25,7 @@ simulate:
   - -XX:+UseSerialGC
   - --sun-misc-unsafe-memory-access=allow
   - -cp
-  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"
+  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-sim-jar}"
   - KRaftNode
 coverage:
   maven:

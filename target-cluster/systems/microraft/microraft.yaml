@@ -17,7 +17,7 @@ build:
   - "{here}/../java-library/build.sh"
   - "{java-home}"
   - "{here}"
-  - "{classpath}:{labrys-classpath}"
+  - "{classpath}:{labrys-sim-jar}"
   - "{library}"
   - microraft
   - io/microraft/RaftNode.java
@@ -29,7 +29,7 @@ simulate:
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
-  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-classpath}"
+  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-sim-jar}"
   - MicroRaftNode
 coverage:
   maven:

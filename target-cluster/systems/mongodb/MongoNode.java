@@ -14,6 +14,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
 import com.mongodb.client.result.UpdateResult;
+import dev.labrys.sdk.server.LineServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ final class MongoNode implements LineServer.Store {
       // The server is still starting. The harness enforces the startup timeout.
       Thread.sleep(RETRY_MILLIS);
     }
-    LineServer.serve(args[0], Integer.parseInt(args[1]), node);
+    LineServer.serve(args[0], Integer.parseInt(args[1]), node, Thread.ofVirtual().factory());
   }
 
   private MongoDatabase admin() {
@@ -187,7 +188,7 @@ final class MongoNode implements LineServer.Store {
       throw e;
     } catch (MongoException e) {
       throw switch (e.getCode()) {
-        case NOT_PRIMARY, NOT_PRIMARY_FOR_READS -> new LineServer.Refused("not-leader");
+        case NOT_PRIMARY, NOT_PRIMARY_FOR_READS -> LineServer.Refused.notLeader();
         case DUPLICATE_KEY -> new LineServer.Refused("the key already exists");
         default -> e;
       };

@@ -11,8 +11,7 @@ build:
   - -d
   - "{build}"
   - -cp
-  - "{classpath}"
-  - "{here}/../line-server/LineServer.java"
+  - "{classpath}:{labrys-sim-jar}"
   - "{here}/MongoNode.java"
 start:
   - "{java-home}/bin/java"
@@ -20,7 +19,7 @@ start:
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
   - -cp
-  - "{classpath}:{build}"
+  - "{classpath}:{build}:{labrys-sim-jar}"
   - MongoNode
   - "{client-host}"
   - "{client-port}"

@@ -1,4 +1,6 @@
 import dev.labrys.cluster.credentials.Tls;
+import dev.labrys.sdk.server.KeyValues;
+import dev.labrys.sdk.server.LineServer;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
@@ -52,7 +54,8 @@ final class NatsGateway {
     LineServer.serve(
         args[0],
         Integer.parseInt(args[1]),
-        args[3].equals("bucket") ? gateway.new Bucket() : gateway.new Log());
+        args[3].equals("bucket") ? gateway.new Bucket() : gateway.new Log(),
+        Thread.ofVirtual().factory());
   }
 
   /// Creates the log and the bucket if they are missing.
@@ -83,7 +86,7 @@ final class NatsGateway {
   }
 
   /// Appends each request to a stream, and applies all requests in stream order.
-  private final class Log implements KeyValues.Node {
+  private final class Log implements KeyValues.Replica {
     private final String id = UUID.randomUUID().toString();
     private final KeyValues values = new KeyValues();
 

@@ -11,8 +11,6 @@ build:
   - "{build}"
   - -cp
   - "{classpath}:{labrys-classpath}"
-  - "{here}/../line-server/LineServer.java"
-  - "{here}/../line-server/KeyValues.java"
   - "{here}/NatsGateway.java"
 start:
   - nats-server

@@ -1,3 +1,6 @@
+import dev.labrys.sdk.server.EventFile;
+import dev.labrys.sdk.server.KeyValues;
+import dev.labrys.sdk.server.LineServer;
 import java.io.File;
 import java.io.IOException;
 import java.util.Arrays;
@@ -38,7 +41,7 @@ import org.apache.ratis.util.SizeInBytes;
 
 /// A key/value node built on Apache Ratis. Requests go directly to the in-process server, so they
 /// are never retried.
-final class RatisNode extends BaseStateMachine implements KeyValues.Node {
+final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
   private static final long ADMIN_TIMEOUT_MILLIS = 3000;
   private static final long TYPICAL_ENTRY_BYTES = 80;
@@ -111,7 +114,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
             .toList();
     Reads reads = Reads.valueOf(args[6].toUpperCase());
     RatisNode node = new RatisNode(args[0], peers, properties, reads, new EventFile(args[11]));
-    LineServer.serve(args[3], Integer.parseInt(args[4]), node);
+    LineServer.serve(args[3], Integer.parseInt(args[4]), node, Thread.ofVirtual().factory());
   }
 
   /// @param threshold the number of entries between snapshots, or 0 to take them only on request
@@ -217,7 +220,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
     try {
       return submit(RaftClientRequest.readRequestType(), request);
     } catch (NotLeaderException _) {
-      throw new LineServer.Refused("not-leader");
+      throw LineServer.Refused.notLeader();
     }
   }
 
@@ -226,7 +229,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Node {
   @Override
   public String write(String command) throws Exception {
     if (!info().isLeaderReady()) {
-      throw new LineServer.Refused("not-leader");
+      throw LineServer.Refused.notLeader();
     }
     return submit(RaftClientRequest.writeRequestType(), command);
   }

@@ -10,10 +10,7 @@ build:
   - -d
   - "{build}"
   - -cp
-  - "{classpath}"
-  - "{here}/../line-server/LineServer.java"
-  - "{here}/../line-server/KeyValues.java"
-  - "{here}/../line-server/EventFile.java"
+  - "{classpath}:{labrys-sim-jar}"
   - "{here}/RatisNode.java"
 start:
   - "{java-home}/bin/java"
@@ -23,7 +20,7 @@ start:
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - -cp
-  - "{classpath}:{build}"
+  - "{classpath}:{build}:{labrys-sim-jar}"
   - RatisNode
   - "{id}"
   - "{peer-host}"

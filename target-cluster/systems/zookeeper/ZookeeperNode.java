@@ -1,3 +1,4 @@
+import dev.labrys.sdk.server.LineServer;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ final class ZookeeperNode {
 
   private void serve(QuorumPeer server) {
     try {
-      LineServer.serve(host, port, new Store(server));
+      LineServer.serve(host, port, new Store(server), Thread.ofVirtual().factory());
     } catch (Exception e) {
       e.printStackTrace();
       System.exit(1);

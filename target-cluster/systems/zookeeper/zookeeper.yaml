@@ -11,8 +11,7 @@ build:
   - -d
   - "{build}"
   - -cp
-  - "{classpath}"
-  - "{here}/../line-server/LineServer.java"
+  - "{classpath}:{labrys-sim-jar}"
   - "{here}/ZookeeperNode.java"
 start:
   - "{java-home}/bin/java"
@@ -27,7 +26,7 @@ start:
   - "-Dzookeeper.preAllocSize={preallocation}"
   - "-Dzookeeper.snapshot.trust.empty={trust-empty-snapshot}"
   - -cp
-  - "{classpath}:{build}"
+  - "{classpath}:{build}:{labrys-sim-jar}"
   - ZookeeperNode
   - "{number}"
   - "{client-host}"

@@ -120,7 +120,7 @@ public final class NewSystemCommand implements Callable<Integer> {
         switch (language) {
           case PYTHON -> List.of("node.py");
           case GO -> List.of("node.go");
-          case JAVA -> List.of("Node.java", "/systems/line-server/LineServer.java");
+          case JAVA -> List.of("Node.java");
           case C, RUST ->
               throw CommandFailure.usage(
                   "there is no example server in %s; add --simulated, or choose another --language"

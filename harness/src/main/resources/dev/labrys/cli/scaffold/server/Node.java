@@ -1,3 +1,4 @@
+import dev.labrys.sdk.server.LineServer;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

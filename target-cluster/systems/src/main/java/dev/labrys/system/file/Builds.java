@@ -71,7 +71,20 @@ final class Builds {
       run(system, values, folder, cache);
     }
     values.put("build", List.of(folder.toString()));
+    addBuiltClassPath(folder.resolve("classpath.txt"), values);
     return values;
+  }
+
+  /// Extends `{classpath}` by what a build tool has written to `file`, if anything.
+  private static void addBuiltClassPath(Path file, Map<String, List<String>> values)
+      throws IOException {
+    if (Files.exists(file)) {
+      values.merge(
+          "classpath",
+          List.of(Files.readString(file).strip()),
+          (downloaded, built) ->
+              List.of(built.getFirst() + File.pathSeparator + downloaded.getFirst()));
+    }
   }
 
   /// Returns the command that hosts a Java program in the simulator. The patched JDK and the
@@ -137,6 +150,7 @@ final class Builds {
     values.put("here", List.of(here));
     values.put("working-directory", List.of(Path.of("").toAbsolutePath().toString()));
     values.put("labrys-simulator", List.of(ReadyMadeSystems.simulatorIn(bundled).toString()));
+    values.put("labrys-sim-jar", List.of(JavaSdk.jar(cache).toString()));
     values.put("java-home", List.of(System.getProperty("java.home")));
     values.put(
         "labrys-classpath",

@@ -153,6 +153,7 @@ record SystemFile(
               "java-home",
               "classpath",
               "labrys-classpath",
+              "labrys-sim-jar",
               "labrys-simulator",
               "build"));
 

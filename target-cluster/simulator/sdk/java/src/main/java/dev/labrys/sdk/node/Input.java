@@ -10,10 +10,11 @@ import java.util.SortedMap;
 public sealed interface Input {
   /// Starts or restarts the node.
   ///
-  /// @param node the number of this node
+  /// @param node the number of this node, from 1
   /// @param seed the source of all of the node's randomness; different for each start
   /// @param members the initial voters of the cluster. A node that is not among them waits to be
   ///   added
+  /// @param settings the `settings` of the system file, with their values for this run
   /// @param files the contents of its disk; empty at the first start. After a power loss, the last
   ///   append may be incomplete
   record Start(
@@ -30,14 +31,15 @@ public sealed interface Input {
   /// A message from another node. It may be late, duplicated or reordered, but not corrupt.
   record Message(int from, byte[] data) implements Input {}
 
-  /// A timer has expired.
+  /// A timer from [Output.SetTimer] has expired.
   record Timer(int id) implements Input {}
 
   /// An [Output.Sync] has completed. Syncs complete in order.
   record Synced(long id) implements Input {}
 
   /// A client request in ASCII: `get KEY`, `put KEY VALUE` or `cas KEY OLD NEW`. It is delivered at
-  /// most once, and its `id` is unique within the run.
+  /// most once, and its `id` is unique within the run. `OLD` is `-` if the key must not exist.
+  /// Answer it with an [Output.Reply], in this step or a later one.
   record Request(long id, byte[] data) implements Input {}
 
   /// Asks the leader to make exactly these nodes the voters. The reply is `OK` once that

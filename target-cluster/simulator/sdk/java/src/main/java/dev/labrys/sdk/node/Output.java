@@ -31,6 +31,7 @@ public sealed interface Output
         Output.Abort {
   /// Sends a message to another node.
   record Send(int to, byte[] data, Summary summary) implements Output {
+    /// Sends a message without a summary.
     public Send(int to, byte[] data) {
       this(to, data, Summary.NONE);
     }
@@ -50,18 +51,23 @@ public sealed interface Output
   /// @param data for [Result#OK], the value of a `get` (`-` if there is none) or `true` or `false`
   ///   for a `cas`; otherwise the reason
   record Reply(long id, Result result, int leader, byte[] data) implements Output {
+    /// Reports success, with the value of a `get` (`-` if there is none), `true` or `false` for a
+    /// `cas`, and otherwise an empty string.
     public static Reply ok(long id, String value) {
       return new Reply(id, Result.OK, 0, value.getBytes(StandardCharsets.UTF_8));
     }
 
+    /// Reports that the request has not taken effect and never will.
     public static Reply fail(long id, String reason) {
       return new Reply(id, Result.FAIL, 0, reason.getBytes(StandardCharsets.UTF_8));
     }
 
+    /// Like [#fail], because this node is not the leader. `leader` is 0 if it is not known.
     public static Reply redirect(long id, int leader) {
       return new Reply(id, Result.REDIRECT, leader, new byte[0]);
     }
 
+    /// Reports that the request may still take effect. Not replying means the same.
     public static Reply unknown(long id, String reason) {
       return new Reply(id, Result.UNKNOWN, 0, reason.getBytes(StandardCharsets.UTF_8));
     }
@@ -74,6 +80,7 @@ public sealed interface Output
 
   /// The outcome of a request.
   enum Result {
+    /// The request has taken effect.
     OK,
     /// The request has not taken effect and never will.
     FAIL,
@@ -86,11 +93,13 @@ public sealed interface Output
   /// Starts or restarts the one-shot timer `id`.
   record SetTimer(int id, long delayNanos) implements Output {}
 
+  /// Stops the timer `id`, if it is running.
   record CancelTimer(int id) implements Output {}
 
   /// A change to a file. It survives a crash of the process. A power loss keeps all synced writes,
   /// and an arbitrary prefix of the others.
   sealed interface Write extends Output {
+    /// Returns the name of the file, which has no spaces and no `=`.
     String file();
   }
 
@@ -100,6 +109,7 @@ public sealed interface Output
   /// Replaces a file atomically, like a rename.
   record Replace(String file, byte[] data) implements Write {}
 
+  /// Deletes a file.
   record Delete(String file) implements Write {}
 
   /// Starts syncing all earlier writes. The node keeps running, and receives [Input.Synced].

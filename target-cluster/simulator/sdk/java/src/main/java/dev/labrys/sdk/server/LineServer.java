@@ -1,3 +1,5 @@
+package dev.labrys.sdk.server;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -6,68 +8,93 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
 
-/// Serves the Labrys line protocol, with one thread per connection.
-final class LineServer {
+/// Serves the requests of Labrys' clients, with one thread per connection.
+///
+/// ```java
+/// LineServer.serve(clientHost, clientPort, new MyStore(raft));
+/// ```
+public final class LineServer {
   private static final String NO_VALUE = "-";
 
   private LineServer() {}
 
   /// A key/value store. Any exception other than [Refused] means that the outcome is unknown.
-  interface Store {
+  ///
+  /// Methods are called concurrently, and block until they have a result. Keys and values are
+  /// printable ASCII without spaces. Nodes are named `n1`, `n2` and so on.
+  public interface Store {
 
-    /// Returns the value of a key, or null if it does not exist.
-    String get(String key) throws Exception;
+    /// Returns the value of a key, or null if it does not exist. The read must be linearizable.
+    @Nullable String get(String key) throws Exception;
 
+    /// Sets the value of a key.
     void put(String key, String value) throws Exception;
 
     /// Sets the value of a key if its current value is `old`. Null means that the key must not
     /// exist.
     ///
     /// @return whether the value was set
-    boolean cas(String key, String old, String value) throws Exception;
+    boolean cas(String key, @Nullable String old, String value) throws Exception;
 
-    /// Returns `leader TERM` or `follower TERM`, followed by any optional fields.
+    /// Returns `leader TERM` or `follower TERM`, optionally followed by the commit index and by
+    /// fields such as [KeyValues#status]. Read the role and the term atomically: a new term with
+    /// the old role looks like a second leader.
     default String status() throws Exception {
       throw new Refused("no status");
     }
 
-    /// Adds or removes a member, and waits until the change is committed.
+    /// Adds or removes a member, and waits until the change is committed. Needs `admin: [members]`
+    /// in the system file.
     default void setMember(String node, boolean isMember) throws Exception {
       throw new Refused("unsupported");
     }
 
-    /// Starts a leadership transfer.
+    /// Starts a leadership transfer. Needs `admin: [transfer]` in the system file.
     default void transfer(String node) throws Exception {
       throw new Refused("unsupported");
     }
 
-    /// Starts a snapshot.
+    /// Starts a snapshot. Needs `admin: [snapshot]` in the system file.
     default void snapshot() throws Exception {
       throw new Refused("unsupported");
     }
   }
 
-  /// Thrown when a request definitely did not and will not take effect.
-  static final class Refused extends Exception {
+  /// Thrown when a request definitely did not and will not take effect. Never throw it for a
+  /// command that has reached a log, because the next leader may commit that.
+  public static final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Refused(String reason) {
+    public Refused(String reason) {
       super(reason);
+    }
+
+    /// Returns a refusal after which the client tries another node.
+    public static Refused notLeader() {
+      return new Refused("not-leader");
     }
   }
 
   /// Serves until the process exits.
-  static void serve(String host, int port, Store store) throws IOException {
+  public static void serve(String host, int port, Store store) throws IOException {
+    serve(host, port, store, task -> new Thread(task, "labrys-client"));
+  }
+
+  /// Serves until the process exits, on threads from a factory, such as virtual ones.
+  public static void serve(String host, int port, Store store, ThreadFactory threads)
+      throws IOException {
     try (ServerSocket server = new ServerSocket(port, 0, InetAddress.getByName(host))) {
       while (true) {
         Socket client = server.accept();
-        Thread.ofVirtual().start(() -> serve(client, store));
+        threads.newThread(() -> answer(client, store)).start();
       }
     }
   }
 
-  private static void serve(Socket client, Store store) {
+  private static void answer(Socket client, Store store) {
     try (client) {
       client.setTcpNoDelay(true);
       BufferedReader requests =
@@ -75,9 +102,10 @@ final class LineServer {
               new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
       OutputStream replies = client.getOutputStream();
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        replies.write((reply(line.split(" "), store) + "\n").getBytes(StandardCharsets.US_ASCII));
+        replies.write(
+            (reply(line.split(" ", -1), store) + "\n").getBytes(StandardCharsets.US_ASCII));
       }
-    } catch (IOException _) {
+    } catch (IOException e) {
       // The client closed the connection, typically after a timeout.
     }
   }
@@ -107,17 +135,17 @@ final class LineServer {
         default -> "fail unknown-request";
       };
     } catch (Refused e) {
-      return "fail " + singleLine(e.getMessage());
+      return "fail " + singleLine(String.valueOf(e.getMessage()));
     } catch (Exception e) {
       return "unknown " + singleLine(e.toString());
     }
   }
 
-  private static String encode(String value) {
+  private static String encode(@Nullable String value) {
     return value == null ? NO_VALUE : value;
   }
 
-  private static String decode(String value) {
+  private static @Nullable String decode(String value) {
     return value.equals(NO_VALUE) ? null : value;
   }
 

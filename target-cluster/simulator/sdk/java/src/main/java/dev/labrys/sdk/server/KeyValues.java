@@ -1,3 +1,5 @@
+package dev.labrys.sdk.server;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInput;
@@ -13,26 +15,35 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/// A key/value state machine. A command is a line protocol request, and its result is the text
-/// after `ok` in the reply.
-final class KeyValues {
+/// A thread-safe key/value state machine for a Raft library to replicate.
+///
+/// A command is `get KEY`, `put KEY VALUE` or `cas KEY OLD NEW`, where `-` stands for no value. Its
+/// result is what a [Replica] returns, and what a simulated node passes to
+/// [dev.labrys.sdk.node.Output.Reply#ok].
+public final class KeyValues {
   private static final long FNV_PRIME = 0x100000001b3L;
 
   private final Map<String, String> values = new HashMap<>();
   private long applied;
   private long hash;
 
+  /// Creates an empty state machine.
+  public KeyValues() {}
+
   /// Applies the command of a log entry, and adds it to the hash.
-  synchronized String apply(long index, String command) {
+  public synchronized String apply(long index, String command) {
     applied = index;
     command.chars().forEach(character -> hash = (hash ^ character) * FNV_PRIME);
     return apply(command);
   }
 
-  /// Executes a command without changing the applied index or the hash.
-  synchronized String apply(String command) {
-    String[] words = command.split(" ");
+  /// Executes a command without changing the applied index or the hash, as for a read that bypasses
+  /// the log.
+  public synchronized String apply(String command) {
+    String[] words = command.split(" ", -1);
     String value = values.getOrDefault(words[1], "-");
     return switch (words[0]) {
       case "get" -> value;
@@ -52,21 +63,22 @@ final class KeyValues {
   }
 
   /// Applies a log entry that has no command.
-  synchronized void skip(long index) {
+  public synchronized void skip(long index) {
     applied = index;
   }
 
-  synchronized long applied() {
+  /// Returns the index of the last applied entry.
+  public synchronized long applied() {
     return applied;
   }
 
   /// Returns the status fields `applied` and `hash`.
-  synchronized String status() {
+  public synchronized String status() {
     return "applied=%d hash=%x".formatted(applied, hash);
   }
 
   /// Writes a snapshot atomically and durably.
-  void save(Path file) throws IOException {
+  public void save(Path file) throws IOException {
     Path temporary = file.resolveSibling("incomplete");
     try (DataOutputStream out =
         new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
@@ -74,18 +86,19 @@ final class KeyValues {
     }
     sync(temporary);
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    sync(file.getParent());
+    sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
   /// Replaces the state with a snapshot.
-  void load(Path file) throws IOException {
+  public void load(Path file) throws IOException {
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       readFrom(in);
     }
   }
 
-  synchronized void writeTo(DataOutput out) throws IOException {
+  /// Writes a snapshot, with the applied index and the hash.
+  public synchronized void writeTo(DataOutput out) throws IOException {
     out.writeLong(applied);
     out.writeLong(hash);
     out.writeInt(values.size());
@@ -95,7 +108,8 @@ final class KeyValues {
     }
   }
 
-  synchronized void readFrom(DataInput in) throws IOException {
+  /// Replaces the state with what [#writeTo] wrote.
+  public synchronized void readFrom(DataInput in) throws IOException {
     applied = in.readLong();
     hash = in.readLong();
     values.clear();
@@ -117,23 +131,23 @@ final class KeyValues {
   }
 
   /// Syncs a file or a directory.
-  static void sync(Path path) throws IOException {
+  public static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /// A node that replicates commands.
-  interface Node extends LineServer.Store {
+  /// A store whose requests are commands for [KeyValues].
+  public interface Replica extends LineServer.Store {
 
-    /// Returns the result of a `get`.
+    /// Returns the result of a `get`, which must be linearizable. It may simply call [#write].
     String read(String request) throws Exception;
 
-    /// Replicates a command, and returns its result.
+    /// Replicates a command, waits until it is applied, and returns its result.
     String write(String command) throws Exception;
 
     @Override
-    default String get(String key) throws Exception {
+    default @Nullable String get(String key) throws Exception {
       String value = read("get " + key);
       return value.equals("-") ? null : value;
     }
@@ -144,7 +158,7 @@ final class KeyValues {
     }
 
     @Override
-    default boolean cas(String key, String old, String value) throws Exception {
+    default boolean cas(String key, @Nullable String old, String value) throws Exception {
       return write("cas %s %s %s".formatted(key, old == null ? "-" : old, value)).equals("true");
     }
   }

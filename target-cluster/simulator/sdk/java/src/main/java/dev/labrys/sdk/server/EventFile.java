@@ -1,3 +1,5 @@
+package dev.labrys.sdk.server;
+
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -5,10 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Writes `log` and `apply` events for a library that does not announce changes to its log. An
 /// entry is reported when it is applied, or earlier if [#sample] sees it.
-final class EventFile {
+public final class EventFile {
   private final OutputStream out;
 
   /// The reported entries that have not been applied.
@@ -17,26 +20,30 @@ final class EventFile {
   private long appliedIndex;
   private long appliedTerm;
 
+  /// An entry of the log.
+  ///
   /// @param command empty for the library's own entries
-  record Entry(long term, String command) {
+  public record Entry(long term, String command) {
     long hash() {
-      return term << Integer.SIZE | Integer.toUnsignedLong(command.hashCode());
+      return (term << Integer.SIZE) | Integer.toUnsignedLong(command.hashCode());
     }
   }
 
-  interface Log {
+  /// The library's log.
+  public interface Log {
     /// Returns an entry, or null if it is missing or compacted.
-    Entry get(long index) throws IOException;
+    @Nullable Entry get(long index) throws IOException;
   }
 
-  EventFile(String path) throws IOException {
+  /// Opens the file that the placeholder `{events}` names.
+  public EventFile(String path) throws IOException {
     // Unlike a channel, this stream stays open when the library interrupts a thread.
     out = new FileOutputStream(path, true);
     step("\nlabrys 1 log apply");
   }
 
   /// Reports the entries after the last applied one. The caller must keep the log from changing.
-  synchronized void sample(Log log) throws IOException {
+  public synchronized void sample(Log log) throws IOException {
     if (appliedIndex > 0) {
       // Around the installation of a snapshot, the log may not continue the applied entries.
       Entry applied = log.get(appliedIndex);
@@ -44,12 +51,15 @@ final class EventFile {
         return;
       }
     }
-    for (long index = appliedIndex + 1; log.get(index) instanceof Entry entry; index++) {
+    Entry entry;
+    for (long index = appliedIndex + 1; (entry = log.get(index)) != null; index++) {
       append(index, entry);
     }
   }
 
-  synchronized void apply(long index, Entry entry) {
+  /// Reports an applied entry. Call it for every index in order, also for entries without a
+  /// command.
+  public synchronized void apply(long index, Entry entry) {
     append(index, entry);
     step("apply " + index + " " + entry.hash());
     pending.remove(index);
@@ -57,18 +67,19 @@ final class EventFile {
     appliedTerm = entry.term();
   }
 
-  synchronized long appliedIndex() {
+  /// Returns the last index that was applied or restored.
+  public synchronized long appliedIndex() {
     return appliedIndex;
   }
 
   /// Reports a snapshot of all applied entries.
-  synchronized void snapshot() {
+  public synchronized void snapshot() {
     step("snapshot " + appliedIndex + " " + appliedTerm);
   }
 
   /// Reports a loaded snapshot. Pending entries are withdrawn first, because they may conflict with
   /// it.
-  synchronized void restore(long index, long term) {
+  public synchronized void restore(long index, long term) {
     String truncation = pending.isEmpty() ? "" : "truncate " + pending.firstKey() + "\n";
     step(truncation + "snapshot " + index + " " + term + "\nrestore " + index);
     pending.clear();

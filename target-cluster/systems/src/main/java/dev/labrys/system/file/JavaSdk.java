@@ -1,0 +1,42 @@
+package dev.labrys.system.file;
+
+import dev.labrys.sdk.ProtocolServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.spi.ToolProvider;
+
+/// Finds `labrys-sim`, which Labrys itself uses too.
+final class JavaSdk {
+  static final String JAR = "labrys-sim.jar";
+
+  private JavaSdk() {}
+
+  /// Returns the jar. If Labrys runs from class files, as in an IDE, they are packed first, because
+  /// Maven accepts only a file.
+  static Path jar(BuildCache cache) throws IOException {
+    Path code =
+        Path.of(
+            URI.create(
+                ProtocolServer.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toString()));
+    if (Files.isRegularFile(code)) {
+      return code;
+    }
+    // The digest covers the sources of the SDK.
+    return cache
+        .computeIfAbsent("sdk", ReadyMadeSystems.digest(), empty -> pack(code, empty.resolve(JAR)))
+        .resolve(JAR);
+  }
+
+  private static void pack(Path classes, Path jar) throws IOException {
+    String[] arguments = {"cf", jar.toString(), "-C", classes.toString(), "dev/labrys/sdk"};
+    if (ToolProvider.findFirst("jar").orElseThrow().run(System.err, System.err, arguments) != 0) {
+      throw new IOException("cannot create " + jar);
+    }
+  }
+}
