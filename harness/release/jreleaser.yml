@@ -10,9 +10,6 @@ release:
     changelog:
       external: harness/release/release-notes.md
 
-checksum:
-  name: SHA256SUMS
-
 signing:
   pgp:
     active: ALWAYS
