@@ -26,6 +26,7 @@ settings:
   max-inflight-bytes: 1048576
   max-committed-size: 1048576
   max-uncommitted-size: 1048576
+  # Without this, the adapter makes a removed leader hand over after 400 ms.
   step-down-on-removal: "false"
   # During a sync, the node is blocking; overlapping, which steps the library as raft.Node does; or
   # async, with AsyncStorageWrites.
@@ -39,8 +40,10 @@ settings:
   # Repeat an unanswered ReadIndex with the same context.
   retry-reads: "false"
   snapshot-entries: 1000
+  # Whether a leader sends entries while it writes them.
   parallel-write: "true"
   follower-reads: "true"
+  # single changes one voter at a time. joint uses joint consensus, and auto-leave lets the library end it.
   conf-change: single
   # A planted bug in the adapter: every node sends its messages before it syncs its log.
   send-before-sync: "false"

@@ -25,8 +25,10 @@ settings:
   library: 1.7.3
   pre-vote: "true"
   goroutine-delays: short
+  # Whether heartbeats bypass the main loop, as they do with NetworkTransport.
   heartbeat-fast-path: "true"
   pipeline: "true"
+  # log appends reads to the log. verify-leader uses a Barrier in each term, and VerifyLeader for each read.
   reads: log
   max-append-entries: 64
   snapshot-threshold: 8192

@@ -37,6 +37,7 @@ election-timeout: 400ms
 status: true
 settings:
   library: 4.4.0
+  # Whether the voters are stored in the log and can change (kraft.version=1).
   dynamic-quorum: "true"
   linger-ms: 2
   fetch-bytes: 1048576

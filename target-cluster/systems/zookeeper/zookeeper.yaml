@@ -47,6 +47,7 @@ settings:
   # The approximate maximum of transactions between snapshots.
   snap-count: 100000
   # The number of transactions that a leader keeps in memory for lagging followers.
+  # Hunts go below ZooKeeper's own minimum of 500, so that short runs transfer snapshots.
   commit-log-count: 500
   # In kilobytes.
   preallocation: 65536

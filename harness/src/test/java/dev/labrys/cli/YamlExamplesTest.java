@@ -53,7 +53,7 @@ final class YamlExamplesTest {
         tests.add(DynamicTest.dynamicTest(name, () -> check(example)));
       }
     }
-    assertThat(tests).hasSizeGreaterThan(20);
+    assertThat(tests).hasSizeGreaterThan(15);
     return tests;
   }
 

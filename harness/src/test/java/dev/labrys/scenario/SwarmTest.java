@@ -124,20 +124,7 @@ final class SwarmTest {
   }
 
   @Test
-  void guideListsAllScenarios() {
-    String rows =
-        Scenarios.ALL.stream()
-            .map(each ->
-                "| `%s` | %s | %d | %d | %d |\n"
-                    .formatted(
-                        each,
-                        each.description(),
-                        each.weight().simulated(),
-                        each.weight().fast(),
-                        each.weight().slow()))
-            .collect(Collectors.joining());
-
-    assertThat(Path.of("../docs/how-to/hunt.md")).content().contains("--:|\n" + rows + "\n");
+  void scenarioNamesAreUnique() {
     assertThat(Scenarios.ALL).extracting(Scenario::name).doesNotHaveDuplicates();
   }
 

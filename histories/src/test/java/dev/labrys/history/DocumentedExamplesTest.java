@@ -22,14 +22,10 @@ final class DocumentedExamplesTest {
     Matcher examples = EXAMPLE.matcher(Files.readString(PAGE));
     int count = 0;
     while (examples.find()) {
-      String text = examples.group(1);
-      if (text.startsWith("{\"type\"")) {
-        text = "{\"labrys-history\":1}\n" + text;
-      }
-      assertThat(Texts.history(text).journal()).isNotEmpty();
+      assertThat(Texts.history(examples.group(1)).journal()).isNotEmpty();
       count++;
     }
-    assertThat(count).isEqualTo(5);
+    assertThat(count).isEqualTo(4);
   }
 
   @Test

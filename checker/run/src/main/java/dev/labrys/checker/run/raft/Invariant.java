@@ -125,7 +125,7 @@ public enum Invariant {
   }
 
   /// Returns the protocol's names of the events that the check needs.
-  List<String> events() {
+  public List<String> events() {
     return events;
   }
 
