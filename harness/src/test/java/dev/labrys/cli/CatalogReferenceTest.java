@@ -173,17 +173,11 @@ final class CatalogReferenceTest {
   }
 
   private static <T> String table(
-      List<String> header, Collection<T> items, Function<T, List<?>> cells) {
-    return row(header)
-        + "|---".repeat(header.size())
-        + "|\n"
-        + items.stream().map(cells).map(CatalogReferenceTest::row).collect(joining());
-  }
-
-  private static String row(List<?> cells) {
-    return cells.stream()
-        .map(cell -> cell.toString().replace("|", "\\|"))
-        .collect(joining(" | ", "| ", " |\n"));
+      List<String> titles, Collection<T> items, Function<T, List<String>> cells) {
+    return GeneratedPage.tableHead(titles.toArray(String[]::new)).stripLeading()
+        + items.stream()
+            .map(item -> GeneratedPage.row(cells.apply(item).toArray(String[]::new)))
+            .collect(joining());
   }
 
   private static String codes(Collection<?> items) {

@@ -103,7 +103,7 @@ final class DocumentShell {
     }
   }
 
-  private static List<String> words(String stage) {
+  static List<String> words(String stage) {
     List<String> words = new ArrayList<>();
     Matcher word = WORD.matcher(stage);
     while (word.find()) {

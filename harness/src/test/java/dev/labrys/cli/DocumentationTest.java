@@ -2,7 +2,6 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,14 +33,12 @@ final class DocumentationTest {
   @TestFactory
   @Execution(ExecutionMode.CONCURRENT)
   List<DynamicTest> commandsPrintDocumentedOutput() throws IOException {
-    // The documented output of `clean` assumes that there are no leftovers from other builds.
-    CommandLineResult.in(temporary, "clean", "--deploy", "processes");
     return documents().stream()
         .map(file -> DynamicTest.dynamicTest(ROOT.relativize(file).toString(), () -> check(file)))
         .toList();
   }
 
-  /// Its commands run real clusters for 40 seconds, one of them in Python.
+  /// Its commands need Go and Python, and run real clusters for 40 seconds.
   @Test
   @Tag("full")
   void readmeCommandsPrintDocumentedOutput() throws IOException {
@@ -80,8 +77,10 @@ final class DocumentationTest {
   }
 
   @Test
-  void cliReferenceContainsCommands() throws IOException {
-    assertThat(DocumentedCommand.in(ROOT.resolve("docs/cli.md"))).hasSizeGreaterThan(10);
+  void findsTheCommandsOfADocument() throws IOException {
+    assertThat(DocumentedCommand.in(ROOT.resolve("README.md")))
+        .extracting(DocumentedCommand::command)
+        .contains("./labrys run", "mvn verify");
   }
 
   private static List<Path> documents() throws IOException {

@@ -46,7 +46,7 @@ final class YamlExamplesTest {
     Files.writeString(folder.resolve("staging.yaml"), clusters.getFirst());
     Files.writeString(folder.resolve("mystore.yaml"), complete("", Map.of(), SYSTEM));
     List<DynamicTest> tests = new ArrayList<>();
-    for (Path document : documents()) {
+    for (Path document : Documents.all()) {
       int number = 0;
       for (String example : examples(document)) {
         String name = "%s, example %d".formatted(ROOT.relativize(document), ++number);
@@ -91,16 +91,5 @@ final class YamlExamplesTest {
 
   private static List<String> examples(Path document) throws IOException {
     return BLOCK.matcher(Files.readString(document)).results().map(each -> each.group(1)).toList();
-  }
-
-  private static List<Path> documents() throws IOException {
-    try (Stream<Path> top = Files.list(ROOT);
-        Stream<Path> docs = Files.walk(ROOT.resolve("docs"));
-        Stream<Path> examples = Files.walk(ROOT.resolve("examples"), 2)) {
-      return Stream.concat(top, Stream.concat(docs, examples))
-          .filter(file -> file.toString().endsWith(".md") && Files.exists(file))
-          .sorted()
-          .toList();
-    }
   }
 }

@@ -18,9 +18,20 @@ final class LinksTest {
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
   private static final Pattern LINK =
       Pattern.compile("(?:\\]\\(|src(?:set)?=\")([^()\"\\s]+)[)\"]");
+  private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
   private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.*?) *$");
   private static final Pattern FENCED = Pattern.compile("(?s)```.*?```");
+
+  @Test
+  void everyPageThatTheCodeNamesExists() {
+    List<Path> files =
+        Checkout.files().stream()
+            .filter(file -> !Checkout.name(file).matches(".*\\.md|.*/src/test/.*"))
+            .toList();
+
+    assertThat(Checkout.violations(files, LinksTest::missingPages)).isEmpty();
+  }
 
   @Test
   void everyLinkResolves() {
@@ -53,6 +64,16 @@ final class LinksTest {
       }
     }
     return broken;
+  }
+
+  private static List<String> missingPages(Path file) throws IOException {
+    List<String> missing = new ArrayList<>();
+    for (MatchResult page : PAGE.matcher(Checkout.text(file).orElse("")).results().toList()) {
+      if (!leadsSomewhere(Checkout.ROOT.resolve("README.md"), page.group())) {
+        missing.add(page.group());
+      }
+    }
+    return missing;
   }
 
   private static boolean leadsSomewhere(Path from, String link) throws IOException {
