@@ -394,6 +394,8 @@
             <!-- Labrys calls the C library, and Testcontainers loads a native library. -->
             <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
             <excludedGroups>${test.excluded-tags}</excludedGroups>
+            <!-- The hunts of tests must not report their planted bugs to the job that builds Labrys. -->
+            <excludedEnvironmentVariables>GITHUB_ACTIONS,GITHUB_STEP_SUMMARY</excludedEnvironmentVariables>
             <!-- Prevents Testcontainers from pulling images for cleanup, which Labrys does itself, and for host detection. -->
             <environmentVariables>
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>

@@ -9,8 +9,10 @@ import dev.labrys.cli.machine.ToxiproxyCommand;
 import dev.labrys.cli.run.CheckSystemCommand;
 import dev.labrys.cli.run.CompletionCommand;
 import dev.labrys.cli.run.HuntCommand;
+import dev.labrys.cli.run.KeepCommand;
 import dev.labrys.cli.run.LabCommand;
 import dev.labrys.cli.run.ManualCommand;
+import dev.labrys.cli.run.MergeCommand;
 import dev.labrys.cli.run.ReplayCommand;
 import dev.labrys.cli.run.ReproCommand;
 import dev.labrys.cli.run.RunCommand;
@@ -203,6 +205,8 @@ public final class Labrys {
     commandLine.addSubcommand(new RunCommand(terminal));
     commandLine.addSubcommand(new ReplayCommand(terminal));
     commandLine.addSubcommand(new HuntCommand(terminal));
+    commandLine.addSubcommand(new MergeCommand(terminal));
+    commandLine.addSubcommand(new KeepCommand(terminal));
     commandLine.addSubcommand(new LabCommand(terminal));
     commandLine.addSubcommand(new ShrinkCommand(terminal));
     commandLine.addSubcommand(

@@ -1,6 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
@@ -52,6 +53,14 @@ public record Trial(Conclusion conclusion, List<CheckResult> checkResults, RunRe
   /// Returns this run's violation with the given identity, if it has one.
   public Optional<Violation> violation(Violation.Id id) {
     return violations().stream().filter(violation -> violation.id().equals(id)).findFirst();
+  }
+
+  /// Returns the check result that leaves this run without a verdict, if there is one.
+  public Optional<CheckResult> obstacle() {
+    Status status = conclusion.status();
+    return status == Status.VALID || status == Status.INVALID
+        ? Optional.empty()
+        : checkResults.stream().filter(result -> result.status() == status).findFirst();
   }
 
   public History history() {

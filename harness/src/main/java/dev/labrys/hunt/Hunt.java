@@ -2,50 +2,37 @@ package dev.labrys.hunt;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.labrys.checker.Status;
-import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.experiment.Trial;
-import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFinding;
-import dev.labrys.experiment.store.RunFolder;
-import dev.labrys.history.Seed;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.scenario.Scenario;
 import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.SequencedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the random runs of a [Swarm] in parallel, and collects the violations.
 ///
-/// For a given seed, the i-th run is always the same, regardless of the parallelism.
+/// Simulated runs are counted in their order, not as they finish, so the parallelism affects
+/// neither which run shows a finding first nor where a hunt stops.
 public final class Hunt {
   private static final int MAX_PROBLEMS = 5;
   private static final int MAX_REAL_CLUSTERS = 8;
@@ -63,172 +50,37 @@ public final class Hunt {
   private final Iterator<Swarm.Slot> slots;
   private volatile long deadlineNanos;
   private final boolean failFast;
-  private final Map<Scenario, Long> runsByScenario = new LinkedHashMap<>();
-  private final Map<Status, Long> counts = new EnumMap<>(Status.class);
-  private final Map<Key, Found> found = new LinkedHashMap<>();
-  private final List<String> problems = new ArrayList<>();
 
   /// Is held while a worker waits for idle processors, so that runs are added one at a time.
   private final Lock admission = new ReentrantLock();
 
-  /// The new violations that have not been passed to the listener.
-  private final BlockingQueue<Found> unreported = new LinkedBlockingQueue<>();
+  /// The new findings that have not been passed to the listener.
+  private final BlockingQueue<Finding> unreported = new LinkedBlockingQueue<>();
 
-  private final Map<InconclusiveGroup.Id, InconclusiveGroup> inconclusiveGroups =
-      new LinkedHashMap<>();
+  /// The runs that have started but are not counted yet, in order, with their results once they
+  /// have finished.
+  private final SequencedMap<Swarm.Slot, Optional<HuntResult>> pending = new LinkedHashMap<>();
+
+  /// The runs that were kept as examples of a reason for having no verdict.
+  private final Map<Map.Entry<Status, String>, Experiment> samples = new HashMap<>();
+
+  private HuntResult result = HuntResult.EMPTY;
   private List<KnownFinding> reports = List.of();
   private int consecutiveFailures;
-  private long operations;
-  private long knownRuns;
 
-  /// Whether there is a new violation. Simulated runs read this at every step.
+  /// Whether there is a new finding. Simulated runs read this at every step.
   private volatile boolean hasFound;
 
-  private Coverage coverage = Coverage.NONE;
-
-  /// Identifies a finding. Violations of one kind are kept apart if only some match a report, so
-  /// that an old bug does not hide a new one.
-  public record Key(
-      Violation.Id id,
-      Optional<KnownFinding> known,
-      Optional<KnownFinding> report,
-      Optional<String> fileSystem) {}
-
-  /// A kind of violation.
-  ///
-  /// @param known the entry that describes it; empty if it is new
-  /// @param report the report that it matches, which is only a label
-  /// @param runs the first runs that showed it, by their place in the hunt
-  /// @param times the number of runs that showed it
-  /// @param scenarios the scenarios of those runs
-  /// @param circumstances what all those runs have in common
-  /// @param fileSystem that of simulated servers, if the runs have faults that cut the power
-  public record Found(
-      Violation violation,
-      Optional<KnownFinding> known,
-      Optional<KnownFinding> report,
-      Optional<String> fileSystem,
-      SortedMap<Swarm.Slot, Experiment> runs,
-      long times,
-      Set<Scenario> scenarios,
-      Circumstances circumstances) {
-    public Key key() {
-      return new Key(violation.id(), known, report, fileSystem);
-    }
-
-    public Swarm.Slot slot() {
-      return runs.firstKey();
-    }
-
-    /// Returns the first run.
-    public Experiment experiment() {
-      return runs.firstEntry().getValue();
-    }
-
-    private static Found of(
-        Violation violation,
-        Swarm.Slot slot,
-        Experiment experiment,
-        Trial trial,
-        List<KnownFinding> reports) {
-      SortedMap<Swarm.Slot, Experiment> runs =
-          new TreeMap<>(Comparator.comparingLong(Swarm.Slot::number));
-      runs.put(slot, experiment);
-      HuntContext context = experiment.huntContext();
-      Circumstances circumstances = Circumstances.of(violation, trial.record().events());
-      Optional<KnownFinding> known = context.match(violation, trial.record().events());
-      Optional<KnownFinding> report =
-          reports.stream()
-              .filter(entry ->
-                  known.isEmpty() && entry.matches(context.system(), violation, circumstances))
-              .findFirst();
-      // A missing sync has many symptoms, and would hide other causes of them.
-      boolean cutsPower =
-          trial.record().events().faults().stream()
-              .anyMatch(fault ->
-                  fault.has(FaultEffect.LOSES_UNSYNCED_DATA)
-                      && fault.overlaps(0, violation.timeNanos()));
-      Optional<String> fileSystem =
-          Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
-              .filter(_ -> cutsPower && experiment.cluster().deployment() == Deployment.SIMULATION);
-      return new Found(
-          violation, known, report, fileSystem, runs, 1, Set.of(slot.scenario()), circumstances);
-    }
-
-    private Found merge(Found other) {
-      SortedMap<Swarm.Slot, Experiment> first = new TreeMap<>(runs);
-      first.putAll(other.runs);
-      if (first.size() > 1 + RunFolder.MAX_OTHERS) {
-        first.remove(first.lastKey());
-      }
-      return new Found(
-          first.firstKey().equals(slot()) ? violation : other.violation,
-          known,
-          report,
-          fileSystem,
-          first,
-          times + other.times,
-          Stream.concat(scenarios.stream(), other.scenarios.stream())
-              .collect(Collectors.toUnmodifiableSet()),
-          circumstances.intersect(other.circumstances));
-    }
-  }
-
-  /// A reason for which runs were neither valid nor invalid.
-  ///
-  /// @param reason the full reason given by the first such run
-  /// @param sample that run, if it was kept; vacuous runs are not kept
-  /// @param times the number of such runs
-  public record InconclusiveGroup(Id id, String reason, Optional<Experiment> sample, long times) {
-    /// The verdict of the runs, and their [cause][CheckResult#cause].
-    public record Id(Status status, String cause) {}
-  }
-
-  /// The state of a hunt.
-  ///
-  /// @param counts the number of runs with each verdict
-  /// @param knownRuns the number of other runs, whose violations are all known
-  /// @param runsByScenario the number of runs of each scenario that applies
-  /// @param operations the total number of operations
-  /// @param coverage what happened in all runs
-  /// @param found the new violations, data loss first
-  /// @param known the known violations, in the same order
-  /// @param problems internal errors, adapter failures, and the reason why the hunt was aborted
-  /// @param inconclusiveGroups the reasons for runs without a verdict, the most frequent first
-  public record State(
-      Map<Status, Long> counts,
-      long knownRuns,
-      Map<Scenario, Long> runsByScenario,
-      long operations,
-      Coverage coverage,
-      List<Found> found,
-      List<Found> known,
-      List<String> problems,
-      List<InconclusiveGroup> inconclusiveGroups) {
-    /// Returns the verdict of the whole hunt.
-    public Status verdict() {
-      Status verdict = Verdicts.of(counts);
-      return problems.isEmpty() ? verdict : verdict.worse(Status.INCONCLUSIVE);
-    }
-
-    /// Returns the number of runs.
-    public long runs() {
-      return knownRuns + counts.values().stream().mapToLong(Long::longValue).sum();
-    }
-  }
-
-  /// @param seed the seed from which the seeds of the runs are derived
-  /// @param maxRuns the maximum number of runs
+  /// @param slots the runs, from [Swarm#slots]
   /// @param deadlineNanos the deadline, as a value of [System#nanoTime]
-  /// @param failFast whether to stop at the first violation
+  /// @param failFast whether to stop at the first new finding
   public Hunt(
-      Swarm swarm, Trials trials, Seed seed, long maxRuns, long deadlineNanos, boolean failFast) {
+      Swarm swarm, Trials trials, Stream<Swarm.Slot> slots, long deadlineNanos, boolean failFast) {
     this.swarm = swarm;
     this.trials = trials;
-    this.slots = swarm.slots(seed).limit(maxRuns).iterator();
+    this.slots = slots.iterator();
     this.deadlineNanos = deadlineNanos;
     this.failFast = failFast;
-    swarm.scenarios().forEach(scenario -> runsByScenario.put(scenario, 0L));
   }
 
   /// Returns the number of concurrent runs for `cluster`.
@@ -258,27 +110,26 @@ public final class Hunt {
     };
   }
 
-  /// Receives each new kind of violation when it is first found.
+  /// Receives each new finding when it is first found.
   @FunctionalInterface
   public interface Listener {
-    void found(Found finding) throws IOException;
+    void found(Finding finding) throws IOException;
   }
 
   /// Executes the runs on `parallel` threads, and returns when the hunt has finished. More real
   /// runs than processors are started only while the machine has time for them.
   ///
   /// @param listener is called on this thread, while the hunt continues
-  public State perform(int parallel, Listener listener) throws IOException, InterruptedException {
+  public HuntResult perform(int parallel, Listener listener)
+      throws IOException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int number = 0; number < parallel; number++) {
-      boolean isSpare =
-          swarm.cluster().deployment() != Deployment.SIMULATION
-              && number >= Runtime.getRuntime().availableProcessors();
+      boolean isSpare = !isSimulated() && number >= Runtime.getRuntime().availableProcessors();
       threads.add(Thread.ofPlatform().name("hunt-" + number).start(() -> work(isSpare)));
     }
     try {
       while (threads.stream().anyMatch(Thread::isAlive) || !unreported.isEmpty()) {
-        Found finding = unreported.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        Finding finding = unreported.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         if (finding != null) {
           listener.found(finding);
         }
@@ -287,7 +138,7 @@ public final class Hunt {
       trials.stop();
       throw e;
     }
-    return state();
+    return result();
   }
 
   /// Labels the findings that match one of `reports`. They still fail the hunt.
@@ -306,7 +157,7 @@ public final class Hunt {
 
   private synchronized boolean shouldStop() {
     return (failFast && hasFound)
-        || problems.size() >= MAX_PROBLEMS
+        || result.problems().size() >= MAX_PROBLEMS
         || consecutiveFailures >= MAX_PROBLEMS;
   }
 
@@ -330,7 +181,9 @@ public final class Hunt {
   }
 
   private synchronized Optional<Swarm.Slot> nextSlot() {
-    return hasRunsLeft() ? Optional.of(slots.next()) : Optional.empty();
+    Optional<Swarm.Slot> next = hasRunsLeft() ? Optional.of(slots.next()) : Optional.empty();
+    next.ifPresent(slot -> pending.put(slot, Optional.empty()));
+    return next;
   }
 
   /// Waits until the processors have been partly idle. Returns false if no run is left to start.
@@ -351,123 +204,99 @@ public final class Hunt {
     }
   }
 
-  private void perform(Swarm.Slot slot) {
+  private boolean isSimulated() {
+    return swarm.cluster().deployment() == Deployment.SIMULATION;
+  }
 
+  private void perform(Swarm.Slot slot) {
     try {
-      if (!isOver()) {
-        Experiment experiment = swarm.draw(slot.scenario(), slot.seed());
-        Trial _ =
-            trials.perform(
-                experiment, () -> failFast && hasFound, trial -> add(slot, experiment, trial));
+      if (isOver()) {
+        finish(slot, HuntResult.EMPTY);
+        return;
       }
+      Experiment experiment = swarm.draw(slot);
+      Trial _ =
+          trials.perform(
+              experiment, () -> failFast && hasFound, trial -> add(slot, experiment, trial));
     } catch (IOException e) {
-      addFailure(slot, e);
+      addFailure(slot, String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
-      add(slot, e);
+      finish(slot, isLate() ? HuntResult.EMPTY : problem(slot, e.toString()));
     }
+  }
+
+  /// Returns whether a run that ends now may have been cut short.
+  private boolean isLate() {
+    return trials.isStopped() || shouldStop();
   }
 
   /// Records a run, and returns whether to keep it as the first example of a reason for having no
   /// verdict.
   private synchronized boolean add(Swarm.Slot slot, Experiment experiment, Trial trial) {
-    List<Violation> violations = trial.violations();
-    boolean isLate = trials.isStopped() || shouldStop();
+    HuntResult run = HuntResult.EMPTY;
+    if (!isLate() || !trial.violations().isEmpty()) {
+      run = HuntResult.of(slot, experiment, trial, reports);
+      consecutiveFailures = 0;
+    }
     // A hang usually outlasts the deadline, and must be reported even then.
-    trial.adapterFailure().ifPresent(failure -> addProblem(slot, failure));
-    if (isLate && violations.isEmpty()) {
-      return false;
-    }
-    Status status = trial.conclusion().status();
-    if (status == Status.INVALID && trial.newViolations(experiment.huntContext()).isEmpty()) {
-      knownRuns++;
-    } else {
-      counts.merge(status, 1L, Long::sum);
-    }
-    runsByScenario.merge(slot.scenario(), 1L, Long::sum);
-    operations += trial.history().size();
-    coverage = coverage.plus(trial.coverage());
-    consecutiveFailures = 0;
+    finish(
+        slot,
+        trial.adapterFailure().map(failure -> problem(slot, failure)).map(run::plus).orElse(run));
+    Optional<HuntResult.Undecided> reason =
+        run.undecided().stream().filter(each -> each.status() != Status.VACUOUS).findFirst();
+    return reason.isPresent() && samples.putIfAbsent(reason.get().key(), experiment) == null;
+  }
 
-    for (Violation violation : violations) {
-      Found one = Found.of(violation, slot, experiment, trial, reports);
-      if (found.merge(one.key(), one, Found::merge).times() == 1 && one.known().isEmpty()) {
-        unreported.add(one);
+  private synchronized void addFailure(Swarm.Slot slot, String reason) {
+    if (isLate()) {
+      finish(slot, HuntResult.EMPTY);
+      return;
+    }
+    finish(slot, HuntResult.ofFailure(slot, reason));
+    if (++consecutiveFailures == MAX_PROBLEMS) {
+      result =
+          result.withProblem(
+              "aborted after %d consecutive failed runs: %s".formatted(MAX_PROBLEMS, reason));
+    }
+  }
+
+  private static HuntResult problem(Swarm.Slot slot, String problem) {
+    return HuntResult.EMPTY.withProblem(
+        "run %d (%s): %s".formatted(slot.number(), slot.scenario(), problem));
+  }
+
+  private synchronized void finish(Swarm.Slot slot, HuntResult run) {
+    if (!isSimulated()) {
+      pending.remove(slot);
+      count(run);
+      return;
+    }
+    pending.put(slot, Optional.of(run));
+    while (!pending.isEmpty() && pending.firstEntry().getValue().isPresent() && !shouldStop()) {
+      count(pending.pollFirstEntry().getValue().orElseThrow());
+    }
+  }
+
+  private void count(HuntResult run) {
+    for (Finding finding : run.found()) {
+      if (result.findings().stream().map(Finding::key).noneMatch(finding.key()::equals)) {
+        unreported.add(finding);
         hasFound = true;
       }
     }
+    result = result.plus(run);
     if (failFast && hasFound) {
       trials.stopActiveRuns();
     }
-    if (status == Status.VALID || status == Status.INVALID) {
-      return false;
-    }
-    CheckResult worst =
-        trial.checkResults().stream()
-            .filter(result -> result.status() == status)
-            .findFirst()
-            .orElseThrow();
-    Optional<Experiment> sample = Optional.of(experiment).filter(_ -> status != Status.VACUOUS);
-    return addInconclusive(new InconclusiveGroup.Id(status, worst.cause()), worst.reason(), sample)
-                .times()
-            == 1
-        && sample.isPresent();
   }
 
-  private InconclusiveGroup addInconclusive(
-      InconclusiveGroup.Id id, String reason, Optional<Experiment> sample) {
-    return inconclusiveGroups.merge(
-        id,
-        new InconclusiveGroup(id, reason, sample, 1),
-        (first, _) -> new InconclusiveGroup(id, first.reason(), first.sample(), first.times() + 1));
+  /// Returns the result so far. This method is thread-safe.
+  public synchronized HuntResult result() {
+    return result;
   }
 
-  /// Records a run that failed to execute, typically because its cluster did not start.
-  private synchronized void addFailure(Swarm.Slot slot, IOException e) {
-    if (trials.isStopped() || shouldStop()) {
-      return;
-    }
-    String reason = String.valueOf(e.getMessage());
-    counts.merge(Status.INCONCLUSIVE, 1L, Long::sum);
-    runsByScenario.merge(slot.scenario(), 1L, Long::sum);
-    addInconclusive(
-        new InconclusiveGroup.Id(Status.INCONCLUSIVE, "run failed"), reason, Optional.empty());
-    if (++consecutiveFailures == MAX_PROBLEMS) {
-      problems.add("aborted after %d consecutive failed runs: %s".formatted(MAX_PROBLEMS, reason));
-    }
-  }
-
-  private synchronized void add(Swarm.Slot slot, Throwable e) {
-    if (!trials.isStopped() && !shouldStop()) {
-      addProblem(slot, e.toString());
-    }
-  }
-
-  private void addProblem(Swarm.Slot slot, String problem) {
-    problems.add("run %d (%s): %s".formatted(slot.number(), slot.scenario(), problem));
-  }
-
-  /// Returns the current state. This method is thread-safe.
-  public synchronized State state() {
-    return new State(
-        new EnumMap<>(counts),
-        knownRuns,
-        new LinkedHashMap<>(runsByScenario),
-        operations,
-        coverage,
-        findings(false),
-        findings(true),
-        List.copyOf(problems),
-        inconclusiveGroups.values().stream()
-            .sorted(Comparator.comparingLong(InconclusiveGroup::times).reversed())
-            .toList());
-  }
-
-  private List<Found> findings(boolean areKnown) {
-    return found.values().stream()
-        .filter(each -> each.known().isPresent() == areKnown)
-        .sorted(
-            Comparator.comparing((Found each) -> each.violation().kind())
-                .thenComparingLong(each -> each.slot().number()))
-        .toList();
+  /// Returns one of `runs`, if it was kept. Vacuous runs are not kept.
+  public synchronized Optional<Experiment> sample(HuntResult.Undecided runs) {
+    return Optional.ofNullable(samples.get(runs.key()));
   }
 }

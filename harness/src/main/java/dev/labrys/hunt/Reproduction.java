@@ -2,20 +2,25 @@ package dev.labrys.hunt;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.story.SourceLines;
 import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A saved run that reproduces a violation.
 ///
 /// @param story a summary of the events that led to the violation
-public record Reproduction(Experiment experiment, RunFolder folder, String story) {
+/// @param source the line of code that the violation names
+public record Reproduction(
+    Experiment experiment, RunFolder folder, String story, Optional<SourceLines.Location> source) {
   /// Saves a run, and the stories of its violations as text.
   public static Reproduction write(Trials trials, Experiment experiment, Violation violation)
       throws IOException {
@@ -28,6 +33,10 @@ public record Reproduction(Experiment experiment, RunFolder folder, String story
     // recur.
     Optional<Story> story =
         stories.stream().filter(each -> each.violation().id().equals(violation.id())).findFirst();
+    SourceLines lines =
+        Files.exists(folder.sourceLines())
+            ? JsonFiles.read(folder.sourceLines(), SourceLines.class)
+            : new SourceLines(Map.of());
     return new Reproduction(
         experiment,
         folder,
@@ -36,7 +45,8 @@ public record Reproduction(Experiment experiment, RunFolder folder, String story
             .orElseGet(() ->
                 StoryText.of(Story.of(violation))
                     + "The saved run repeats the seed, but does not show this violation: the system"
-                    + " is not deterministic. See 'labrys systems check'.\n"));
+                    + " is not deterministic. See 'labrys systems check'.\n"),
+        story.map(Story::violation).flatMap(lines::origin));
   }
 
   /// Returns the commands that repeat this run.

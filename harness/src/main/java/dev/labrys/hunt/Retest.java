@@ -1,6 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -15,11 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// Tests whether a finding still occurs. One run can't show that: any change of the code shifts the
 /// schedule, and may make a run pass by chance.
 public final class Retest {
   private final Trials trials;
+  private final boolean failFast;
+  private Optional<String> obstacle = Optional.empty();
   private final AtomicInteger knownRuns = new AtomicInteger();
   private final Map<Status, Long> counts = new EnumMap<>(Status.class);
   private final Map<Violation.Id, Failure> failures = new LinkedHashMap<>();
@@ -34,17 +39,23 @@ public final class Retest {
   /// @param undecided the runs that had no verdict
   public record Tally(int runs, int failed, int known, int undecided) {}
 
-  public Retest(Trials trials) {
+  /// @param failFast whether to skip the runs after the first failure
+  public Retest(Trials trials, boolean failFast) {
+    this.failFast = failFast;
     this.trials = trials;
   }
 
-  /// Returns copies of a run with other seeds, which depend only on its own.
-  public static List<Experiment> withNewSeeds(Experiment experiment, int count) {
-    return new Seed(experiment.seed())
-        .stream("retest")
-            .ints(count, 0, Integer.MAX_VALUE)
-            .mapToObj(seed -> experiment.toBuilder().seed(seed).build())
-            .toList();
+  /// Returns `count` runs in which `plans` take turns, with seeds that depend only on that of the
+  /// first.
+  public static List<Experiment> withNewSeeds(List<Experiment> plans, int count) {
+    return withNewSeeds(plans, count, new Seed(plans.getFirst().seed()).stream("retest"));
+  }
+
+  static List<Experiment> withNewSeeds(List<Experiment> plans, int count, RandomGenerator random) {
+    return IntStream.range(0, count)
+        .mapToObj(i ->
+            plans.get(i % plans.size()).toBuilder().seed(random.nextInt(Integer.MAX_VALUE)).build())
+        .toList();
   }
 
   /// Performs a group of runs, unless the trials are stopped.
@@ -75,7 +86,7 @@ public final class Retest {
 
   private Optional<Status> perform(Experiment experiment) {
     try {
-      return trials.isStopped()
+      return trials.isStopped() || (failFast && !(failures().isEmpty() && problems().isEmpty()))
           ? Optional.empty()
           : Optional.of(add(experiment, trials.perform(experiment)));
     } catch (CancellationException _) {
@@ -92,6 +103,7 @@ public final class Retest {
 
   private synchronized Status add(Experiment experiment, Trial trial) {
     trial.adapterFailure().ifPresent(problems::add);
+    obstacle = obstacle.or(() -> trial.obstacle().map(CheckResult::reason));
     List<Violation> violations = trial.newViolations(experiment.huntContext());
     for (Violation violation : violations) {
       failures.merge(
@@ -109,6 +121,11 @@ public final class Retest {
 
   public synchronized List<Failure> failures() {
     return List.copyOf(failures.values());
+  }
+
+  /// Returns why the first run without a verdict had none.
+  public synchronized Optional<String> obstacle() {
+    return obstacle;
   }
 
   /// Returns why runs failed to execute.

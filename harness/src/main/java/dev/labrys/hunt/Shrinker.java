@@ -64,6 +64,7 @@ public final class Shrinker {
   private volatile Experiment best;
   private volatile Sample sample;
   private int accepted;
+  private final AtomicLong attemptsLeft = new AtomicLong(Long.MAX_VALUE);
   private int attemptsOfAccepted;
 
   /// The state of the search.
@@ -113,9 +114,17 @@ public final class Shrinker {
     return this;
   }
 
-  /// Returns whether the trials are stopped, or the time limit has passed.
+  /// Tries no further candidate after this many runs. Unlike a time limit, this gives the same
+  /// result on every machine.
+  public Shrinker withinRuns(long limit) {
+    attemptsLeft.set(limit);
+    return this;
+  }
+
+  /// Returns whether the trials are stopped, or a limit has been reached.
   public boolean isStopped() {
     return trials.isStopped()
+        || attemptsLeft.get() <= 0
         || (deadlineNanos.isPresent() && System.nanoTime() - deadlineNanos.getAsLong() >= 0);
   }
 
@@ -200,6 +209,7 @@ public final class Shrinker {
         first++;
         if (result.isPresent()) {
           accept(result.get(), first);
+          attemptsLeft.addAndGet(-first);
           return true;
         }
       }
@@ -208,6 +218,7 @@ public final class Shrinker {
         return false;
       }
     }
+    attemptsLeft.addAndGet(-attempts);
     return false;
   }
 

@@ -1,5 +1,7 @@
 package dev.labrys.scenario;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.labrys.experiment.spec.Experiment;
 import java.util.List;
 import java.util.function.Function;
@@ -44,6 +46,12 @@ public record Scenario(
     needs = List.copyOf(needs);
   }
 
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static Scenario named(String name) {
+    return Scenarios.named(name);
+  }
+
+  @JsonValue
   @Override
   public String toString() {
     return name;

@@ -216,6 +216,10 @@ public final class Swarm {
     });
   }
 
+  public Experiment draw(Slot slot) {
+    return draw(slot.scenario(), slot.seed());
+  }
+
   /// Returns the run of an applicable scenario with the given seed.
   public Experiment draw(Scenario scenario, long seed) {
     Seed root = new Seed(seed);

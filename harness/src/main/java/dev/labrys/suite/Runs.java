@@ -14,11 +14,14 @@ import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
+import dev.labrys.hunt.Finding;
 import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.HuntResult;
 import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
+import dev.labrys.scenario.Swarm;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -87,30 +90,34 @@ public record Runs(
   Result hunt(Cell cell, long seed, Path runs, long maxRuns) throws IOException {
     long start = System.nanoTime();
     Trials trials = new Trials(runs, registry);
+    Swarm swarm = cell.swarm(known);
     Hunt hunt =
-        new Hunt(cell.swarm(known), trials, new Seed(seed), maxRuns, start + time.toNanos(), false);
+        new Hunt(
+            swarm,
+            trials,
+            swarm.slots(new Seed(seed)).limit(maxRuns),
+            start + time.toNanos(),
+            false);
     try (Closeable _ = register(trials::stop)) {
-      Hunt.State state = hunt.perform(1, _ -> {});
+      HuntResult result = hunt.perform(1, _ -> {});
       List<Result.Found> found = new ArrayList<>();
       List<RunFolder> retainedFolders = new ArrayList<>();
-      for (Hunt.Found finding :
-          Stream.concat(state.found().stream(), state.known().stream()).toList()) {
-        RunFolder folder = trials.folder(finding.experiment());
+      for (Finding finding :
+          Stream.concat(result.found().stream(), result.known().stream()).toList()) {
+        RunFolder folder = trials.folder(swarm.draw(finding.firstRun()));
         retainedFolders.add(folder);
         found.add(
             found(
                 finding.violation(),
                 finding.circumstances(),
-                finding.times(),
+                finding.runs(),
                 folder,
                 RunChecker.check(folder)));
-        folder.addOthers(finding.runs().values().stream().skip(1).toList());
+        folder.addOthers(finding.firstRuns().stream().skip(1).map(swarm::draw).toList());
       }
       Optional<Experiment> sample =
-          state.inconclusiveGroups().stream()
-              .flatMap(inconclusiveGroup -> inconclusiveGroup.sample().stream())
-              .findFirst();
-      if (retainedFolders.isEmpty() && state.verdict() != Status.VALID && sample.isPresent()) {
+          result.undecided().stream().flatMap(group -> hunt.sample(group).stream()).findFirst();
+      if (retainedFolders.isEmpty() && result.verdict() != Status.VALID && sample.isPresent()) {
         retainedFolders.add(trials.folder(sample.get()));
       }
       trials.deleteAllBut(retainedFolders);
@@ -118,13 +125,13 @@ public record Runs(
           cell.id(),
           cell.system(),
           seed,
-          found.isEmpty() ? state.verdict() : Status.INVALID,
-          reason(state),
-          !state.problems().isEmpty() || isMasked(state),
+          found.isEmpty() ? result.verdict() : Status.INVALID,
+          reason(result),
+          !result.problems().isEmpty() || isMasked(result),
           found,
-          state.runs(),
-          state.operations(),
-          state.coverage().leaderChanges(),
+          result.runs(),
+          result.operations(),
+          result.coverage().leaderChanges(),
           System.nanoTime() - start,
           0,
           retainedFolders.isEmpty() ? "" : relative(retainedFolders.getFirst()),
@@ -226,31 +233,32 @@ public record Runs(
   }
 
   /// Returns whether a hunt has only known findings, and too few valid runs beside them.
-  private static boolean isMasked(Hunt.State state) {
-    return state.found().isEmpty() && !state.known().isEmpty() && state.verdict() != Status.VALID;
+  private static boolean isMasked(HuntResult result) {
+    return result.found().isEmpty()
+        && !result.known().isEmpty()
+        && result.verdict() != Status.VALID;
   }
 
-  private static String reason(Hunt.State state) {
-    if (!state.found().isEmpty()) {
-      return state.found().getFirst().violation().describe();
+  private static String reason(HuntResult result) {
+    if (!result.found().isEmpty()) {
+      return result.found().getFirst().violation().describe();
     }
-    if (isMasked(state) && state.problems().isEmpty()) {
+    if (isMasked(result) && result.problems().isEmpty()) {
       return "%,d of %,d random runs had known findings, and too few others were valid"
-          .formatted(state.knownRuns(), state.runs());
+          .formatted(result.knownRuns(), result.runs());
     }
-    if (state.verdict() == Status.VALID) {
+    if (result.verdict() == Status.VALID) {
       return "no %sviolation in %,d random runs"
-          .formatted(state.known().isEmpty() ? "" : "new ", state.runs());
+          .formatted(result.known().isEmpty() ? "" : "new ", result.runs());
     }
-    return state.problems().stream()
+    return result.problems().stream()
         .findFirst()
         .or(() ->
-            state.inconclusiveGroups().stream()
+            result.undecided().stream()
                 .findFirst()
-                .map(inconclusiveGroup ->
+                .map(group ->
                     "%,d of %,d random runs: %s"
-                        .formatted(
-                            inconclusiveGroup.times(), state.runs(), inconclusiveGroup.reason())))
+                        .formatted(group.runs(), result.runs(), group.reason())))
         .orElse("no run finished in time");
   }
 

@@ -13,6 +13,7 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.spec.SourcePaths;
+import dev.labrys.hunt.Shard;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.scenario.Swarm;
 import dev.labrys.suite.Cell.Expectation;
@@ -27,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A suite file: combinations of systems, workloads and faults. The fields are documented in
@@ -299,14 +301,13 @@ public record Suite(
     return cells;
   }
 
-  /// Returns the part of this suite that one of `count` machines runs.
-  ///
-  /// @param number the shard number, starting at 1
-  public Suite shard(int number, int count) {
-    List<Cell> selected = new ArrayList<>();
-    for (int index = number - 1; index < cells.size(); index += count) {
-      selected.add(cells.get(index));
-    }
+  /// Returns the part of this suite that one machine runs.
+  public Suite shard(Shard shard) {
+    List<Cell> selected =
+        IntStream.range(0, cells.size())
+            .filter(index -> shard.contains(index + 1L))
+            .mapToObj(cells::get)
+            .toList();
     return new Suite(file, text, name, budget, time, maxBytes, selected, known);
   }
 

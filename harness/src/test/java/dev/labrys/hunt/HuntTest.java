@@ -46,10 +46,11 @@ final class HuntTest {
     return new Trials(folder.resolve("runs"), folder.resolve("registry"));
   }
 
-  private Hunt.State hunt(Swarm swarm, int runs, int parallel, boolean endsAtViolation)
+  private HuntResult hunt(Swarm swarm, int runs, int parallel, boolean endsAtViolation)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
-    return new Hunt(swarm, trials(), new Seed(1), runs, deadline, endsAtViolation)
+    return new Hunt(
+            swarm, trials(), swarm.slots(new Seed(1)).limit(runs), deadline, endsAtViolation)
         .perform(parallel, _ -> {});
   }
 
@@ -67,24 +68,24 @@ final class HuntTest {
         "no-request-deduplication"
       })
   void findsPlantedBug(String mutant) throws Exception {
-    Hunt.State state = hunt(swarm("mutant=" + mutant), 500, 1, true);
+    HuntResult result = hunt(swarm("mutant=" + mutant), 500, 1, true);
 
-    assertThat(state.found()).as("%s", state).isNotEmpty();
+    assertThat(result.found()).as("%s", result).isNotEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "duplicates-messages", "decrements-next-index"})
   void reportsNoViolationForCorrectRaft(String mutant) throws Exception {
-    Hunt.State state =
+    HuntResult result =
         hunt(
             mutant.isEmpty() ? swarm() : swarm("mutant=" + mutant),
             IS_NIGHTLY ? 10_000 : 40,
             2,
             false);
 
-    assertThat(state.found()).isEmpty();
-    assertThat(state.problems()).isEmpty();
-    assertThat(state.counts().get(Status.VALID)).isGreaterThan(state.runs() * 9 / 10);
+    assertThat(result.found()).isEmpty();
+    assertThat(result.problems()).isEmpty();
+    assertThat(result.counts().get(Status.VALID)).isGreaterThan(result.runs() * 9 / 10);
   }
 
   @Test
@@ -105,32 +106,33 @@ final class HuntTest {
     Swarm pauses =
         new Swarm(swarm().cluster(), OptionalInt.of(1), Capabilities.none().with(Capability.PAUSE));
 
-    Hunt.State state = hunt(pauses, 10, 1, false);
+    HuntResult result = hunt(pauses, 10, 1, false);
 
-    assertThat(state.inconclusiveGroups().stream().mapToLong(Hunt.InconclusiveGroup::times).sum())
+    assertThat(result.undecided().stream().mapToLong(HuntResult.Undecided::runs).sum())
         .isPositive()
-        .isEqualTo(state.runs() - state.counts().getOrDefault(Status.VALID, 0L));
+        .isEqualTo(result.runs() - result.counts().getOrDefault(Status.VALID, 0L));
   }
 
-  @Test
-  void runIsIndependentOfConcurrentRuns() throws Exception {
-    Swarm swarm = swarm("mutant=commits-old-terms");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void resultIsIndependentOfParallelism(boolean failFast) throws Exception {
+    Swarm swarm = swarm("mutant=no-fsync");
 
-    Hunt.State alone = hunt(swarm, 20, 1, false);
-    Hunt.State together = hunt(swarm, 20, 4, false);
+    HuntResult alone = hunt(swarm, 20, 1, failFast);
 
-    assertThat(together.counts()).isEqualTo(alone.counts());
-    assertThat(together.found()).containsExactlyInAnyOrderElementsOf(alone.found());
+    assertThat(alone.found()).isNotEmpty();
+    assertThat(hunt(swarm, 20, 8, failFast)).isEqualTo(alone);
   }
 
   @Test
   void violationIsShrunkToAStory() throws Exception {
-    Hunt.Found found = hunt(swarm("mutant=no-fsync"), 500, 1, true).found().getFirst();
+    Swarm swarm = swarm("mutant=no-fsync");
+    Finding found = hunt(swarm, 500, 1, true).found().getFirst();
+    Experiment failing = swarm.draw(found.firstRun());
     Trials trials = trials();
 
     Experiment smallest =
-        new Shrinker(
-                trials, found.experiment(), Trial.of(found.experiment()), found.violation().id())
+        new Shrinker(trials, failing, Trial.of(failing), found.violation().id())
             .shrink()
             .orElseThrow();
     Reproduction kept = Reproduction.write(trials, smallest, found.violation());
@@ -146,12 +148,14 @@ final class HuntTest {
 
   @Test
   void onlyTheFirstRepetitionOfAViolationIsKept() throws Exception {
-    Hunt.Found found = hunt(swarm("mutant=no-fsync"), 500, 1, true).found().getFirst();
+    Swarm swarm = swarm("mutant=no-fsync");
+    Finding found = hunt(swarm, 500, 1, true).found().getFirst();
+    Experiment failing = swarm.draw(found.firstRun());
     Trials trials = trials();
 
-    assertThat(trials.repeat(fixed(found.experiment()), found.violation().id(), 1)).isZero();
-    assertThat(trials.repeat(found.experiment(), found.violation().id(), 2)).isEqualTo(2);
-    try (Stream<Path> kept = Files.list(trials.folder(found.experiment()).path().getParent())) {
+    assertThat(trials.repeat(fixed(failing), found.violation().id(), 1)).isZero();
+    assertThat(trials.repeat(failing, found.violation().id(), 2)).isEqualTo(2);
+    try (Stream<Path> kept = Files.list(trials.folder(failing).path().getParent())) {
       assertThat(kept).hasSize(1);
     }
   }

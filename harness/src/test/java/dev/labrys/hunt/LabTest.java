@@ -121,19 +121,19 @@ final class LabTest {
     Experiment _ = draw(cluster);
     Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Run.capabilities(cluster));
     Trials trials = new Trials(runs, runs);
-    Hunt.Found found =
+    Finding found =
         new Hunt(
                 swarm,
                 trials,
-                new Seed(2),
-                100,
+                swarm.slots(new Seed(2)).limit(100),
                 System.nanoTime() + TimeUnit.HOURS.toNanos(1),
                 true)
             .perform(1, _ -> {})
             .found()
             .getFirst();
 
-    Story story = RunChecker.check(trials.folder(found.experiment())).stories().getFirst();
+    Story story =
+        RunChecker.check(trials.folder(swarm.draw(found.firstRun()))).stories().getFirst();
     assertThat(story.messages())
         .anyMatch(message ->
             message.details().toString().contains("the handler AppendEntries (raft.go:"));

@@ -1,10 +1,12 @@
 package dev.labrys.suite;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.labrys.suite.Samples.but;
 import static dev.labrys.suite.Samples.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.hunt.Shard;
 import dev.labrys.suite.Cell.Expectation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,7 +172,9 @@ final class SabotageTest {
   private static Status withoutPart(Path parent) throws Exception {
     Suite suite = Samples.suite(Samples.TEXT);
     return verdict(
-        suite, Samples.night(parent, suite.shard(1, 2), TIME, but(_ -> false, (_, _, _) -> null)));
+        suite,
+        Samples.night(
+            parent, suite.shard(new Shard(1, 2)), TIME, but(_ -> false, (_, _, _) -> null)));
   }
 
   private static Status mostly(Status status, Path parent) throws Exception {

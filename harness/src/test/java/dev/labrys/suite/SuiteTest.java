@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.labrys.cluster.Deployment;
+import dev.labrys.hunt.Shard;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.TimeRange;
 import java.io.IOException;
@@ -45,10 +46,10 @@ final class SuiteTest {
   void shardsCoverEachCombinationOnce() {
     Suite suite = Samples.suite(Samples.TEXT);
 
-    assertThat(suite.shard(1, 2).cells()).hasSize(3);
-    assertThat(suite.shard(2, 2).cells())
+    assertThat(suite.shard(new Shard(1, 2)).cells()).hasSize(3);
+    assertThat(suite.shard(new Shard(2, 2)).cells())
         .hasSize(2)
-        .doesNotContainAnyElementsOf(suite.shard(1, 2).cells());
+        .doesNotContainAnyElementsOf(suite.shard(new Shard(1, 2)).cells());
   }
 
   @ParameterizedTest

@@ -6,6 +6,7 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.HuntResult;
 import dev.labrys.hunt.Trials;
 import dev.labrys.raft.mutant.Mutant;
 import dev.labrys.scenario.Swarm;
@@ -59,23 +60,23 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
       }
       long start = System.nanoTime();
       Trials trials = new Trials(Path.of("runs"), Registry.ofUser());
-      Hunt.State state;
+      HuntResult result;
       try (Closeable _ = trials.stopAt(start + time.toNanos())) {
-        state =
-            new Hunt(swarm, trials, new Seed(number), Long.MAX_VALUE, start + time.toNanos(), true)
+        result =
+            new Hunt(swarm, trials, swarm.slots(new Seed(number)), start + time.toNanos(), true)
                 .perform(isSimulated ? 1 : Hunt.defaultParallel(mutated), _ -> {});
       } finally {
         trials.deleteAllBut(List.of());
       }
-      if (!state.problems().isEmpty()) {
-        throw new IOException(mutant.name() + ": " + state.problems().getFirst());
+      if (!result.problems().isEmpty()) {
+        throw new IOException(mutant.name() + ": " + result.problems().getFirst());
       }
       results.add(
           new Result(
               number,
               (System.nanoTime() - start) / 1e9,
-              state.runs(),
-              state.found().stream().map(found -> found.violation().title()).distinct().toList()));
+              result.runs(),
+              result.found().stream().map(found -> found.violation().title()).distinct().toList()));
       log.add(key, results.getLast());
     }
     return new MutantTrial(mutant, results);

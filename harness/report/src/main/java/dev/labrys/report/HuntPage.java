@@ -64,8 +64,14 @@ public record HuntPage(
         findings.isEmpty()
             ? "<p>No violation was found.</p>\n"
             : join(findings, HuntPage::finding));
-    slots.put("reached", reached + " of " + situations.size());
-    slots.put("situations", table("Situation", List.of("Reached"), situations));
+    slots.put(
+        "reached",
+        situations.isEmpty()
+            ? "Only simulated runs count the"
+            : "The runs reached " + reached + " of " + situations.size());
+    slots.put(
+        "situations",
+        situations.isEmpty() ? "" : table("Situation", List.of("Reached"), situations));
     slots.put("scenarios", table("Scenario", List.of("Runs", "Findings"), scenarios));
     FILE.write(slots, out);
   }

@@ -2,40 +2,49 @@ package dev.labrys.cli.run;
 
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
-import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cli.terminal.Diagnosis;
-import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.KnownFinding;
-import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.HuntFile;
+import dev.labrys.hunt.HuntResult;
 import dev.labrys.hunt.Trials;
-import dev.labrys.report.Seconds;
+import dev.labrys.record.node.Situation;
 import dev.labrys.scenario.Scenario;
 import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
 import dev.labrys.sdk.node.Feature;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -51,9 +60,12 @@ import picocli.CommandLine.Spec;
           + " tolerate are injected. Each kind of violation is printed when it is first found; the"
           + " summary says how many runs showed it.",
       "",
-      "Simulated systems run in virtual time, and up to a fifth of the time goes into shrinking"
-          + " their violations. Other systems run in real time; use 'labrys shrink DIR' to"
-          + " shrink their violations."
+      "The results are also written as JSON, JUnit XML and Markdown, and to the job summary in"
+          + " GitHub Actions. See docs/reference/hunt-results.md.",
+      "",
+      "Simulated systems run in virtual time, and their findings are shrunk, for up to a fifth of"
+          + " the time limit or half of --runs each. Other systems run in real time; use 'labrys"
+          + " shrink' for their findings."
     },
     parameterListHeading = "%nArguments:%n",
     optionListHeading = "%nOptions:%n",
@@ -64,6 +76,9 @@ import picocli.CommandLine.Spec;
       "",
       "  # Find a planted bug in the built-in implementation",
       "  labrys hunt --set mutant=commits-old-terms",
+      "",
+      "  # In a pull request: the same 500 runs every time",
+      "  labrys hunt labrys/labrys.yaml --seed 1 --runs 500",
       "",
       "  # Test the locally installed etcd",
       "  labrys hunt etcd --for 1h",
@@ -82,12 +97,24 @@ import picocli.CommandLine.Spec;
     })
 public final class HuntCommand implements Callable<Integer> {
 
-  private static final Duration SIMULATED_LIMIT = Duration.ofMinutes(1);
-  private static final Duration REAL_LIMIT = Duration.ofMinutes(5);
   private static final Duration MAX_CLEANUP_RESERVE = Duration.ofSeconds(10);
 
   /// Shrinking takes at most one of this many parts of a hunt.
   private static final int PARTS = 5;
+
+  /// The options that don't affect what any run does.
+  private static final Set<String> CONTROL_OPTIONS =
+      Set.of(
+          "--for",
+          "--runs",
+          "--seed",
+          "--shard",
+          "--only",
+          "--parallel",
+          "--fail-fast",
+          "--no-shrink",
+          "--coverage",
+          "--out");
 
   private final Terminal terminal;
 
@@ -97,21 +124,9 @@ public final class HuntCommand implements Callable<Integer> {
       description = ClusterOptions.SYSTEM + " Default: " + SystemUnderTest.DEFAULT + ".")
   private @Nullable String system;
 
-  @Option(
-      names = "--for",
-      paramLabel = "TIME",
-      converter = DurationArgument.class,
-      description =
-          "Total time limit, including shrinking. A run that is cut short counts only if"
-              + " it found a violation. Default: 1m in simulation, otherwise 5m.")
-  private @Nullable Duration limit;
+  @Mixin private HuntBudget budget = new HuntBudget();
 
-  @Option(
-      names = "--runs",
-      paramLabel = "N",
-      converter = CountArgument.class,
-      description = "Stop after this many runs. Default: no limit.")
-  private @Nullable Long runs;
+  @Spec private CommandSpec command = CommandSpec.create();
 
   @Option(
       names = {"-p", "--parallel"},
@@ -121,14 +136,6 @@ public final class HuntCommand implements Callable<Integer> {
               + " partly idle. Default: one per CPU in simulation; otherwise three, at most 8 in"
               + " all.")
   private @Nullable Integer parallel;
-
-  @Option(
-      names = {"-s", "--seed"},
-      paramLabel = "SEED",
-      description =
-          "Seed from which the seeds of all runs are derived. Default: a random seed,"
-              + " which is printed.")
-  private @Nullable Long seed;
 
   @Option(
       names = "--scenario",
@@ -177,6 +184,7 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    budget.validate();
     Experiment.ClusterPlan plan =
         cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
     List<KnownFinding> reported =
@@ -215,70 +223,104 @@ public final class HuntCommand implements Callable<Integer> {
   private int hunt(Swarm swarm, List<KnownFinding> known, List<KnownFinding> reported)
       throws IOException, InterruptedException {
     Experiment.ClusterPlan plan = swarm.cluster();
-    boolean isSimulated = plan.deployment() == Deployment.SIMULATION;
     int parallelism = Hunt.parallel(plan, parallel);
-    long number = seed == null ? Seed.random().number() : seed;
     Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallelism);
-
-    Duration time = Objects.requireNonNullElse(limit, isSimulated ? SIMULATED_LIMIT : REAL_LIMIT);
+    Duration time = budget.time(plan.deployment());
     Duration cleanup =
-        isSimulated
+        plan.deployment() == Deployment.SIMULATION
             ? Duration.ZERO
             : Collections.min(List.of(time.dividedBy(10), MAX_CLEANUP_RESERVE));
     long deadlineNanos = System.nanoTime() + time.minus(cleanup).toNanos();
-    Hunt hunt =
-        new Hunt(
-            swarm,
-            trials,
-            new Seed(number),
-            runs == null ? Long.MAX_VALUE : runs,
-            deadlineNanos,
-            failFast);
+    Hunt hunt = new Hunt(swarm, trials, budget.slots(swarm), deadlineNanos, failFast);
     hunt.labelWith(reported);
-
     try (Closeable _ = terminal.stopOnInterrupt(trials::stop);
         Closeable _ = trials.stopAt(deadlineNanos)) {
       terminal.warn(
-          "labrys: hunting for violations in %s %s for %s, seed %d%n"
+          "labrys: hunting for violations in %s %s for %s%n"
               .formatted(
                   plan.system(),
                   RunText.place(plan.deploymentText()),
-                  Seconds.format(time.toNanos(), 1),
-                  number));
-      HuntFindings findings = new HuntFindings(terminal, trials);
+                  budget.describe(plan.deployment())));
       long maxShrinkingNanos = noShrink || !plan.isDeterministic() ? 0 : time.toNanos() / PARTS;
-      Hunt.State state = search(hunt, parallelism, findings, deadlineNanos, maxShrinkingNanos);
-      terminal.print(HuntText.summary(state, known, findings.folders()));
-      printCaveats(swarm, state, reported);
-      if (state.runs() == 0
-          && state.problems().isEmpty()
-          && System.nanoTime() - deadlineNanos >= 0) {
+      HuntResult result =
+          search(
+              hunt,
+              parallelism,
+              new HuntFindings(terminal, swarm, trials),
+              deadlineNanos,
+              maxShrinkingNanos);
+      boolean isStopped = trials.isStopped();
+      boolean isTimeUp = System.nanoTime() - deadlineNanos >= 0;
+      if (isStopped && !isTimeUp) {
+        result = result.withProblem("the hunt was interrupted");
+      }
+      HuntReport report =
+          new HuntReport(
+              terminal,
+              HuntFile.of(budget.shard(), setup(plan, known), scope(swarm), result),
+              terminal.folder(out));
+      report.print(samples(hunt, trials));
+      report.write(plan.simulated().filter(_ -> coverage && hunt.result().runs() > 0));
+      if (result.runs() == 0 && result.problems().isEmpty() && isTimeUp) {
         terminal.warn("labrys: no run finished within the time limit; increase --for\n");
       }
-      terminal.print(HuntText.inconclusiveGroups(terminal, trials, state));
-      terminal.print(HuntText.scenarios(state, swarm.inapplicable()));
-      if (isSimulated && state.runs() > 0) {
-        terminal.print(
-            HuntText.situations(state.coverage(), plan.simulated().orElseThrow().features()));
-        new HuntReport(swarm, number, state, findings.folders())
-            .write(terminal, terminal.folder(out), coverage);
-      }
-      return ExitCode.of(state.verdict()).code();
+      return ExitCode.of(result.verdict()).code();
     }
   }
 
-  private void printCaveats(Swarm swarm, Hunt.State state, List<KnownFinding> reported)
-      throws IOException {
+  private Map<HuntResult.Undecided, Path> samples(Hunt hunt, Trials trials) throws IOException {
+    Map<HuntResult.Undecided, Path> samples = new HashMap<>();
+    for (HuntResult.Undecided group : hunt.result().undecided()) {
+      Optional<Experiment> sample = hunt.sample(group);
+      if (sample.isPresent()) {
+        samples.put(group, terminal.displayPath(trials.folder(sample.get()).path()));
+      }
+    }
+    return samples;
+  }
+
+  private HuntFile.Setup setup(Experiment.ClusterPlan plan, List<KnownFinding> known) {
+    List<String> arguments = new ArrayList<>(Stream.ofNullable(system).toList());
+    for (OptionSpec option : command.options()) {
+      if (!CONTROL_OPTIONS.contains(option.longestName())) {
+        option
+            .originalStringValues()
+            .forEach(value -> arguments.addAll(List.of(option.longestName(), value)));
+      }
+    }
+    return new HuntFile.Setup(
+        plan.tested().name(),
+        plan.tested().version(plan.systemSettings()).orElse(""),
+        ExperimentFile.Versions.ofLabrys(),
+        plan.deployment(),
+        arguments,
+        budget.seed(),
+        budget.runs(),
+        known);
+  }
+
+  private static HuntFile.Scope scope(Swarm swarm) throws IOException {
     Experiment.ClusterPlan plan = swarm.cluster();
-    if (state.known().stream()
-        .anyMatch(found -> found.known().filter(reported::contains).isPresent())) {
-      terminal.print(
-          "  entries match symptoms, so they also hide a new bug that has the same ones\n");
+    List<String> caveats = new ArrayList<>(swarm.exclusions());
+    Map<String, String> needs = new LinkedHashMap<>();
+    if (plan.deployment() == Deployment.SIMULATION) {
+      Set<Feature> features = plan.simulated().orElseThrow().features();
+      Stream.of(Situation.values())
+          .forEach(each -> needs.put(each.toString(), each.need(features)));
+      if (!plan.isDeterministic()) {
+        caveats.add(Feature.INEXACT_REPLAY);
+      }
     }
-    swarm.exclusions().forEach(text -> terminal.print("  " + text + "\n"));
-    if (plan.deployment() == Deployment.SIMULATION && !plan.isDeterministic()) {
-      terminal.print("  " + Feature.INEXACT_REPLAY + "\n");
-    }
+    List<String> varied =
+        plan.tested().variedSettings(plan.systemSettings()).stream()
+            .filter(setting ->
+                plan.running().isEmpty()
+                    && setting.values().size() > 1
+                    && plan.settings().stream().noneMatch(setting::isSetBy))
+            .map(VariedSetting::name)
+            .filter(name -> !name.equals(SimulatedSystem.FILE_SYSTEM_SETTING))
+            .toList();
+    return new HuntFile.Scope(swarm.scenarios(), swarm.inapplicable(), needs, varied, caveats);
   }
 
   private Swarm swarm(Experiment.ClusterPlan plan, List<KnownFinding> known) throws IOException {
@@ -289,12 +331,12 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   /// Searches until only the time for shrinking the findings is left, and then shrinks them.
-  private Hunt.State search(
+  private HuntResult search(
       Hunt hunt, int parallelism, HuntFindings findings, long deadlineNanos, long maxShrinkingNanos)
       throws IOException, InterruptedException {
-    long startNanos = System.nanoTime();
+
     LongSupplier reserve = () -> Math.min(maxShrinkingNanos, findings.shrinkingNanos());
-    Hunt.State state =
+    HuntResult result =
         new HuntScreen(terminal, hunt)
             .watch(
                 parallelism,
@@ -302,11 +344,10 @@ public final class HuntCommand implements Callable<Integer> {
                   findings.show(finding);
                   hunt.endAt(deadlineNanos - reserve.getAsLong());
                 });
-    long now = System.nanoTime();
-    long budgetNanos = Math.min(reserve.getAsLong(), deadlineNanos - now);
-    // With --runs, the search may end long before the time limit.
-    findings.finish(
-        state, failFast ? budgetNanos : Math.min(budgetNanos, (now - startNanos) / (PARTS - 1)));
-    return state;
+    long budgetNanos =
+        budget.isTimed()
+            ? Math.min(reserve.getAsLong(), deadlineNanos - System.nanoTime())
+            : maxShrinkingNanos;
+    return findings.finish(result, budgetNanos, budget.shrinkingRuns());
   }
 }

@@ -5,12 +5,13 @@ import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
-import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.Finding;
+import dev.labrys.hunt.HuntResult;
 import dev.labrys.hunt.Reproduction;
 import dev.labrys.hunt.Shrinker;
 import dev.labrys.hunt.Trials;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,23 +26,24 @@ final class HuntFindings {
   private static final Duration SHRINKING_TIME_PER_FINDING = Duration.ofSeconds(30);
 
   private final Terminal terminal;
+  private final Swarm swarm;
   private final Trials trials;
   private final long startNanos = System.nanoTime();
-  private final List<Saved> saved = new ArrayList<>();
-  private final Map<Hunt.Key, List<Path>> folders = new HashMap<>();
+  private final List<Original> originals = new ArrayList<>();
   private int count;
 
   /// @param nanos the time that it took to save the run
-  private record Saved(Hunt.Key key, Violation violation, Reproduction original, long nanos) {}
+  private record Original(Finding.Key key, Violation violation, Reproduction run, long nanos) {}
 
-  HuntFindings(Terminal terminal, Trials trials) {
+  HuntFindings(Terminal terminal, Swarm swarm, Trials trials) {
     this.terminal = terminal;
+    this.swarm = swarm;
     this.trials = trials;
   }
 
-  void show(Hunt.Found finding) throws IOException {
+  void show(Finding finding) throws IOException {
     long now = System.nanoTime();
-    Experiment experiment = finding.experiment();
+    Experiment experiment = swarm.draw(finding.firstRun());
     terminal.print(HuntText.heading(++count, finding, Duration.ofNanos(now - startNanos)));
     if (experiment.cluster().deployment() == Deployment.SIMULATION
         && !experiment.cluster().isDeterministic()) {
@@ -53,66 +55,68 @@ final class HuntFindings {
         return;
       }
     }
-    Reproduction original = Reproduction.write(trials, experiment, finding.violation());
-    terminal.print(HuntText.of(terminal, original) + "\n");
-    saved.add(new Saved(finding.key(), finding.violation(), original, System.nanoTime() - now));
+    Reproduction run = Reproduction.write(trials, experiment, finding.violation());
+    terminal.print(HuntText.of(terminal, run) + "\n");
+    originals.add(new Original(finding.key(), finding.violation(), run, System.nanoTime() - now));
   }
 
   /// Returns how long it is worth shrinking the findings so far.
   long shrinkingNanos() {
-    return saved.size() * SHRINKING_TIME_PER_FINDING.toNanos();
+    return originals.size() * SHRINKING_TIME_PER_FINDING.toNanos();
   }
 
-  /// Shrinks the findings, and saves the other runs of each with it.
+  /// Shrinks the findings, saves the other runs of each with it, and returns the result with the
+  /// saved runs.
   ///
   /// @param budgetNanos the time for shrinking, which the findings share
-  void finish(Hunt.State state, long budgetNanos) throws IOException {
+  /// @param maxRuns the number of runs for shrinking each finding
+  HuntResult finish(HuntResult result, long budgetNanos, long maxRuns) throws IOException {
     long deadlineNanos = System.nanoTime() + budgetNanos;
-    for (int i = 0; i < saved.size(); i++) {
-      Saved finding = saved.get(i);
-      List<Experiment> runs =
-          state.found().stream()
-              .filter(found -> found.key().equals(finding.key()))
-              .flatMap(found -> found.runs().values().stream())
-              .toList();
-      add(finding.key(), finding.original(), runs);
+    Map<Finding.Key, Finding.Saved> saved = new HashMap<>();
+    for (Original original : originals) {
+      List<Reproduction> runs = new ArrayList<>(List.of(original.run()));
       // Saving the shrunk run takes no longer than saving the original did.
-      long nanos = (deadlineNanos - System.nanoTime()) / (saved.size() - i) - finding.nanos();
-      Optional<Experiment> smallest =
-          nanos > 0 && !trials.isStopped() ? shrink(finding, nanos) : Optional.empty();
-      if (smallest.isPresent()) {
-        add(finding.key(), Reproduction.write(trials, smallest.get(), finding.violation()), runs);
+      long nanos =
+          (deadlineNanos - System.nanoTime()) / (originals.size() - saved.size())
+              - original.nanos();
+      if (nanos > 0 && maxRuns > 0 && !trials.isStopped()) {
+        shrink(original, nanos, maxRuns).ifPresent(runs::add);
       }
+      List<Experiment> others =
+          result.found().stream()
+              .filter(finding -> finding.key().equals(original.key()))
+              .flatMap(finding -> finding.firstRuns().stream())
+              .map(swarm::draw)
+              .toList();
+      for (Reproduction run : runs) {
+        run.folder()
+            .addOthers(others.stream().filter(other -> !other.equals(run.experiment())).toList());
+      }
+      saved.put(
+          original.key(),
+          new Finding.Saved(
+              runs.stream().map(run -> run.folder().name()).toList(),
+              runs.getLast().story(),
+              runs.getLast().source()));
     }
+    return result.with(saved);
   }
 
-  private Optional<Experiment> shrink(Saved finding, long nanos) {
-    Reproduction original = finding.original();
+  private Optional<Reproduction> shrink(Original original, long nanos, long maxRuns) {
+    Reproduction run = original.run();
     try {
-      return new Shrinking(terminal, trials)
-          .shrink(
-              new Shrinker(
-                      trials,
-                      original.experiment(),
-                      Trial.of(original.folder()),
-                      finding.violation().id())
-                  .within(Duration.ofNanos(nanos)));
+      Shrinker shrinker =
+          new Shrinker(trials, run.experiment(), Trial.of(run.folder()), original.violation().id())
+              .within(Duration.ofNanos(nanos))
+              .withinRuns(maxRuns);
+      Optional<Experiment> smallest = new Shrinking(terminal, trials).shrink(shrinker);
+      return smallest.isEmpty()
+          ? Optional.empty()
+          : Optional.of(Reproduction.write(trials, smallest.get(), original.violation()));
     } catch (IOException e) {
       // The finding stands even if its run can't be repeated.
       terminal.warn("labrys: not shrunk: %s%n".formatted(e.getMessage()));
       return Optional.empty();
     }
-  }
-
-  private void add(Hunt.Key key, Reproduction run, List<Experiment> runs) throws IOException {
-    run.folder().addOthers(runs.stream().filter(other -> !other.equals(run.experiment())).toList());
-    folders
-        .computeIfAbsent(key, _ -> new ArrayList<>())
-        .add(terminal.displayPath(run.folder().path()));
-  }
-
-  /// Returns the saved runs of each finding: the original, and then the shrunk one.
-  Map<Hunt.Key, List<Path>> folders() {
-    return folders;
   }
 }

@@ -1,59 +1,104 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.RunFolder;
-import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.Finding;
+import dev.labrys.hunt.HuntFile;
+import dev.labrys.hunt.HuntResult;
 import dev.labrys.record.node.Situation;
 import dev.labrys.report.HuntPage;
 import dev.labrys.scenario.Scenario;
-import dev.labrys.scenario.Swarm;
-import dev.labrys.sdk.node.Feature;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/// Writes the page of a simulated hunt, and the report on its coverage.
+/// Prints the results of a hunt or of merged shards, and writes them for people and for CI.
 ///
-/// @param folders the saved runs of each new finding: the original, and then the shrunk one
-record HuntReport(Swarm swarm, long seed, Hunt.State state, Map<Hunt.Key, List<Path>> folders) {
+/// @param parent the directory of the saved runs
+record HuntReport(Terminal terminal, HuntFile hunt, Path parent) {
   private static final String INDEX = "index.html";
   private static final String COVERAGE = "coverage";
 
-  /// Writes them to a new folder beside the saved runs in `parent`, and prints their paths.
-  void write(Terminal terminal, Path parent, boolean hasCoverage) throws IOException {
-    SimulatedSystem system = swarm.cluster().simulated().orElseThrow();
-    Path folder = RunFolder.create(parent, "summary", Instant.now()).path();
+  /// @param samples the saved runs without a verdict
+  void print(Map<HuntResult.Undecided, Path> samples) {
+    terminal.print(
+        HuntText.summary(hunt, terminal.displayPath(parent.toAbsolutePath().normalize())));
+    terminal.print(HuntText.undecided(hunt.result(), samples));
+    terminal.print(HuntText.scenarios(hunt));
+    if (hasSituations()) {
+      terminal.print(HuntText.situations(hunt));
+    }
     terminal.print("\n");
+  }
+
+  /// Writes the results to a new directory beside the saved runs.
+  ///
+  /// @param measured the system whose code coverage was measured
+  void write(Optional<SimulatedSystem> measured) throws IOException {
+    Path folder = RunFolder.create(parent, "summary", Instant.now()).path();
+    CiReport ci = new CiReport(hunt);
+    JsonFiles.write(folder.resolve(HuntFile.NAME), hunt);
+    Files.writeString(folder.resolve("junit.xml"), ci.junit().xml());
+    Files.writeString(folder.resolve("summary.md"), ci.markdown());
     HuntPage page =
         new HuntPage(
-            "hunt in %s, seed %d".formatted(swarm.cluster().system(), seed),
+            "hunt in %s, seed %d".formatted(hunt.setup().system(), hunt.setup().seed()),
             verdict(),
-            Stream.concat(state.found().stream(), state.known().stream())
-                .map(this::finding)
+            Stream.concat(hunt.result().found().stream(), hunt.result().known().stream())
+                .map(HuntReport::finding)
                 .toList(),
-            situations(system.features()),
+            hasSituations() ? Stream.of(Situation.values()).map(this::row).toList() : List.of(),
             scenarios(),
-            hasCoverage
-                ? writeCoverage(terminal, system, folder.resolve(COVERAGE))
+            measured.isPresent()
+                ? writeCoverage(measured.get(), folder.resolve(COVERAGE))
                 : Optional.empty());
     try (OutputStream out = Files.newOutputStream(folder.resolve(INDEX))) {
       page.write(out);
     }
     terminal.print("  summary: %s\n".formatted(terminal.displayPath(folder.resolve(INDEX))));
+    // Shards leave this to the merge, so that each finding appears once.
+    if (hunt.shard().isEmpty()) {
+      publishToGitHub(ci);
+    }
   }
 
-  private static Optional<HuntPage.Link> writeCoverage(
-      Terminal terminal, SimulatedSystem system, Path folder) throws IOException {
+  private void publishToGitHub(CiReport ci) {
+    if ("true".equals(terminal.environment().get("GITHUB_ACTIONS"))) {
+      terminal.print(ci.annotations());
+    }
+    String summary = terminal.environment().getOrDefault("GITHUB_STEP_SUMMARY", "");
+    try {
+      if (!summary.isEmpty()) {
+        Files.writeString(
+            terminal.path(summary),
+            ci.markdown(),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND);
+      }
+    } catch (IOException e) {
+      terminal.warn("labrys: cannot write the job summary: %s%n".formatted(Diagnosis.messageOf(e)));
+    }
+  }
+
+  private boolean hasSituations() {
+    return hunt.setup().deployment() == Deployment.SIMULATION && hunt.result().runs() > 0;
+  }
+
+  private Optional<HuntPage.Link> writeCoverage(SimulatedSystem system, Path folder)
+      throws IOException {
     try {
       String total = system.writeCoverage(folder);
       terminal.print(
@@ -68,28 +113,25 @@ record HuntReport(Swarm swarm, long seed, Hunt.State state, Map<Hunt.Key, List<P
   }
 
   private HuntPage.Verdict verdict() {
-    List<String> notes = new ArrayList<>();
-    HuntText.caveat(state).ifPresent(notes::add);
-    notes.addAll(swarm.exclusions());
+    HuntResult result = hunt.result();
     return new HuntPage.Verdict(
-        state.verdict(),
-        HuntText.verdict(state),
-        HuntText.runsByVerdict(state),
-        state.problems(),
-        notes);
+        result.verdict(),
+        HuntText.verdict(result),
+        HuntText.runsByVerdict(result),
+        result.problems(),
+        Stream.concat(HuntText.caveat(result).stream(), HuntText.notes(hunt).stream()).toList());
   }
 
-  private HuntPage.Finding finding(Hunt.Found found) {
+  private static HuntPage.Finding finding(Finding found) {
     List<HuntPage.Link> reports = new ArrayList<>();
-    for (Path saved : folders.getOrDefault(found.key(), List.of())) {
-      RunFolder run = new RunFolder(saved);
+    for (String directory : found.directories()) {
       reports.add(
           new HuntPage.Link(
               reports.isEmpty() ? "Run report" : "Shrunk run",
-              "../%s/%s".formatted(run.name(), run.report().getFileName())));
+              "../%s/report.html".formatted(directory)));
     }
     return new HuntPage.Finding(
-        HuntText.title(found.violation()) + " in " + HuntText.runs(found.times()),
+        HuntText.title(found) + " in " + HuntText.runs(found.runs()),
         found.known().isPresent(),
         found.violation().describe()
             + found
@@ -99,31 +141,30 @@ record HuntReport(Swarm swarm, long seed, Hunt.State state, Map<Hunt.Key, List<P
         reports);
   }
 
-  private List<HuntPage.Row> situations(Set<Feature> features) {
-    List<HuntPage.Row> rows = new ArrayList<>();
-    for (Situation situation : Situation.values()) {
-      long count = state.coverage().count(situation);
-      String gap = count == 0 ? "Not reached: " + situation.need(features) : "";
-      rows.add(
-          new HuntPage.Row(situation.toString(), List.of(count), situation.description(), gap));
-    }
-    return rows;
-  }
-
   private List<HuntPage.Row> scenarios() {
     List<HuntPage.Row> rows = new ArrayList<>();
-    state.runsByScenario().forEach((scenario, runs) -> rows.add(row(scenario, runs, "")));
-    swarm
+    hunt.scope().scenarios().forEach(scenario -> rows.add(row(scenario, "")));
+    hunt.scope()
         .inapplicable()
-        .forEach((scenario, reason) -> rows.add(row(scenario, 0, "Not applicable: " + reason)));
+        .forEach((scenario, reason) -> rows.add(row(scenario, "Not applicable: " + reason)));
     return rows;
   }
 
-  private HuntPage.Row row(Scenario scenario, long runs, String gap) {
+  private HuntPage.Row row(Scenario scenario, String gap) {
+    long runs = hunt.result().runsByScenario().getOrDefault(scenario.name(), 0L);
     return new HuntPage.Row(
-        scenario.toString(),
-        List.of(runs, HuntText.findings(state, scenario)),
+        scenario.name(),
+        List.of(runs, HuntText.findings(hunt.result(), scenario)),
         scenario.description(),
         gap);
+  }
+
+  private HuntPage.Row row(Situation situation) {
+    long count = hunt.result().coverage().count(situation);
+    return new HuntPage.Row(
+        situation.toString(),
+        List.of(count),
+        situation.description(),
+        count == 0 ? "Not seen: " + hunt.scope().need(situation) : "");
   }
 }

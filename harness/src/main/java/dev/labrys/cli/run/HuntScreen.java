@@ -4,6 +4,7 @@ import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.HuntResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +25,7 @@ final class HuntScreen {
   }
 
   /// Runs the hunt and shows its progress, except while `listener` uses the terminal.
-  Hunt.State watch(int parallel, Hunt.Listener listener) throws IOException, InterruptedException {
+  HuntResult watch(int parallel, Hunt.Listener listener) throws IOException, InterruptedException {
     Thread renderer = Thread.ofPlatform().daemon().name("screen").start(this::render);
     try {
       return hunt.perform(
@@ -45,8 +46,9 @@ final class HuntScreen {
     long last = System.nanoTime();
     while (!Thread.interrupted()) {
       Await.sleep(REDRAW_INTERVAL);
-      Hunt.State state = hunt.state();
-      String text = "%s, findings: %d".formatted(HuntText.runs(state.runs()), state.found().size());
+      HuntResult result = hunt.result();
+      String text =
+          "%s, findings: %d".formatted(HuntText.runs(result.runs()), result.found().size());
       synchronized (line) {
         line.show(text);
         if (!terminal.showsProgress() && System.nanoTime() - last >= LOG_INTERVAL_NANOS) {

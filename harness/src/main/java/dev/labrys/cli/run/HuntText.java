@@ -8,27 +8,22 @@ import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SimulatedSystem;
-import dev.labrys.cluster.VariedSetting;
 import dev.labrys.experiment.spec.Experiment;
-import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.store.Replay;
-import dev.labrys.hunt.Hunt;
+import dev.labrys.hunt.Finding;
+import dev.labrys.hunt.HuntFile;
+import dev.labrys.hunt.HuntResult;
 import dev.labrys.hunt.Reproduction;
-import dev.labrys.hunt.Trials;
 import dev.labrys.record.node.Situation;
 import dev.labrys.report.Seconds;
 import dev.labrys.scenario.Scenario;
-import dev.labrys.sdk.node.Feature;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,33 +48,33 @@ final class HuntText {
         .collect(Collectors.joining());
   }
 
-  /// @param folders the saved runs of each new finding: the original, and then the shrunk one
-  static String summary(
-      Hunt.State state, List<KnownFinding> known, Map<Hunt.Key, List<Path>> folders) {
+  /// @param parent the directory of the saved runs
+  static String summary(HuntFile hunt, Path parent) {
+    HuntResult result = hunt.result();
     List<String> lines = new ArrayList<>();
-    lines.add(verdict(state) + "  in " + runsByVerdict(state));
-    caveat(state).ifPresent(caveat -> lines.add("  " + caveat));
-    for (Hunt.Found found : state.found()) {
-      List<Path> saved = folders.getOrDefault(found.key(), List.of());
+    lines.add(verdict(result) + "  in " + runsByVerdict(result));
+    caveat(result).ifPresent(caveat -> lines.add("  " + caveat));
+    for (Finding found : result.found()) {
+      List<Path> saved = found.directories().stream().map(parent::resolve).toList();
       lines.add(
           "  %s in %s%s"
               .formatted(
                   title(found.violation()),
-                  runs(found.times()),
+                  runs(found.runs()),
                   saved.isEmpty() ? "" : ": " + saved.getFirst()));
       saved.stream().skip(1).forEach(shrunk -> lines.add("    shrunk: " + shrunk));
       found
           .fileSystem()
           .ifPresent(name -> lines.add("    with power-loss faults, and file-system=" + name));
-      common(found).ifPresent(lines::add);
+      common(found, hunt.scope()).ifPresent(lines::add);
       found
           .report()
           .ifPresent(report -> lines.add("    matches the symptoms of " + report.issue()));
       lines.add("    to look past it: --ignore " + Replay.quote(entryFor(found)));
     }
-    known.forEach(entry -> lines.addAll(matches(entry, state)));
-    state.problems().forEach(problem -> lines.add("  failed: " + problem));
-    Coverage coverage = state.coverage();
+    hunt.setup().known().forEach(entry -> lines.addAll(matches(entry, hunt)));
+    result.problems().forEach(problem -> lines.add("  failed: " + problem));
+    Coverage coverage = result.coverage();
     lines.add(
         "  covered: leader changes %,d, restarts %,d, snapshots %s"
             .formatted(
@@ -93,10 +88,31 @@ final class HuntText {
             .map(fault -> "%s %,d".formatted(fault.getKey(), fault.getValue()))
             .collect(
                 Collectors.joining(", ", "  faults: ", coverage.faults().isEmpty() ? "none" : "")));
+    notes(hunt).forEach(note -> lines.add("  " + note));
     return String.join("\n", lines) + "\n";
   }
 
-  private static String entryFor(Hunt.Found found) {
+  /// Returns what the hunt has left out.
+  static List<String> notes(HuntFile hunt) {
+    List<String> notes = new ArrayList<>();
+    hunt.shard()
+        .ifPresent(shard ->
+            notes.add(
+                "this is shard %s; 'labrys merge' gives the verdict of all".formatted(shard)));
+    hunt.setup()
+        .runs()
+        .filter(runs ->
+            hunt.shard().isEmpty() && hunt.verdict() == Status.VALID && runs > hunt.result().runs())
+        .ifPresent(
+            runs -> notes.add("the time limit ended the hunt before %s".formatted(runs(runs))));
+    if (!hunt.result().known().isEmpty()) {
+      notes.add("known entries match symptoms, so they also hide a new bug that has the same ones");
+    }
+    notes.addAll(hunt.scope().caveats());
+    return notes;
+  }
+
+  private static String entryFor(Finding found) {
     if (found.report().isPresent()) {
       return KnownOptions.REPORTED;
     }
@@ -105,36 +121,36 @@ final class HuntText {
         : KnownFinding.of(found.violation()).toString();
   }
 
-  static String verdict(Hunt.State state) {
-    return switch (state.verdict()) {
+  static String verdict(HuntResult result) {
+    return switch (result.verdict()) {
       case INVALID -> "FOUND";
-      case VALID -> state.known().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW";
+      case VALID -> result.known().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW";
       case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT";
     };
   }
 
-  static String runsByVerdict(Hunt.State state) {
+  static String runsByVerdict(HuntResult result) {
     List<String> counts = new ArrayList<>();
-    state
+    result
         .counts()
         .forEach(
             (status, count) -> counts.add("%,d %s".formatted(count, ExitCode.of(status).word())));
-    if (state.knownRuns() > 0) {
-      counts.add("%,d with known findings".formatted(state.knownRuns()));
+    if (result.knownRuns() > 0) {
+      counts.add("%,d with known findings".formatted(result.knownRuns()));
     }
-    return runs(state.runs()) + (counts.isEmpty() ? "" : ": " + String.join(", ", counts));
+    return runs(result.runs()) + (counts.isEmpty() ? "" : ": " + String.join(", ", counts));
   }
 
   /// Returns what a reader must know to interpret the verdict.
-  static Optional<String> caveat(Hunt.State state) {
-    return switch (state.verdict()) {
+  static Optional<String> caveat(HuntResult result) {
+    return switch (result.verdict()) {
       case INVALID -> Optional.empty();
-      case VALID -> Optional.of(limits(state.counts().getOrDefault(Status.VALID, 0L)));
+      case VALID -> Optional.of(limits(result.counts().getOrDefault(Status.VALID, 0L)));
       case VACUOUS, UNKNOWN, INCONCLUSIVE ->
           Optional.of(
                   "a hunt passes only if at least half of its runs%s are valid"
-                      .formatted(state.knownRuns() > 0 ? " without known findings" : ""))
-              .filter(_ -> state.problems().isEmpty());
+                      .formatted(result.knownRuns() > 0 ? " without known findings" : ""))
+              .filter(_ -> result.problems().isEmpty());
     };
   }
 
@@ -152,35 +168,28 @@ final class HuntText {
   }
 
   /// Lists the drawn settings and the faults that all runs of a frequent finding share.
-  private static Optional<String> common(Hunt.Found found) {
+  private static Optional<String> common(Finding found, HuntFile.Scope scope) {
     List<String> shared = new ArrayList<>(found.circumstances().faults());
     shared.removeIf(name -> Situation.named(name).isPresent());
-    ClusterPlan cluster = found.experiment().cluster();
-    List<String> varied =
-        cluster.tested().variedSettings(cluster.systemSettings()).stream()
-            .filter(setting -> setting.values().size() > 1)
-            .filter(setting -> !setting.name().equals(SimulatedSystem.FILE_SYSTEM_SETTING))
-            .map(VariedSetting::name)
-            .toList();
+
     found
         .circumstances()
         .settings()
         .forEach((key, value) -> {
-          if (found.experiment().huntContext().drawnSettings().contains(key)
-              && varied.contains(key)) {
+          if (scope.variedSettings().contains(key)) {
             shared.add(key + "=" + value);
           }
         });
     return Optional.of("    common to all of them: " + String.join(", ", shared))
-        .filter(_ -> found.times() >= MIN_RUNS_TO_COMPARE && !shared.isEmpty());
+        .filter(_ -> found.runs() >= MIN_RUNS_TO_COMPARE && !shared.isEmpty());
   }
 
-  private static List<String> matches(KnownFinding entry, Hunt.State state) {
+  private static List<String> matches(KnownFinding entry, HuntFile hunt) {
     List<String> lines = new ArrayList<>(List.of("  known: " + entry));
-    for (Hunt.Found found : state.known()) {
+    for (Finding found : hunt.result().known()) {
       if (found.known().equals(Optional.of(entry))) {
         String consequence =
-            found.experiment().cluster().deployment() != Deployment.SIMULATION
+            hunt.setup().deployment() != Deployment.SIMULATION
                 ? ""
                 : Continuation.after(found.violation().property())
                     .map(next -> ", which continued without checking " + next.suspended())
@@ -189,7 +198,7 @@ final class HuntText {
                             ? ", which ended there"
                             : "");
         lines.add(
-            "    %s in %s%s".formatted(title(found.violation()), runs(found.times()), consequence));
+            "    %s in %s%s".formatted(title(found.violation()), runs(found.runs()), consequence));
       }
     }
     if (lines.size() == 1) {
@@ -198,48 +207,60 @@ final class HuntText {
     return lines;
   }
 
-  /// Lists the runs and findings of each scenario, and why the `inapplicable` ones have none.
-  static String scenarios(Hunt.State state, Map<Scenario, String> inapplicable) {
+  /// Lists the runs and findings of each scenario, and why the inapplicable ones have none.
+  static String scenarios(HuntFile hunt) {
     StringBuilder text =
         new StringBuilder("\n  %-19s %7s  findings\n".formatted("scenario", "runs"));
-    state
-        .runsByScenario()
-        .forEach((scenario, runs) ->
-            text.append(
-                "  %-19s %,7d  %8d\n".formatted(scenario, runs, findings(state, scenario))));
-    inapplicable.forEach((scenario, reason) ->
-        text.append("  %-19s not applicable: %s\n".formatted(scenario, reason)));
+    for (Scenario scenario : hunt.scope().scenarios()) {
+      text.append(
+          "  %-19s %,7d  %8d\n"
+              .formatted(
+                  scenario,
+                  hunt.result().runsByScenario().getOrDefault(scenario.name(), 0L),
+                  findings(hunt.result(), scenario)));
+    }
+    hunt.scope()
+        .inapplicable()
+        .forEach((scenario, reason) ->
+            text.append("  %-19s not applicable: %s\n".formatted(scenario, reason)));
     return text.toString();
   }
 
-  static long findings(Hunt.State state, Scenario scenario) {
-    return state.found().stream().filter(found -> found.scenarios().contains(scenario)).count();
+  static long findings(HuntResult result, Scenario scenario) {
+    return result.found().stream()
+        .filter(found -> found.scenarios().contains(scenario.name()))
+        .count();
   }
 
   /// Lists how often each situation was reached, and what the adapter needs for the others.
-  static String situations(Coverage coverage, Set<Feature> features) {
+  static String situations(HuntFile hunt) {
     StringBuilder text = new StringBuilder("\n  %-25s %9s\n".formatted("situation", "reached"));
     for (Situation situation : Situation.values()) {
-      long count = coverage.count(situation);
+      long count = hunt.result().coverage().count(situation);
       text.append(
           "  %-25s %,9d%s\n"
-              .formatted(situation, count, count == 0 ? "  " + situation.need(features) : ""));
+              .formatted(situation, count, count == 0 ? "  " + hunt.scope().need(situation) : ""));
     }
     return text.toString();
   }
 
-  static String heading(int number, Hunt.Found found, Duration elapsed) {
+  static String heading(int number, Finding found, Duration elapsed) {
     return "%d. %s, in run %d (%s) after %s%s%n"
         .formatted(
             number,
             title(found.violation()),
-            found.slot().number(),
-            found.slot().scenario(),
+            found.firstRun().number(),
+            found.firstRun().scenario(),
             Seconds.format(elapsed.toNanos(), 1),
             found
                 .report()
                 .map(report -> "; it matches the symptoms of " + report.issue())
                 .orElse(""));
+  }
+
+  static String title(Finding finding) {
+    return title(finding.violation())
+        + finding.fileSystem().map(name -> " with power loss on " + name).orElse("");
   }
 
   static String title(Violation violation) {
@@ -251,25 +272,23 @@ final class HuntText {
                 violation.place().isEmpty() ? violation.property() : violation.place());
   }
 
-  /// Lists why runs had no verdict, with a sample run folder for each reason.
-  static String inconclusiveGroups(Terminal terminal, Trials trials, Hunt.State state)
-      throws IOException {
+  /// Lists why runs had no verdict.
+  ///
+  /// @param samples the directories of those that were saved
+  static String undecided(HuntResult result, Map<HuntResult.Undecided, Path> samples) {
     StringBuilder text = new StringBuilder();
-    for (Hunt.InconclusiveGroup inconclusiveGroup : state.inconclusiveGroups()) {
+    for (HuntResult.Undecided group : result.undecided()) {
       text.append(
           "  %,d %s: %s%n"
-              .formatted(
-                  inconclusiveGroup.times(),
-                  ExitCode.of(inconclusiveGroup.id().status()).word(),
-                  inconclusiveGroup.id().cause()));
-      if (inconclusiveGroup.id().status() != Status.VACUOUS || state.verdict() == Status.VACUOUS) {
-        text.append(("for example: " + inconclusiveGroup.reason()).indent(4));
-      }
-      if (inconclusiveGroup.sample().isPresent()) {
+              .formatted(group.runs(), ExitCode.of(group.status()).word(), group.cause()));
+      if (group.status() != Status.VACUOUS || result.verdict() == Status.VACUOUS) {
         text.append(
-            "    saved in %s%n"
-                .formatted(
-                    terminal.displayPath(trials.folder(inconclusiveGroup.sample().get()).path())));
+            "for example, run %d: %s"
+                .formatted(group.firstRun().number(), group.reason())
+                .indent(4));
+      }
+      if (samples.containsKey(group)) {
+        text.append("    saved in %s%n".formatted(samples.get(group)));
       }
     }
     return text.toString();

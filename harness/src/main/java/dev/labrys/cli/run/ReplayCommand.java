@@ -2,11 +2,12 @@ package dev.labrys.cli.run;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.labrys.checker.Status;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
-import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.process.Registry;
@@ -16,6 +17,8 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.Faults;
 import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.experiment.spec.RegressionTest;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.hunt.Hunt;
@@ -27,11 +30,12 @@ import dev.labrys.sim.Trace;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -41,14 +45,17 @@ import picocli.CommandLine.Option;
 /// `labrys replay`: repeats a stored run.
 @Command(
     name = "replay",
-    header = "Repeat a saved run, or test a fix with it.",
+    header = "Repeat a saved run, or run a regression test.",
     description = {
       "Starts a new run with the same system, workload, faults and seed. A simulated run"
           + " produces an identical history; on a real cluster, timing varies. The original"
           + " directory is not modified.",
       "",
       "With --set, --system or --seeds, it also repeats the other runs in which the hunt saw"
-          + " the finding, tries new seeds of the same plan, and says how many runs still fail."
+          + " the finding, tries new seeds of the same plan, and says how many runs still fail.",
+      "",
+      "RUN may also be a file that 'labrys keep' has written. That test fails at the first"
+          + " violation that it does not list as known."
     },
     footer = {
       "  labrys replay runs/20261121T101500-mixed",
@@ -60,7 +67,7 @@ import picocli.CommandLine.Option;
       "  labrys replay runs/20261121T101500-hunt --trace | grep 'n2 .*vote'"
     })
 public final class ReplayCommand implements Callable<Integer> {
-  private static final int MAX_SEEDS = 100_000;
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Terminal terminal;
@@ -104,19 +111,32 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    boolean isTraced = trace || json;
+    if (seeds != null && (isTraced || seeds < 0 || seeds > RegressionTest.MAX_SEEDS)) {
+      throw CommandFailure.usage(
+          "--seeds must be from 0 to %d, and cannot be combined with --trace"
+              .formatted(RegressionTest.MAX_SEEDS));
+    }
+    Optional<Path> test = original.file(terminal);
+    if (test.isPresent() && (isTraced || exactFaults)) {
+      throw CommandFailure.usage(
+          "--trace, --json and --exact-faults need the directory of a run, which a failing test"
+              + " saves");
+    }
+    return test.isPresent() ? runTest(test.get()).code() : replay(isTraced);
+  }
+
+  private int replay(boolean isTraced) throws IOException {
     RunFolder source = original.folder(terminal);
     ExperimentFile file = ExperimentFile.read(source.experiment());
     Experiment stored = source.readExperiment();
     Experiment experiment =
         original.authorize(exactFaults ? withRecordedFaults(stored, source) : stored, terminal);
-    boolean isTraced = trace || json;
+
     if (isTraced && experiment.cluster().deployment() != Deployment.SIMULATION) {
       throw CommandFailure.usage("--trace and --json require a simulated run");
     }
-    if (seeds != null && (isTraced || seeds < 0 || seeds > MAX_SEEDS)) {
-      throw CommandFailure.usage(
-          "--seeds must be from 0 to %d, and cannot be combined with --trace".formatted(MAX_SEEDS));
-    }
+
     terminal.warn(HuntText.sources(experiment.cluster()));
     if (!isTraced && (seeds != null || original.hasOverrides())) {
       return retest(experiment, source).code();
@@ -150,57 +170,98 @@ public final class ReplayCommand implements Callable<Integer> {
     for (Experiment other : isMoved ? List.<Experiment>of() : source.readOthers()) {
       others.add(original.authorize(other, terminal).toBuilder().huntContext(context).build());
     }
-    int parallel =
-        Math.min(
-            Hunt.defaultParallel(experiment.cluster()), Runtime.getRuntime().availableProcessors());
-    Trials trials = new Trials(terminal.folder(out), Registry.ofUser(), parallel);
-    Retest retest = new Retest(trials);
+    Trials trials = trials(experiment);
+    Retest retest = new Retest(trials, false);
     try (Closeable _ = terminal.stopOnInterrupt(trials::stop)) {
       perform(retest, "the saved run", List.of(experiment));
       perform(retest, "other runs of the finding", others);
       perform(
           retest,
           "new seeds of its plan",
-          Retest.withNewSeeds(experiment, seeds == null ? Replay.defaultSeeds(experiment) : seeds));
-      terminal.print(
-          switch (retest.verdict()) {
-            case INVALID -> "FAILS\n";
-            case VALID -> "PASSES\n";
-            case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT\n";
-          });
-      List<RunFolder> kept = new ArrayList<>();
-      for (Retest.Failure failure : retest.failures()) {
-        kept.add(Reproduction.write(trials, failure.experiment(), failure.violation()).folder());
-        terminal.print(
-            "  %s in %s: %s%n"
-                .formatted(
-                    HuntText.title(failure.violation()),
-                    HuntText.runs(failure.times()),
-                    terminal.displayPath(kept.getLast().path())));
-      }
-      trials.deleteAllBut(kept);
-      retest.problems().stream()
-          .findFirst()
-          .ifPresent(problem -> terminal.print("  failed: " + problem + "\n"));
+          Retest.withNewSeeds(
+              List.of(experiment), seeds == null ? Replay.defaultSeeds(experiment) : seeds));
+      conclude(retest, trials);
       return ExitCode.of(retest.verdict());
     }
   }
 
+  private ExitCode runTest(Path file) throws IOException {
+    RegressionTest test = RegressionTest.read(file);
+    List<Experiment> plans = new ArrayList<>();
+    for (Experiment plan : test.experiments(file)) {
+      plans.add(original.authorize(plan, terminal));
+    }
+    terminal.warn(HuntText.sources(plans.getFirst().cluster()));
+    Trials trials = trials(plans.getFirst());
+    Retest retest = new Retest(trials, true);
+    int count = seeds == null ? test.seeds() : seeds;
+    try (Closeable _ = terminal.stopOnInterrupt(trials::stop)) {
+      perform(retest, "the saved runs", plans);
+      perform(retest, "new seeds of their plans", Retest.withNewSeeds(plans, count));
+      conclude(retest, trials).forEach(run -> terminal.print("\n" + run.story()));
+      List<Violation> violations =
+          retest.failures().stream().map(Retest.Failure::violation).toList();
+      if (retest.verdict() == Status.VALID) {
+        terminal.print(
+            "  when this test was written, %s%n".formatted(test.measured().describe(count)));
+      } else if (!violations.isEmpty() && violations.stream().noneMatch(test::isFor)) {
+        terminal.print(
+            "%nThis test was written for another finding: %s%nTo look past this one, add %s to \"known\" in %s%n"
+                .formatted(
+                    test.description(),
+                    JSON.valueToTree(KnownFinding.of(violations.getFirst()).toString()).toString(),
+                    terminal.displayPath(file)));
+      }
+      return ExitCode.of(retest.verdict());
+    }
+  }
+
+  private Trials trials(Experiment experiment) {
+    int parallel =
+        Math.min(
+            Hunt.defaultParallel(experiment.cluster()), Runtime.getRuntime().availableProcessors());
+    return new Trials(terminal.folder(out), Registry.ofUser(), parallel);
+  }
+
+  /// Prints the verdict, and saves a run of each violation.
+  private List<Reproduction> conclude(Retest retest, Trials trials) throws IOException {
+    terminal.print(
+        switch (retest.verdict()) {
+          case INVALID -> "FAILS\n";
+          case VALID -> "PASSES\n";
+          case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT\n";
+        });
+    List<Reproduction> kept = new ArrayList<>();
+    for (Retest.Failure failure : retest.failures()) {
+      kept.add(Reproduction.write(trials, failure.experiment(), failure.violation()));
+      terminal.print(
+          "  %s in %s: %s%n"
+              .formatted(
+                  HuntText.title(failure.violation()),
+                  HuntText.runs(failure.times()),
+                  terminal.displayPath(kept.getLast().folder().path())));
+    }
+    trials.deleteAllBut(kept.stream().map(Reproduction::folder).toList());
+    retest.problems().stream()
+        .findFirst()
+        .ifPresent(problem -> terminal.print("  failed: " + problem + "\n"));
+    if (kept.isEmpty() && retest.problems().isEmpty()) {
+      retest
+          .obstacle()
+          .ifPresent(reason -> terminal.print("  a run without a verdict: " + reason + "\n"));
+    }
+    return kept;
+  }
+
   private void perform(Retest retest, String group, List<Experiment> runs) {
-    if (runs.isEmpty()) {
+    Retest.Tally tally;
+    try (RunCounter counter =
+        new RunCounter(terminal, done -> "%s: %d of %d".formatted(group, done, runs.size()))) {
+      tally = retest.perform(runs, counter);
+    }
+    if (tally.runs() == 0) {
       return;
     }
-    ProgressLine line = new ProgressLine(terminal);
-    AtomicInteger done = new AtomicInteger();
-    Retest.Tally tally =
-        retest.perform(
-            runs,
-            () -> {
-              synchronized (done) {
-                line.show("%s: %d of %d".formatted(group, done.incrementAndGet(), runs.size()));
-              }
-            });
-    line.clear();
     terminal.print(
         "%-26s %d of %d fail%s%s%n"
             .formatted(

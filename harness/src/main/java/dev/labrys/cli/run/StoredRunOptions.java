@@ -74,6 +74,19 @@ final class StoredRunOptions {
           "Run the same plan in simulation, on processes or in containers. Default: as saved.")
   private @Nullable Deployment deployment;
 
+  /// Returns the options that repeat `run` as it was saved.
+  static StoredRunOptions of(String run, boolean trust) {
+    StoredRunOptions options = new StoredRunOptions();
+    options.run = run;
+    options.trust = trust;
+    return options;
+  }
+
+  /// Returns the file that the argument names, if it is not a directory.
+  Optional<Path> file(Terminal terminal) {
+    return Optional.of(terminal.path(run)).filter(Files::isRegularFile);
+  }
+
   /// Returns whether the user tests something other than what was saved.
   boolean hasOverrides() {
     return system != null || !settings.isEmpty();

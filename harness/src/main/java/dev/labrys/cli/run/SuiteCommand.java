@@ -5,12 +5,14 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.DeploymentArgument;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
+import dev.labrys.cli.terminal.ShardArgument;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.store.Replay;
+import dev.labrys.hunt.Shard;
 import dev.labrys.suite.NightText;
 import dev.labrys.suite.NightlyComparison;
 import dev.labrys.suite.NightlyRun;
@@ -141,8 +143,9 @@ public final class SuiteCommand {
     @Option(
         names = "--shard",
         paramLabel = "I/N",
+        converter = ShardArgument.class,
         description = "Run only shard I of N, to split a suite across N machines.")
-    private @Nullable String shard;
+    private Shard shard = Shard.WHOLE;
 
     @Option(
         names = {"-p", "--parallel"},
@@ -231,21 +234,13 @@ public final class SuiteCommand {
     }
 
     private Suite part(Suite suite) {
-      if (shard == null) {
-        return suite;
+      Suite part = suite.shard(shard);
+      if (part.cells().isEmpty()) {
+        throw CommandFailure.usage(
+            "--shard: this shard is empty (number of combinations: %d); 'labrys hunt --shard' splits the runs of one system"
+                .formatted(suite.cells().size()));
       }
-      String[] parts = shard.split("/", -1);
-      if (shard.matches("[1-9]\\d{0,3}/[1-9]\\d{0,3}")
-          && Integer.parseInt(parts[0]) <= Integer.parseInt(parts[1])) {
-        Suite part = suite.shard(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
-        if (part.cells().isEmpty()) {
-          throw CommandFailure.usage(
-              "--shard: this shard is empty (number of combinations: %d)"
-                  .formatted(suite.cells().size()));
-        }
-        return part;
-      }
-      throw CommandFailure.usage("--shard: expected I/N with 1 <= I <= N, such as 2/8");
+      return part;
     }
 
     /// Starts a new suite run or, with `--resume`, continues the last one if it was interrupted.

@@ -34,7 +34,7 @@ public final class ExperimentBuilder {
   private @Nullable Long seed;
   private @Nullable Named<Workload> workload;
   private int clients;
-  private double rate;
+  private @Nullable Double rate;
   private Duration time = Duration.ofSeconds(DEFAULT_TIME_SECONDS);
   private Duration timeout = Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS);
   private Client.Routing routing = Client.Routing.OWN_NODE;
@@ -44,13 +44,6 @@ public final class ExperimentBuilder {
   ExperimentBuilder(ClusterPlan cluster) {
     this.cluster = cluster;
     this.clients = cluster.running().map(ClusterFile::maxClients).orElse(DEFAULT_CLIENTS);
-    boolean simulatesServers =
-        cluster.deployment() == Deployment.SIMULATION && cluster.runsServers();
-    this.rate =
-        cluster
-            .running()
-            .map(ClusterFile::maxRate)
-            .orElse(simulatesServers ? SIMULATED_SERVER_RATE : DEFAULT_RATE);
   }
 
   public ExperimentBuilder name(String name) {
@@ -113,7 +106,7 @@ public final class ExperimentBuilder {
   /// Reduces the load to a level that slow systems and shared machines can sustain.
   public ExperimentBuilder lightLoad() {
     return clients(Math.min(clients, LIGHT_CLIENTS))
-        .rate(Math.min(rate, LIGHT_RATE))
+        .rate(Math.min(rateOrDefault(), LIGHT_RATE))
         .timeout(LIGHT_TIMEOUT);
   }
 
@@ -145,9 +138,22 @@ public final class ExperimentBuilder {
         name == null ? selectedWorkload.name() : name,
         seed == null ? Seed.random().number() : seed,
         cluster,
-        new Load(selectedWorkload, clients, rate, time, timeout, routing),
+        new Load(selectedWorkload, clients, rateOrDefault(), time, timeout, routing),
         nemesis == null ? withDefaultRecovery(new Faults.None()) : nemesis,
         huntContext);
+  }
+
+  /// The default needs the system, which a saved run must not load before it is trusted.
+  private double rateOrDefault() {
+    if (rate != null) {
+      return rate;
+    }
+    boolean simulatesServers =
+        cluster.deployment() == Deployment.SIMULATION && cluster.runsServers();
+    return cluster
+        .running()
+        .map(ClusterFile::maxRate)
+        .orElse(simulatesServers ? SIMULATED_SERVER_RATE : DEFAULT_RATE);
   }
 
   private NemesisPlan withDefaultRecovery(Faults faults) {
@@ -156,7 +162,7 @@ public final class ExperimentBuilder {
 
   private void checkLimits(ClusterFile file) {
     String message = "%s: the cluster file allows at most %d; raise '%s' to allow more";
-    if (rate == 0 || rate > file.maxRate()) {
+    if (rateOrDefault() == 0 || rateOrDefault() > file.maxRate()) {
       throw new InvalidInputException(message.formatted("--rate", file.maxRate(), "max-rate"));
     }
     if (clients > file.maxClients()) {

@@ -1,6 +1,5 @@
 package dev.labrys.experiment.spec;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
@@ -83,7 +82,7 @@ public record ExperimentFile(
       long timeNanos,
       long timeoutNanos,
       Client.Routing routing) {
-    private static Load of(Experiment.Load load) {
+    static Load of(Experiment.Load load) {
       return new Load(
           load.workload(),
           load.clients(),
@@ -93,7 +92,7 @@ public record ExperimentFile(
           load.routing());
     }
 
-    private Experiment.Load plan() {
+    Experiment.Load plan() {
       return new Experiment.Load(
           workload,
           clients,
@@ -109,7 +108,7 @@ public record ExperimentFile(
   /// @param faults the selection of random faults, or the text of the plan or schedule
   /// @param kinds the random faults, with all times resolved
   public record Nemesis(FaultSource source, String faults, List<String> kinds, long recoveryNanos) {
-    private static Nemesis of(Experiment.NemesisPlan nemesis) {
+    static Nemesis of(Experiment.NemesisPlan nemesis) {
       long recovery = nemesis.recovery().toNanos();
       return switch (nemesis.faults()) {
         case Faults.None _ -> new Nemesis(FaultSource.NONE, "", List.of(), recovery);
@@ -126,7 +125,7 @@ public record ExperimentFile(
       };
     }
 
-    private Experiment.NemesisPlan plan() {
+    Experiment.NemesisPlan plan() {
       Faults parsed =
           switch (source) {
             case NONE -> new Faults.None();
@@ -155,11 +154,15 @@ public record ExperimentFile(
   ///
   /// @param system the version or image of the system under test; empty if it is unknown
   public record Versions(String system, String labrys, String java, String os, int processors) {
+    public static String ofLabrys() {
+      return Optional.ofNullable(Versions.class.getPackage().getImplementationVersion())
+          .orElse("unreleased");
+    }
+
     private static Versions current(String system) {
       return new Versions(
           system,
-          Optional.ofNullable(Versions.class.getPackage().getImplementationVersion())
-              .orElse("unreleased"),
+          ofLabrys(),
           Runtime.version().toString(),
           "%s %s %s"
               .formatted(
@@ -169,9 +172,6 @@ public record ExperimentFile(
           Runtime.getRuntime().availableProcessors());
     }
   }
-
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  record Header(int labrysExperiment) {}
 
   /// Describes a run of `experiment` on this machine.
   public static ExperimentFile of(Experiment experiment, boolean failFast) {
@@ -201,10 +201,7 @@ public record ExperimentFile(
   ///
   /// @throws MalformedRunException if it is malformed or has another format version
   public static ExperimentFile read(Path file) throws IOException {
-    if (JsonFiles.read(file, Header.class).labrysExperiment() != VERSION) {
-      throw new MalformedRunException(file + " was written by another version of Labrys");
-    }
-    return JsonFiles.read(file, ExperimentFile.class)
+    return JsonFiles.read(file, "labrys-experiment", VERSION, ExperimentFile.class)
         .withPaths(text -> SourcePaths.load(text, file));
   }
 

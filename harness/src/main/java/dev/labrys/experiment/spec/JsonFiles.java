@@ -21,6 +21,8 @@ import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -61,6 +63,10 @@ public final class JsonFiles {
               DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
               DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
               DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .addModule(new Jdk8Module())
+          .withConfigOverride(
+              Optional.class,
+              optional -> optional.setSetterInfo(JsonSetter.Value.construct(Nulls.SET, Nulls.SET)))
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
           .build();
@@ -83,10 +89,28 @@ public final class JsonFiles {
     return MAPPER.valueToTree(value);
   }
 
+  /// Reads a record whose field `versionField` has the version of its format.
+  ///
+  /// @throws MalformedRunException also if that differs from `version`
+  public static <T extends Record> T read(
+      Path file, String versionField, int version, Class<T> type) throws IOException {
+    JsonNode found = read(file, ObjectNode.class).path(versionField);
+    if (!found.isInt()) {
+      throw new MalformedRunException(
+          "%s: field %s is missing or has the wrong type".formatted(file, versionField));
+    }
+    if (found.intValue() != version) {
+      throw new MalformedRunException(
+          "%s was written by another version of Labrys: it has format %d, not %d; see docs/reference/compatibility.md"
+              .formatted(file, found.intValue(), version));
+    }
+    return read(file, type);
+  }
+
   /// Reads a record from `file`.
   ///
   /// @throws MalformedRunException if the file is too large or does not match `type`
-  public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
+  public static <T> T read(Path file, Class<T> type) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
       bytes = in.readNBytes(MAX_BYTES + 1);
@@ -105,8 +129,7 @@ public final class JsonFiles {
   /// Parses a record from `text`, which was read from `file`.
   ///
   /// @throws MalformedRunException if the text does not match `type`
-  public static <T extends Record> T parse(Path file, String text, Class<T> type)
-      throws MalformedRunException {
+  public static <T> T parse(Path file, String text, Class<T> type) throws MalformedRunException {
     try {
       return Optional.ofNullable(MAPPER.readValue(text, type))
           .orElseThrow(() -> new MalformedRunException(file + ": expected a single JSON object"));

@@ -92,7 +92,8 @@ public final class SourcePaths {
     return checkout(file).orElse(file.toAbsolutePath().resolve("../../..").normalize());
   }
 
-  private static Optional<Path> checkout(Path path) {
+  /// Returns the Git checkout that contains `path`.
+  public static Optional<Path> checkout(Path path) {
     return Stream.iterate(path.toAbsolutePath().normalize(), Objects::nonNull, Path::getParent)
         .filter(directory -> Files.exists(directory.resolve(".git")))
         .findFirst();

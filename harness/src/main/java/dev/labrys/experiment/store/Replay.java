@@ -27,9 +27,12 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
     return command() + " --exact-faults";
   }
 
-  /// Returns the command that fails as long as a run's finding occurs.
+  /// Returns the command that makes a regression test of a simulated run, or that tests a fix with
+  /// a real one.
   public String regressionTest() {
-    return command() + " --seeds " + defaultSeeds(experiment);
+    return experiment.cluster().deployment() == Deployment.SIMULATION
+        ? command("keep")
+        : command() + " --seeds " + defaultSeeds(experiment);
   }
 
   /// Returns the number of new seeds with which a fix is tested.

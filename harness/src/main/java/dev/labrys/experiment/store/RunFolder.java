@@ -103,7 +103,7 @@ public record RunFolder(Path path) {
 
   /// What the run has inherited from its hunt, if anything.
   public Path huntContext() {
-    return path.resolve("hunt.json");
+    return path.resolve("hunt-context.json");
   }
 
   /// Returns the other runs that showed the same findings.

@@ -1,15 +1,19 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.checker.result.Violation;
+import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.report.Story;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -18,18 +22,24 @@ import java.util.stream.Stream;
 /// The lines of the code under test that stories refer to. They are saved with the run, because the
 /// code will change.
 ///
-/// @param lines the text at each position, such as `raft.go:42`
-public record SourceLines(Map<String, String> lines) {
+/// @param lines the line at each position, such as `raft.go:42`
+public record SourceLines(Map<String, Location> lines) {
   private static final int MAX_LINES = 8;
   private static final int MAX_LINE_LENGTH = 160;
   private static final int MAX_FILES = 50_000;
   private static final long MAX_FILE_BYTES = 4 << 20;
+  private static final Pattern NOT_SOURCE = Pattern.compile("\\..*|target|node_modules");
 
   /// Matches a position, and the qualified function of a stack frame if it has one.
   private static final Pattern POSITION =
       Pattern.compile(
           "(?:at"
               + " (?<function>\\S+)\\()?\\b(?<position>(?<file>[\\w-]+\\.(?:go|java|py|c|rs)):(?<line>[1-9]\\d{0,6}))");
+
+  /// A line of code.
+  ///
+  /// @param file its path within its Git checkout; outside of one, the name of the file
+  public record Location(String file, int line, String text) {}
 
   /// Looks up the positions in stories. A position is only compared with the files below `sources`,
   /// and never opened as a path.
@@ -39,28 +49,43 @@ public record SourceLines(Map<String, String> lines) {
         positions.isEmpty()
             ? List.of()
             : sources.stream().flatMap(SourceLines::files).distinct().toList();
-    Map<String, String> lines = new TreeMap<>();
+    Map<String, Location> lines = new TreeMap<>();
     for (MatchResult position : positions) {
-      List<String> texts =
+      String function = Objects.toString(position.group("function"), "");
+      List<Path> matches =
           files.stream()
               .filter(file -> file.endsWith(position.group("file")))
-              .flatMap(SourceLines::read)
-              .filter(text -> mayDeclare(text, Objects.toString(position.group("function"), "")))
+              .filter(file -> read(file).anyMatch(text -> mayDeclare(text, function)))
               .toList();
-      if (texts.size() == 1) {
-        texts
-            .getFirst()
-            .lines()
-            .skip(Long.parseLong(position.group("line")) - 1)
-            .findFirst()
-            .map(line -> line.strip().replace('\t', ' '))
-            .ifPresent(line ->
-                lines.put(
-                    position.group("position"),
-                    line.substring(0, Math.min(line.length(), MAX_LINE_LENGTH))));
+      if (matches.size() == 1) {
+        locate(matches.getFirst(), Integer.parseInt(position.group("line")))
+            .ifPresent(location -> lines.put(position.group("position"), location));
       }
     }
     return new SourceLines(lines);
+  }
+
+  private static Optional<Location> locate(Path file, int line) {
+    Path name = SourcePaths.checkout(file).orElse(file.resolveSibling("")).relativize(file);
+    return read(file)
+        .flatMap(String::lines)
+        .skip(line - 1L)
+        .findFirst()
+        .map(text -> text.strip().replace('\t', ' '))
+        .map(text ->
+            new Location(
+                name.toString(),
+                line,
+                text.substring(0, Math.min(text.length(), MAX_LINE_LENGTH))));
+  }
+
+  /// Returns the first known line that a violation names, such as the innermost frame of a crash.
+  public Optional<Location> origin(Violation violation) {
+    return POSITION
+        .matcher(violation.evidence())
+        .results()
+        .flatMap(position -> Stream.ofNullable(lines.get(position.group("position"))))
+        .findFirst();
   }
 
   /// Returns a story with a note for each of its lines.
@@ -71,7 +96,7 @@ public record SourceLines(Map<String, String> lines) {
             .distinct()
             .filter(lines::containsKey)
             .limit(MAX_LINES)
-            .map(position -> position + " | " + lines.get(position))
+            .map(position -> position + " | " + Objects.requireNonNull(lines.get(position)).text())
             .toList());
   }
 
@@ -92,13 +117,30 @@ public record SourceLines(Map<String, String> lines) {
         && (!function.startsWith("main.") || text.contains("package main"));
   }
 
+  /// Lists the files of a directory, or those of the project that a system file belongs to.
   private static Stream<Path> files(Path source) {
-    try (Stream<Path> paths =
-        Files.walk(Files.isDirectory(source) ? source : source.resolveSibling(""))) {
-      return paths.limit(MAX_FILES).toList().stream();
+    List<Path> files = new ArrayList<>();
+    addFiles(
+        Files.isDirectory(source)
+            ? source
+            : SourcePaths.checkout(source).orElse(source.resolveSibling("")),
+        files);
+    return files.stream();
+  }
+
+  private static void addFiles(Path directory, List<Path> files) {
+    try (Stream<Path> entries = Files.list(directory)) {
+      for (Path entry : entries.sorted().toList()) {
+        if (files.size() < MAX_FILES
+            && !NOT_SOURCE.matcher(entry.getFileName().toString()).matches()) {
+          files.add(entry);
+          if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+            addFiles(entry, files);
+          }
+        }
+      }
     } catch (IOException | UncheckedIOException _) {
       // The story still has the positions.
-      return Stream.empty();
     }
   }
 

@@ -141,7 +141,14 @@ final class LayeringTest {
                   "experiment",
                   "report",
                   "com.sun.management"),
-              may("scenario", "history", "cluster", "cluster.running", "nemesis", "experiment"),
+              may(
+                  "scenario",
+                  "com.fasterxml.jackson.annotation",
+                  "history",
+                  "cluster",
+                  "cluster.running",
+                  "nemesis",
+                  "experiment"),
               may(
                   "suite",
                   "checker.run",

@@ -1,0 +1,141 @@
+package dev.labrys.cli.run;
+
+import dev.labrys.cli.terminal.CommandFailure;
+import dev.labrys.cli.terminal.CountArgument;
+import dev.labrys.cli.terminal.DurationArgument;
+import dev.labrys.cli.terminal.ShardArgument;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.history.Seed;
+import dev.labrys.hunt.Shard;
+import dev.labrys.report.Seconds;
+import dev.labrys.scenario.Swarm;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that say which runs of a hunt are performed, and for how long.
+final class HuntBudget {
+  private static final int SIMULATED_MINUTES = 1;
+  private static final int REAL_MINUTES = 5;
+
+  /// The time limit of a hunt that only has a number of runs.
+  private static final Duration UNLIMITED = Duration.ofDays(365);
+
+  private static final long MAX_SHRINKING_RUNS = 1_000;
+  private static final long MAX_RUN_NUMBER = 1_000_000_000;
+
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      converter = DurationArgument.class,
+      description =
+          "Total time limit, including shrinking. A run that is cut short counts only if it found a"
+              + " violation. Default: none with --runs; otherwise "
+              + SIMULATED_MINUTES
+              + "m in simulation, and "
+              + REAL_MINUTES
+              + "m on real clusters.")
+  private @Nullable Duration limit;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      converter = CountArgument.class,
+      description =
+          "Stop after this many runs. With --seed and without --for, a simulated hunt then has the"
+              + " same results at any --parallel.")
+  private @Nullable Long runs;
+
+  @Option(
+      names = {"-s", "--seed"},
+      paramLabel = "SEED",
+      description =
+          "Seed from which the seeds of all runs are derived. Default: a random seed, which is"
+              + " printed.")
+  private @Nullable Long seed;
+
+  @Option(
+      names = "--shard",
+      paramLabel = "I/N",
+      converter = ShardArgument.class,
+      description =
+          "Perform every Nth run, starting with run I, to split a hunt across N machines. Requires"
+              + " --seed. See 'labrys merge'.")
+  private @Nullable Shard shard;
+
+  @Option(
+      names = "--only",
+      paramLabel = "N",
+      converter = CountArgument.class,
+      description =
+          "Perform only run number N, to repeat a finding without its saved files. Requires the"
+              + " --seed of that hunt.")
+  private @Nullable Long only;
+
+  private final long randomSeed = Seed.random().number();
+
+  void validate() {
+    if (seed == null && (shard != null || only != null)) {
+      throw CommandFailure.usage("--shard and --only select runs of one hunt: specify its --seed");
+    }
+    if (only != null && (only < 1 || only > MAX_RUN_NUMBER || runs != null || shard != null)) {
+      throw CommandFailure.usage(
+          "--only takes the number of a run, from 1, and cannot be combined with --runs or"
+              + " --shard");
+    }
+    if (shard != null && runs != null && runs < shard.count()) {
+      throw CommandFailure.usage(
+          "--runs is the total of all shards, and must be at least " + shard.count());
+    }
+  }
+
+  long seed() {
+    return seed == null ? randomSeed : seed;
+  }
+
+  Optional<Long> runs() {
+    return only == null ? Optional.ofNullable(runs) : Optional.of(1L);
+  }
+
+  Optional<Shard> shard() {
+    return Optional.ofNullable(shard);
+  }
+
+  Stream<Swarm.Slot> slots(Swarm swarm) {
+    Shard part = shard().orElse(Shard.WHOLE);
+    return swarm
+        .slots(new Seed(seed()))
+        .skip(only == null ? 0 : only - 1)
+        .limit(runs().orElse(Long.MAX_VALUE))
+        .filter(slot -> part.contains(slot.number()));
+  }
+
+  /// Returns whether the clock limits the hunt and its shrinking.
+  boolean isTimed() {
+    return limit != null || runs().isEmpty();
+  }
+
+  Duration time(Deployment deployment) {
+    if (limit != null) {
+      return limit;
+    }
+    return isTimed()
+        ? Duration.ofMinutes(deployment == Deployment.SIMULATION ? SIMULATED_MINUTES : REAL_MINUTES)
+        : UNLIMITED;
+  }
+
+  /// Returns the number of runs for shrinking each finding. It is the same in every shard.
+  long shrinkingRuns() {
+    return runs().map(count -> Math.min(count / 2, MAX_SHRINKING_RUNS)).orElse(Long.MAX_VALUE);
+  }
+
+  String describe(Deployment deployment) {
+    String length =
+        isTimed()
+            ? Seconds.format(time(deployment).toNanos(), 1)
+            : HuntText.runs(runs().orElseThrow());
+    return "%s, seed %d%s".formatted(length, seed(), shard == null ? "" : ", shard " + shard);
+  }
+}

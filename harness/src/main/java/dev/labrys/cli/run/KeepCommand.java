@@ -1,0 +1,169 @@
+package dev.labrys.cli.run;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.cli.terminal.CommandFailure;
+import dev.labrys.cli.terminal.DurationArgument;
+import dev.labrys.cli.terminal.ExitCode;
+import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.process.Registry;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Circumstances;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.HuntContext;
+import dev.labrys.experiment.spec.JsonFiles;
+import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.experiment.spec.RegressionTest;
+import dev.labrys.experiment.spec.SourcePaths;
+import dev.labrys.experiment.store.Replay;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.hunt.Calibration;
+import dev.labrys.hunt.Trials;
+import dev.labrys.report.Seconds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `labrys keep`: turns a finding into a regression test.
+@Command(
+    name = "keep",
+    header = "Turn a finding into a regression test.",
+    description = {
+      "Writes one small file to testdata/labrys, beside the system file. The test that 'labrys"
+          + " systems new' has added to your project runs these files, and so does 'labrys replay"
+          + " FILE'.",
+      "",
+      "A single seed would stop failing after almost any edit of the code. So this command chooses"
+          + " the plans that show the finding most often, measures how often, and gives the test"
+          + " enough seeds to catch it. Run it before you fix the bug. See"
+          + " docs/how-to/regression-tests.md."
+    },
+    footer = {"  labrys keep runs/20261121T101500-hunt-failover-shrunk --trust"})
+public final class KeepCommand implements Callable<Integer> {
+  private static final double MIN_DETECTION = 0.95;
+
+  private final Terminal terminal;
+
+  @Parameters(paramLabel = "RUN", description = "Directory of a simulated run with a violation.")
+  private String run = "";
+
+  @Option(
+      names = "--trust",
+      description =
+          "Trust the system file and the settings in the saved run, which can execute code.")
+  private boolean trust;
+
+  @Option(
+      names = "--for",
+      paramLabel = "TIME",
+      defaultValue = "1m",
+      converter = DurationArgument.class,
+      description =
+          "About how long this command, and each run of the test, may take. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private Duration limit = Duration.ZERO;
+
+  public KeepCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    StoredRunOptions options = StoredRunOptions.of(run, trust);
+    RunFolder source = options.folder(terminal);
+    Experiment saved = source.readExperiment();
+    if (saved.cluster().deployment() != Deployment.SIMULATION) {
+      throw CommandFailure.usage(
+          "%s was not simulated; test a fix with 'labrys replay %1$s --seeds 10'".formatted(run));
+    }
+    Trial trial = Trial.of(source);
+    Violation violation =
+        Stream.concat(
+                trial.newViolations(saved.huntContext()).stream(), trial.violations().stream())
+            .findFirst()
+            .orElseThrow(() -> CommandFailure.usage(run + " has no violation to test for"));
+    // An entry that could describe the finding would hide its return.
+    HuntContext context =
+        saved
+            .huntContext()
+            .knowing(entry ->
+                !entry.matches(
+                    saved.huntContext().system(),
+                    violation,
+                    Circumstances.of(violation, trial.record().events())));
+    List<Experiment> candidates = new ArrayList<>();
+    for (Experiment each : Stream.concat(Stream.of(saved), source.readOthers().stream()).toList()) {
+      candidates.add(options.authorize(each.toBuilder().huntContext(context).build(), terminal));
+    }
+    terminal.warn(HuntText.sources(saved.cluster()));
+    Calibration.Result result = calibrate(candidates, violation, source);
+    Path directory =
+        Files.createDirectories(home(saved.cluster().system()).resolve("testdata/labrys"));
+    Path file =
+        directory.resolve(
+            "%s-%08x.json".formatted(KnownFinding.name(violation), source.name().hashCode()));
+    JsonFiles.write(
+        file,
+        RegressionTest.of(violation, result.plans(), result.seeds(), result.rate(), directory));
+    print(result, terminal.displayPath(file));
+    return ExitCode.SUCCESS.code();
+  }
+
+  private Calibration.Result calibrate(
+      List<Experiment> candidates, Violation violation, RunFolder source) {
+    terminal.warn(
+        "labrys: measuring how often new seeds show %s, for up to %s%n"
+            .formatted(HuntText.title(violation), Seconds.format(limit.toNanos(), 0)));
+    try (RunCounter counter = new RunCounter(terminal, HuntText::runs)) {
+      Calibration calibration =
+          new Calibration(
+              new Trials(source.path().resolveSibling(""), Registry.ofUser()),
+              violation.id(),
+              counter);
+      if (candidates.stream().noneMatch(calibration::fails)) {
+        throw CommandFailure.usage(
+            "%s no longer shows its violation: check out the code in which it was found, or hunt again"
+                .formatted(run));
+      }
+      return calibration.perform(candidates, limit);
+    }
+  }
+
+  /// Returns the directory of a system, or the working directory for a built-in one.
+  private Path home(String system) {
+    Path path =
+        SourcePaths.isPath(system)
+            ? Path.of(system)
+            : terminal.path("").toAbsolutePath().normalize();
+    return Files.isDirectory(path) ? path : path.resolveSibling("");
+  }
+
+  private void print(Calibration.Result result, Path file) {
+    terminal.print(
+        "Wrote %s%n  %s%n  it takes about %s on this machine%n"
+            .formatted(
+                file,
+                result.rate().describe(result.seeds()),
+                Seconds.format(result.time().toNanos(), 1)));
+    if (result.rate().detection(result.seeds()) < MIN_DETECTION) {
+      terminal.print("  this is a weak test: allow more time with --for\n");
+    }
+    result
+        .others()
+        .forEach(other ->
+            terminal.print(
+                "  its plans also showed %s, which fails the test too%n"
+                    .formatted(HuntText.title(other))));
+    terminal.print(
+        "  run it with: %s replay %s --trust%n"
+            .formatted(Replay.quote(Replay.launcher()), Replay.quote(file.toString())));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.labrys.experiment.spec;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.config.YamlReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A regression test, as `labrys keep` writes it: a few plans that showed a finding, and how many
+/// other seeds to try with them.
+///
+/// @param labrysTest the version of the format
+/// @param finding the finding, in the syntax of a [KnownFinding]
+/// @param description its first violation
+/// @param system the name of a built-in system, or a path relative to the file
+/// @param label the [system][HuntContext#system] to which the IDs of known findings refer
+/// @param known the findings that don't fail the test
+/// @param seeds the number of runs with new seeds, which the plans share
+/// @param measured how often such runs showed the finding when the test was written
+public record RegressionTest(
+    int labrysTest,
+    String finding,
+    String description,
+    String system,
+    String label,
+    List<String> known,
+    int seeds,
+    FailureRate measured,
+    List<Plan> plans) {
+  public static final int MAX_SEEDS = 100_000;
+
+  private static final int VERSION = 1;
+  private static final String LIBRARY = SourcePaths.LIBRARY + "=";
+
+  /// A simulated run, with a seed that showed the finding.
+  public record Plan(
+      String name,
+      long seed,
+      int nodes,
+      List<String> settings,
+      ExperimentFile.Load load,
+      ExperimentFile.Nemesis nemesis) {}
+
+  public RegressionTest {
+    if (plans.isEmpty() || seeds < 0 || seeds > MAX_SEEDS) {
+      throw new IllegalArgumentException(
+          "a test needs a plan, and from 0 to %d seeds".formatted(MAX_SEEDS));
+    }
+  }
+
+  /// Returns the test for a file in `directory`.
+  public static RegressionTest of(
+      Violation violation, List<Experiment> runs, int seeds, FailureRate measured, Path directory) {
+    Experiment first = runs.getFirst();
+    List<Plan> plans = new ArrayList<>();
+    for (Experiment run : runs) {
+      List<String> settings =
+          run.cluster().settings().stream()
+              .map(text ->
+                  text.startsWith(LIBRARY)
+                      ? LIBRARY + relative(text.substring(LIBRARY.length()), directory)
+                      : text)
+              .toList();
+      plans.add(
+          new Plan(
+              run.name(),
+              run.seed(),
+              run.cluster().nodes(),
+              settings,
+              ExperimentFile.Load.of(run.load()),
+              ExperimentFile.Nemesis.of(run.nemesis())));
+    }
+    return new RegressionTest(
+        VERSION,
+        KnownFinding.of(violation).toString(),
+        violation.describe(),
+        relative(first.cluster().system(), directory),
+        first.huntContext().system(),
+        first.huntContext().known().stream().map(KnownFinding::toString).toList(),
+        seeds,
+        measured,
+        plans);
+  }
+
+  private static String relative(String name, Path directory) {
+    return SourcePaths.isPath(name) ? directory.relativize(Path.of(name)).toString() : name;
+  }
+
+  public static RegressionTest read(Path file) throws IOException {
+    return JsonFiles.read(file, "labrys-test", VERSION, RegressionTest.class);
+  }
+
+  /// Returns whether a violation is like the one for which the test was written.
+  public boolean isFor(Violation violation) {
+    return KnownFinding.parse(YamlReader.read(finding)).equals(KnownFinding.of(violation));
+  }
+
+  /// Returns the runs of the plans.
+  ///
+  /// @param file the file from which this test was read
+  /// @throws MalformedRunException if a value is invalid
+  public List<Experiment> experiments(Path file) throws MalformedRunException {
+    Path directory = file.toAbsolutePath().resolveSibling("");
+    try {
+      String tested =
+          system.contains("/") || system.contains(".")
+              ? directory.resolve(system).normalize().toString()
+              : system;
+      HuntContext context =
+          new HuntContext(
+              List.of(),
+              true,
+              label,
+              known.stream().map(YamlReader::read).map(KnownFinding::parse).toList());
+      return plans.stream()
+          .map(plan ->
+              Experiment.builder(
+                      new Experiment.ClusterPlan(
+                          tested,
+                          Deployment.SIMULATION,
+                          plan.nodes(),
+                          SourcePaths.resolve(plan.settings(), directory)))
+                  .name(plan.name())
+                  .seed(plan.seed())
+                  .load(plan.load().plan())
+                  .nemesis(plan.nemesis().plan())
+                  .huntContext(context)
+                  .build())
+          .toList();
+    } catch (IllegalArgumentException e) {
+      throw new MalformedRunException(file + ": invalid test: " + e.getMessage(), e);
+    }
+  }
+}

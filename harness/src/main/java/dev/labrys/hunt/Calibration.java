@@ -1,0 +1,132 @@
+package dev.labrys.hunt;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.FailureRate;
+import dev.labrys.experiment.spec.RegressionTest;
+import dev.labrys.history.Seed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// Chooses the plans of a regression test, and measures how often they fail with new seeds.
+///
+/// A harmless edit, such as one more random draw, changes a run as a new seed does. What matters is
+/// therefore not that a plan has failed once, but how many failures it yields per second.
+public final class Calibration {
+  /// A shrunk plan is fast, but its fixed times depend on the timeouts of the code. So a test has a
+  /// second plan.
+  private static final int PLANS = 2;
+
+  private static final int FAILURES_TO_RANK = 8;
+  private static final int FAILURES_TO_MEASURE = 30;
+  private static final int MIN_SEEDS = 20;
+  private static final double TARGET_DETECTION = 0.9999;
+
+  private final Trials trials;
+  private final Violation.Id id;
+  private final Runnable onRun;
+  private final RandomGenerator random = new Seed(0).stream("calibration");
+  private final Map<Violation.Id, Violation> others =
+      Collections.synchronizedMap(new LinkedHashMap<>());
+
+  /// @param seeds the number of new seeds that the test should try
+  /// @param time about how long these take
+  /// @param others the other violations that the plans have shown
+  public record Result(
+      List<Experiment> plans, FailureRate rate, int seeds, Duration time, List<Violation> others) {}
+
+  /// Plans that take turns, and their results so far.
+  private record Sample(List<Experiment> plans, FailureRate rate, long nanos) {
+    static Sample of(List<Experiment> plans) {
+      return new Sample(plans, FailureRate.NONE, 0);
+    }
+
+    double failuresPerNano() {
+      return (double) rate.failed() / Math.max(1, nanos);
+    }
+  }
+
+  /// @param onRun is called after each run, on any thread
+  public Calibration(Trials trials, Violation.Id id, Runnable onRun) {
+    this.trials = trials;
+    this.id = id;
+    this.onRun = onRun;
+  }
+
+  /// Spends up to half of `time` on choosing among `candidates`, and the rest on measuring. The
+  /// test takes at most about as long.
+  public Result perform(List<Experiment> candidates, Duration time) {
+    long deadlineNanos = System.nanoTime() + time.toNanos();
+    List<Experiment> plans = choose(candidates, time.toNanos() / 2);
+    others.clear();
+    // The winners were partly lucky, so their rate is measured on further seeds.
+    Sample sample =
+        extend(Sample.of(plans), FAILURES_TO_MEASURE, deadlineNanos - System.nanoTime());
+    Duration perRun = Duration.ofNanos(sample.nanos() / sample.rate().runs());
+    int maxSeeds = Math.clamp(time.dividedBy(perRun), MIN_SEEDS, RegressionTest.MAX_SEEDS);
+    int seeds = MIN_SEEDS;
+    while (seeds < maxSeeds && sample.rate().detection(seeds) < TARGET_DETECTION) {
+      seeds = Math.min(maxSeeds, seeds + seeds / 10);
+    }
+    return new Result(
+        plans, sample.rate(), seeds, perRun.multipliedBy(seeds), List.copyOf(others.values()));
+  }
+
+  /// Drops the worse half of the candidates in each round (Karnin et al., Almost Optimal
+  /// Exploration in Multi-Armed Bandits, 2013).
+  private List<Experiment> choose(List<Experiment> candidates, long nanos) {
+    List<Integer> sizes =
+        Stream.iterate(candidates.size(), size -> size > PLANS, size -> Math.ceilDiv(size, 2))
+            .toList();
+    List<Sample> ranking = candidates.stream().map(plan -> Sample.of(List.of(plan))).toList();
+    for (int size : sizes) {
+      ranking =
+          ranking.stream()
+              .limit(size)
+              .map(sample -> extend(sample, FAILURES_TO_RANK, nanos / sizes.size() / size))
+              .sorted(Comparator.comparingDouble(Sample::failuresPerNano).reversed())
+              .toList();
+    }
+    return ranking.stream().limit(PLANS).map(sample -> sample.plans().getFirst()).toList();
+  }
+
+  /// Tries new seeds until a sample has enough failures, or `nanos` have passed.
+  private Sample extend(Sample sample, int failures, long nanos) {
+    long start = System.nanoTime();
+    FailureRate rate = sample.rate();
+    do {
+      List<Experiment> runs =
+          Retest.withNewSeeds(sample.plans(), sample.plans().size() * trials.parallel(), random);
+      rate =
+          rate.plus(
+              new FailureRate(
+                  Collections.frequency(trials.inParallel(runs, this::fails), true), runs.size()));
+    } while (rate.failed() < failures && System.nanoTime() - start < nanos);
+    return new Sample(sample.plans(), rate, sample.nanos() + System.nanoTime() - start);
+  }
+
+  /// Returns whether a run shows the finding.
+  ///
+  /// @throws UncheckedIOException if the system can't be started
+  public boolean fails(Experiment run) {
+    try {
+      List<Violation> violations = trials.perform(run).newViolations(run.huntContext());
+      onRun.run();
+      boolean fails = violations.stream().map(Violation::id).anyMatch(id::equals);
+      if (!fails) {
+        violations.forEach(violation -> others.putIfAbsent(violation.id(), violation));
+      }
+      return fails;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
