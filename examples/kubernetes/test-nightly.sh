@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Runs nightly.yaml on the cluster of cluster.sh, which must be up, and checks the merged night.
+# Runs nightly.yaml and hunt.yaml on the cluster of cluster.sh, which must be up, and checks the merged results.
 # Build the release first: mvn -Dquick -DskipTests -Prelease package
 set -euo pipefail
 cd "$(dirname "$0")"
 kubectl() { ./cluster.sh kubectl --namespace nightly "$@"; }
 
 root=$(mktemp -d)
-trap 'rm -rf "$root"; kubectl delete --ignore-not-found namespace/nightly persistentvolume/nightly' EXIT
+trap 'rm -rf "$root"; kubectl delete --ignore-not-found namespace/nightly persistentvolume/labrys{,-hunt}' EXIT
 mkdir "$root/opt" "$root/bin"
 tar --extract --file ../../harness/release/target/labrys-*-linux-*.tar.gz --directory "$root/opt"
 ln -s "/opt/$(ls "$root/opt")/bin/labrys" "$root/bin/labrys"
@@ -16,19 +16,29 @@ find "$root/opt" -name '*.so' -exec ldd {} + | grep -o ' /lib[^ ]*' | sort -u |
 
 results=/var/lib/nightly-$$
 kubectl create namespace nightly
-kubectl apply --filename nightly.yaml --filename - <<END
+
+# run_job FILE NAME
+run_job() {
+  kubectl apply --filename "$1" --filename - <<END
 apiVersion: v1
 kind: PersistentVolume
-metadata: {name: nightly}
+metadata: {name: $2}
 spec:
   accessModes: [ReadWriteMany]
   capacity: {storage: 20Gi}
-  claimRef: {namespace: nightly, name: labrys}
+  claimRef: {namespace: nightly, name: $2}
   hostPath: {path: $results, type: DirectoryOrCreate}
 END
-kubectl create job --from=cronjob/labrys trial
-kubectl wait --for=jsonpath='{.status.conditions[0].status}'=True job/trial --timeout=15m
-kubectl logs --selector job-name=trial --prefix --tail=-1
-kubectl wait --for=condition=Complete job/trial --timeout=30s
+  kubectl create job "--from=cronjob/$2" "$2"
+  kubectl wait --for=jsonpath='{.status.conditions[0].status}'=True "job/$2" --timeout=15m
+  kubectl logs --selector "job-name=$2" --prefix --tail=-1
+  kubectl wait --for=condition=Complete "job/$2" --timeout=30s
+}
+
+run_job hunt.yaml labrys-hunt
+./cluster.sh in sh -c "grep 'NOTHING FOUND in 200 runs' $results/hunts/labrys-hunt/*/summary.md"
+echo "PASS: two shards of a hunt ran as a Job and were merged"
+
+run_job nightly.yaml labrys
 ./cluster.sh in sh -c "grep 'tests=\"3\" failures=\"0\" errors=\"0\"' $results/nights/nightly/*/junit.xml"
-echo "PASS: two shards ran as a Job and were merged"
+echo "PASS: two shards of a suite ran as a Job and were merged"
