@@ -11,7 +11,7 @@ import java.util.List;
 public final class NightText {
   private static final JUnitReport.Case UNFINISHED =
       new JUnitReport.Case(
-          "night", "night", 0, JUnitReport.Result.ERROR, "the night has not finished", "");
+          "night", "night", 0, JUnitReport.Result.ERROR, "the suite run has not finished", "");
 
   private NightText() {}
 

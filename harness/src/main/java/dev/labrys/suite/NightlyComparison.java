@@ -126,9 +126,9 @@ public final class NightlyComparison {
           .filter(rerun -> rerun.status() == Status.VALID)
           .ifPresent(rerun ->
               details.append(
-                  ", and not tonight in %s of its plan".formatted(runs(List.of(rerun)))));
+                  ", and not this time in %s of its plan".formatted(runs(List.of(rerun)))));
     } else if (!earlier.isEmpty() && first(id, earlier.getLast()).isPresent()) {
-      details.append(", the night before in " + frequency(id, earlier.getLast()));
+      details.append(", the previous time in " + frequency(id, earlier.getLast()));
     }
     details.append(".");
     details.append(describeOrigin(id));
@@ -328,7 +328,7 @@ public final class NightlyComparison {
     }
     if (!night.isOver()) {
       long done = outcomes.stream().filter(outcome -> !outcome.results().isEmpty()).count();
-      return "The night has not finished: %d of %d combinations are done, without a new violation."
+      return "The suite run has not finished: %d of %d combinations are done, without a new violation."
           .formatted(done, outcomes.size());
     }
     long missing = suite.cells().stream().filter(cell -> !night.includes(cell)).count();

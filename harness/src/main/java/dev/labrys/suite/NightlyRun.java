@@ -94,7 +94,8 @@ public final class NightlyRun {
       throws IOException {
     Path folder = parent.resolve(suite.name()).resolve(TIME.format(now));
     if (Files.exists(folder.resolve(HEADER))) {
-      throw new IOException(folder + " already exists: another night started in the same second");
+      throw new IOException(
+          folder + " already exists: another suite run started in the same second");
     }
     Files.createDirectories(folder);
     Header header = new Header(1, suite.name(), suite.text(), now.toEpochMilli(), cells, false);
@@ -139,7 +140,7 @@ public final class NightlyRun {
     }
     if (!isLocked) {
       file.close();
-      throw new IOException("another process is running the night in " + folder);
+      throw new IOException("another process is running the suite in " + folder);
     }
   }
 

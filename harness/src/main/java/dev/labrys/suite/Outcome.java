@@ -58,7 +58,7 @@ record Outcome(
           results,
           Status.INCONCLUSIVE,
           "not run",
-          "the time budget ran out, or the night was interrupted, before it could run");
+          "the time budget ran out, or the suite was interrupted, before it could run");
     }
     Optional<Outcome> fatal =
         results.stream()

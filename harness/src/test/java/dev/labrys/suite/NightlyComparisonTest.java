@@ -127,7 +127,7 @@ final class NightlyComparisonTest {
     assertThat(report.findings())
         .anyMatch(finding -> first.hasFinding(finding.id()))
         .allSatisfy(
-            finding -> assertThat(finding.details()).doesNotContain("First seen", "night before"));
+            finding -> assertThat(finding.details()).doesNotContain("First seen", "previous time"));
   }
 
   @Test

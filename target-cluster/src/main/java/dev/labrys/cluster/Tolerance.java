@@ -5,25 +5,34 @@ import java.util.Locale;
 /// A condition that a correct Raft need not tolerate. Hunts create it only for systems that declare
 /// that they do.
 public enum Tolerance {
-  /// The majority stays available while a minority is down or connected in only one direction,
-  /// however long that lasts. This requires PreVote and CheckQuorum.
-  PARTIAL_PARTITIONS,
+  PARTIAL_PARTITIONS(
+      "The majority stays available while a minority is down or connected in only one"
+          + " direction, however long that lasts. This requires PreVote and CheckQuorum."),
 
-  /// Nodes can be removed and added again. A removed node keeps running, and must not disrupt the
-  /// others.
-  MEMBERSHIP_CHANGES,
+  MEMBERSHIP_CHANGES(
+      "Nodes can be removed and added again. A removed node keeps running, and must not"
+          + " disrupt the others."),
 
-  /// A simulated node that is not an initial voter starts with no log and no configuration, and can
-  /// be added.
-  NEW_NODES,
+  NEW_NODES(
+      "A simulated node that is not an initial voter starts with no log and no"
+          + " configuration, and can be added. Hunts also need `membership-changes` for this."),
 
-  /// All nodes catch up after a fault even if no client sends a request.
-  IDLE_PERIODS,
-  /// Safety does not depend on the nodes' clocks, as it does with leader leases.
-  CLOCK_SKEW,
-  /// A node may find a flipped bit in one of its files. It must not harm the others, but may refuse
-  /// to start.
-  CORRUPT_FILES;
+  IDLE_PERIODS("All nodes catch up after a fault even if no client sends a request."),
+  CLOCK_SKEW("Safety does not depend on the nodes' clocks, as it does with leader leases."),
+  CORRUPT_FILES(
+      "A node may find a flipped bit in one of its files. It must not harm the others, but"
+          + " may refuse to start. A server must declare its `files`.");
+
+  private final String description;
+
+  Tolerance(String description) {
+    this.description = description;
+  }
+
+  /// Returns what a system promises by declaring this.
+  public String description() {
+    return description;
+  }
 
   /// Returns the name in system files, such as `idle-periods`.
   @Override

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /// `labrys repro`: reproduces known failure scenarios.
 @Command(
     name = "repro",
-    header = "Reproduce a known failure scenario on a real cluster.",
+    header = "Reproduce a known failure scenario.",
     synopsisSubcommandLabel = "SCENARIO",
     commandListHeading = "%nScenarios:%n")
 public final class ReproCommand {}

@@ -211,11 +211,12 @@ public final class SuiteCommand {
         run.perform(parallel);
         if (!night.isOver()) {
           terminal.warn(
-              "labrys: interrupted; resume with: %s suite run %s%s --resume%n"
+              "labrys: interrupted; resume with: %s suite run %s%s --out %s --resume%n"
                   .formatted(
                       Replay.launcher(),
                       file,
-                      deployment == null ? "" : " --deploy " + deployment));
+                      deployment == null ? "" : " --deploy " + deployment,
+                      Replay.quote(shared.out())));
         }
         return conclude(terminal, suite, parent, night, earlier);
       }

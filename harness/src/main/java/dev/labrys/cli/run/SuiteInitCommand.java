@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /// `labrys suite init`: creates a suite file.
 @Command(
@@ -22,6 +23,8 @@ import picocli.CommandLine.Parameters;
     description = "Writes a starter suite that tests labrys-raft and, if it is installed, etcd.")
 public final class SuiteInitCommand implements Callable<Integer> {
   private final Terminal terminal;
+
+  @ParentCommand private SuiteCommand shared = new SuiteCommand();
 
   @Parameters(paramLabel = "FILE", description = "Suite file to create.")
   private String file = "";
@@ -40,7 +43,7 @@ public final class SuiteInitCommand implements Callable<Integer> {
     Files.writeString(
         path,
         """
-        # See docs/how-to/nightly.md. Run it with: labrys suite run %s
+        # See docs/how-to/nightly.md. Run it with: labrys suite run %s --out %s
         suite: %s
         # Total time for all runs. If unset, each combination runs once.
         # budget: 6h
@@ -54,7 +57,7 @@ public final class SuiteInitCommand implements Callable<Integer> {
         faults: [partition, kill, pause]
         nodes: [3]
         """
-            .formatted(file, name(path), installed));
+            .formatted(file, shared.out(), name(path), installed));
     terminal.print("wrote %s%n".formatted(file));
     return ExitCode.SUCCESS.code();
   }

@@ -35,7 +35,7 @@ public record KnownFinding(
     List<String> faults,
     String issue,
     String until) {
-  private static final Set<String> FIELDS =
+  public static final Set<String> FIELDS =
       Set.of("finding", "at", "version", "set", "faults", "issue", "until");
 
   public KnownFinding {

@@ -10,20 +10,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /// The field `coverage` of a system file.
 ///
 /// @param libraries the Maven coordinates that join the class path while coverage is measured
 /// @param report the command that writes `{report}/index.html`, and prints the total last
 record CoverageTool(List<Template> libraries, Template report) {
-  private static final String REPORT = "report";
 
-  static CoverageTool parse(Yaml yaml, Set<String> forMaven, Set<String> forCluster) {
-    YamlFields fields = YamlFields.of(yaml, Set.of("maven", REPORT));
+  static CoverageTool parse(Yaml yaml, TemplateParser templates) {
+    YamlFields fields = Field.COVERAGE.readNested(yaml);
     return new CoverageTool(
-        fields.items("maven", library -> Template.parse(library, forMaven)),
-        Template.parse(fields.required(REPORT), SystemFile.union(forCluster, Set.of(REPORT))));
+        templates.items(fields, Field.COVERAGE_MAVEN),
+        templates.required(fields, Field.COVERAGE_REPORT));
   }
 
   static boolean isEnabled(Map<String, List<String>> values) {
@@ -33,7 +31,7 @@ record CoverageTool(List<Template> libraries, Template report) {
   /// Writes the report to `folder`, and returns the total.
   String writeReport(Map<String, List<String>> placeholders, Path folder) throws IOException {
     Map<String, List<String>> values = new HashMap<>(placeholders);
-    values.put(REPORT, List.of(Files.createDirectories(folder).toAbsolutePath().toString()));
+    values.put("report", List.of(Files.createDirectories(folder).toAbsolutePath().toString()));
     Path build = Path.of(Objects.requireNonNull(values.get("build")).getFirst());
     String output = Commands.run("the coverage report", report.fill(values), build);
     return output.substring(output.lastIndexOf('\n') + 1).strip();

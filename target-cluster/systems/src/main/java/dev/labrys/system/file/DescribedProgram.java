@@ -162,7 +162,9 @@ final class DescribedProgram implements Program, Closeable {
       }
     });
     Set<Path> paths = new TreeSet<>();
-    SystemFile.CLUSTER_PLACEHOLDERS.stream()
+    Placeholder.Group.PATHS
+        .placeholders()
+        .flatMap(Placeholder::names)
         .filter(name -> templates.stream().anyMatch(template -> template.has(name)))
         .flatMap(name -> values().getOrDefault(name, List.of()).stream())
         .flatMap(value -> Stream.of(value.split(File.pathSeparator, -1)))

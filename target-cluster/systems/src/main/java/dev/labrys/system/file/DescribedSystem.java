@@ -94,12 +94,12 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
 
   @Override
   public String defaultWorkload() {
-    return file.defaults().workload().orElseGet(SystemUnderTest.super::defaultWorkload);
+    return file.defaults().workload();
   }
 
   @Override
   public String defaultFaults() {
-    return file.defaults().faults().orElseGet(SystemUnderTest.super::defaultFaults);
+    return file.defaults().faults();
   }
 
   @Override

@@ -22,12 +22,12 @@ record HuntFields(List<VariedSetting> varied, List<Rule> rules, List<Integer> si
   /// @param settings the names of the settings that the file declares
   static HuntFields parse(YamlFields file, Set<String> settings) {
     List<VariedSetting> varied = new ArrayList<>();
-    file.optional("vary", yaml -> settingFields(yaml, settings))
+    file.optional(Field.VARY.key(), yaml -> settingFields(yaml, settings))
         .ifPresent(vary -> vary.fields().keySet().forEach(name -> varied.add(varied(vary, name))));
     return new HuntFields(
         List.copyOf(varied),
-        file.items("tolerates", yaml -> rule(yaml, settings)),
-        file.items("cluster-sizes", HuntFields::size));
+        file.items(Field.TOLERATES.key(), yaml -> rule(yaml, settings)),
+        file.items(Field.CLUSTER_SIZES.key(), HuntFields::size));
   }
 
   private static int size(Yaml yaml) {

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,13 +30,13 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
   private static final Map<String, String> REVISIONS = new ConcurrentHashMap<>();
 
   static Library parse(Yaml yaml, Map<String, String> settings) {
-    YamlFields fields = YamlFields.of(yaml, Set.of("name", "versions"));
+    YamlFields fields = Field.LIBRARY.readNested(yaml);
     if (!settings.containsKey(SETTING)) {
       throw yaml.error("declare the default version as 'library' under 'settings'");
     }
     return new Library(
-        YamlFields.text(fields.required("name")),
-        fields.items("versions", YamlFields::text),
+        YamlFields.text(fields.required(Field.LIBRARY_NAME.key())),
+        fields.items(Field.LIBRARY_VERSIONS.key(), YamlFields::text),
         settings.get(SETTING));
   }
 

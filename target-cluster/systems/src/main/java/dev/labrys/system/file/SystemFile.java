@@ -27,40 +27,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A parsed system file. `docs/reference/system-file.md` documents the fields.
-///
-/// @param description a one-line description; may be empty
-/// @param preparation the steps to perform before the first node starts
-/// @param start the command that starts a node
-/// @param simulate the command that hosts all nodes in the simulator
-/// @param addresses how nodes address each other
-/// @param memberFormat the template for each peer in `{others}` and `{all}`
-/// @param environment environment variables of a node
-/// @param version the command that prints the version
-/// @param crashMessages log messages that indicate a crash
-/// @param replaced what a Java program replaces when it is simulated
-/// @param ready the text that a node prints when it is ready; if empty, it is ready once its client
-///   port is open
-/// @param electionTimeout the maximum election timeout, which may depend on settings
-/// @param gateway the command that starts a line protocol gateway for a node
-/// @param credentials the credentials that the gateway can use
-/// @param settings the user settings with their defaults; an empty default makes a setting required
-/// @param image the image for containers; empty if there is none
-/// @param defaults the default workload and faults
-/// @param framing how proxies split peer traffic into messages, if known
-/// @param notTolerated the faults that the system is not designed to tolerate
-/// @param hunts what hunts may draw
-/// @param reportsStatus whether nodes support the `status` request
-/// @param admin the capabilities that the admin requests of nodes provide
-/// @param dataFiles a glob pattern for each part of the data that `corrupt` can corrupt
-/// @param controls runs with known expected verdicts
-/// @param known the descriptions of findings that have a report
+/// A parsed system file. [Field] describes the components.
 record SystemFile(
     Path file,
     String name,
@@ -103,84 +73,8 @@ record SystemFile(
     IP
   }
 
-  /// The default workload and faults. Empty values fall back to the global defaults.
-  record Defaults(Optional<String> workload, Optional<String> faults) {}
-
-  static final Set<String> FIELDS =
-      Set.of(
-          "name",
-          "description",
-          "needs",
-          "library",
-          "adapter-functions",
-          "link-sdk",
-          "known",
-          "maven",
-          "build",
-          "start",
-          "simulate",
-          "coverage",
-          "addresses",
-          "member-format",
-          "environment",
-          "version",
-          "crash-messages",
-          "replaced-in-simulation",
-          "ready",
-          "election-timeout",
-          "gateway",
-          "credentials",
-          "settings",
-          "image",
-          "workload",
-          "faults",
-          "framing",
-          "does-not-tolerate",
-          "vary",
-          "tolerates",
-          "cluster-sizes",
-          "status",
-          "admin",
-          "files",
-          "verify");
-
-  /// Placeholders whose values are the same for all nodes.
-  static final SortedSet<String> CLUSTER_PLACEHOLDERS =
-      new TreeSet<>(
-          Set.of(
-              "here",
-              "working-directory",
-              "java-home",
-              "classpath",
-              "labrys-classpath",
-              "labrys-sim-jar",
-              "labrys-simulator",
-              "build"));
-
-  /// Placeholders that describe a cluster member.
-  private static final Set<String> MEMBER_PLACEHOLDERS =
-      Set.of("id", "number", "dial", "dial-host", "dial-port");
-
-  private static final Set<String> NODE_PLACEHOLDERS =
-      Set.of(
-          "data",
-          "events",
-          "id",
-          "number",
-          "peer",
-          "peer-host",
-          "peer-port",
-          "client",
-          "client-host",
-          "client-port",
-          "others",
-          "all");
-
-  private static final Set<String> GATEWAY_PLACEHOLDERS =
-      Set.of("listen", "listen-host", "listen-port", "node", "node-host", "node-port");
-
-  /// Member placeholders that are available only with `addresses: common`.
-  private static final Set<String> COMMON_ADDRESS_PLACEHOLDERS = Set.of("peer2-port");
+  /// The default workload and faults.
+  record Defaults(String workload, String faults) {}
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
 
@@ -200,73 +94,63 @@ record SystemFile(
   ///
   /// @throws InvalidInputException with the line number if the file is invalid
   static SystemFile parse(Path file, String text) {
-    YamlFields fields = YamlFields.of(YamlReader.read(text), FIELDS);
+    YamlFields fields = Field.readFile(YamlReader.read(text));
     Map<String, String> settings = settings(fields);
-    Optional<Library> library = fields.optional("library", yaml -> Library.parse(yaml, settings));
-    Set<String> forMaven =
-        union(settings.keySet(), library.isPresent() ? Set.of(Library.VERSION) : Set.of());
-    Set<String> forCluster = union(CLUSTER_PLACEHOLDERS, forMaven);
-    Addresses addresses =
-        fields.optional("addresses", SystemFile::addresses).orElse(Addresses.PER_LINK);
-    Set<String> forPorts = addresses == Addresses.COMMON ? COMMON_ADDRESS_PLACEHOLDERS : Set.of();
-    Set<String> forNode = union(union(NODE_PLACEHOLDERS, forPorts), forCluster);
+    Optional<Library> library =
+        fields.optional(Field.LIBRARY.key(), yaml -> Library.parse(yaml, settings));
+    Addresses addresses = addresses(fields.required(Field.ADDRESSES.key()));
+    TemplateParser templates =
+        new TemplateParser(settings.keySet(), library.isPresent(), addresses);
     return new SystemFile(
         file,
-        YamlFields.text(fields.required("name")),
-        fields.optional("description", YamlFields::text).orElse(""),
+        YamlFields.text(fields.required(Field.NAME.key())),
+        fields.optional(Field.DESCRIPTION.key(), YamlFields::text).orElse(""),
         new Preparation(
-            fields.map("needs", YamlFields::text),
-            fields.optional("link-sdk", YamlFields::isTrue).orElse(false),
-            fields.items("maven", yaml -> Template.parse(yaml, forMaven)),
-            fields.optional(
-                "build", yaml -> Template.parse(yaml, union(forCluster, Set.of("cache")))),
-            fields.optional("coverage", yaml -> CoverageTool.parse(yaml, forMaven, forCluster))),
+            fields.map(Field.NEEDS.key(), YamlFields::text),
+            YamlFields.isTrue(fields.required(Field.LINK_SDK.key())),
+            templates.items(fields, Field.MAVEN),
+            templates.optional(fields, Field.BUILD),
+            fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),
         library,
-        fields.optional("adapter-functions", AdapterFunctions::parse),
-        start(fields, forNode),
-        fields.optional("simulate", yaml -> Template.parse(yaml, forCluster)),
+        fields.optional(Field.ADAPTER_FUNCTIONS.key(), AdapterFunctions::parse),
+        start(fields, templates),
+        templates.optional(fields, Field.SIMULATE),
         addresses,
-        fields
-            .optional(
-                "member-format", yaml -> Template.parse(yaml, union(MEMBER_PLACEHOLDERS, forPorts)))
-            .orElse(new Template(List.of("{id}={dial}"))),
-        fields.map("environment", yaml -> Template.parse(yaml, forNode)),
-        fields.optional("version", yaml -> Template.parse(yaml, forCluster)),
-        fields.items("crash-messages", YamlFields::text),
-        fields.items("replaced-in-simulation", YamlFields::text),
-        fields.optional("ready", YamlFields::text),
-        electionTimeout(fields.required("election-timeout"), settings),
-        fields.optional(
-            "gateway", yaml -> Template.parse(yaml, union(GATEWAY_PLACEHOLDERS, forCluster))),
-        Set.copyOf(fields.items("credentials", yaml -> credential(yaml, fields))),
+        templates.required(fields, Field.MEMBER_FORMAT),
+        fields.map(Field.ENVIRONMENT.key(), yaml -> templates.parse(yaml, Field.ENVIRONMENT)),
+        templates.optional(fields, Field.VERSION),
+        fields.items(Field.CRASH_MESSAGES.key(), YamlFields::text),
+        fields.items(Field.REPLACED_IN_SIMULATION.key(), YamlFields::text),
+        fields.optional(Field.READY.key(), YamlFields::text),
+        electionTimeout(fields.required(Field.ELECTION_TIMEOUT.key()), settings),
+        templates.optional(fields, Field.GATEWAY),
+        Set.copyOf(fields.items(Field.CREDENTIALS.key(), yaml -> credential(yaml, fields))),
         settings,
-        fields.optional("image", YamlFields::text).orElse(""),
+        fields.optional(Field.IMAGE.key(), YamlFields::text).orElse(""),
         new Defaults(
-            fields.optional("workload", YamlFields::text),
-            fields.optional("faults", YamlFields::text)),
-        fields.optional("framing", YamlFields::text),
-        Set.copyOf(fields.items("does-not-tolerate", SystemFile::hazard)),
+            YamlFields.text(fields.required(Field.WORKLOAD.key())),
+            YamlFields.text(fields.required(Field.FAULTS.key()))),
+        fields.optional(Field.FRAMING.key(), YamlFields::text),
+        Set.copyOf(fields.items(Field.DOES_NOT_TOLERATE.key(), SystemFile::hazard)),
         HuntFields.parse(fields, settings.keySet()),
-        fields.optional("status", YamlFields::isTrue).orElse(false),
-        Set.copyOf(fields.items("admin", SystemFile::admin)),
-        fields.optional("files", SystemFile::dataFiles).orElse(Map.of()),
-        fields.items("verify", SystemFile::control),
-        fields.items("known", yaml -> yaml));
+        YamlFields.isTrue(fields.required(Field.STATUS.key())),
+        Set.copyOf(fields.items(Field.ADMIN.key(), SystemFile::admin)),
+        fields.optional(Field.FILES.key(), SystemFile::dataFiles).orElse(Map.of()),
+        fields.items(Field.VERIFY.key(), SystemFile::control),
+        fields.items(Field.KNOWN.key(), yaml -> yaml));
   }
 
   private static Map<String, String> settings(YamlFields fields) {
-    Map<String, String> settings = new LinkedHashMap<>(fields.map("settings", SystemFile::setting));
-    if (fields.fields().containsKey("coverage")) {
+    Map<String, String> settings =
+        new LinkedHashMap<>(fields.map(Field.SETTINGS.key(), SystemFile::setting));
+    if (fields.fields().containsKey(Field.COVERAGE.key())) {
       settings.put(SimulatedSystem.COVERAGE_SETTING, "false");
     }
-    Set<String> reserved =
-        union(
-            union(CLUSTER_PLACEHOLDERS, COMMON_ADDRESS_PLACEHOLDERS),
-            union(NODE_PLACEHOLDERS, GATEWAY_PLACEHOLDERS));
+    List<String> reserved = Stream.of(Placeholder.values()).flatMap(Placeholder::names).toList();
     for (String name : settings.keySet()) {
-      if (!NAME.matcher(name).matches() || reserved.contains(name) || name.equals("cache")) {
+      if (!NAME.matcher(name).matches() || reserved.contains(name)) {
         throw fields
-            .required("settings")
+            .required(Field.SETTINGS.key())
             .error("setting name '%s' is invalid or reserved".formatted(name));
       }
     }
@@ -274,10 +158,10 @@ record SystemFile(
   }
 
   /// Returns the `start` command, which is required unless there is a `simulate` command.
-  private static Optional<Template> start(YamlFields fields, Set<String> placeholders) {
-    return fields.optional("simulate", yaml -> yaml).isPresent()
-        ? fields.optional("start", yaml -> Template.parse(yaml, placeholders))
-        : Optional.of(Template.parse(fields.required("start"), placeholders));
+  private static Optional<Template> start(YamlFields fields, TemplateParser templates) {
+    return fields.fields().containsKey(Field.SIMULATE.key())
+        ? templates.optional(fields, Field.START)
+        : Optional.of(templates.required(fields, Field.START));
   }
 
   private static Template electionTimeout(Yaml yaml, Map<String, String> settings) {
@@ -315,7 +199,8 @@ record SystemFile(
 
   private static Map<NodeFiles.Part, String> dataFiles(Yaml yaml) {
     Map<NodeFiles.Part, String> patterns = new EnumMap<>(NodeFiles.Part.class);
-    YamlFields.of(yaml, Set.of("log", "snapshot", "vote"))
+    Field.FILES
+        .readNested(yaml)
         .fields()
         .forEach((part, pattern) ->
             patterns.put(
@@ -333,7 +218,7 @@ record SystemFile(
   }
 
   private static Credentials.Kind credential(Yaml yaml, YamlFields fields) {
-    if (!fields.fields().containsKey("gateway")) {
+    if (!fields.fields().containsKey(Field.GATEWAY.key())) {
       throw yaml.error("'credentials' requires a 'gateway'");
     }
     return constant(Credentials.Kind.class, yaml, YamlFields.text(yaml));
@@ -352,8 +237,8 @@ record SystemFile(
   }
 
   private static Control control(Yaml yaml) {
-    YamlFields fields = YamlFields.of(yaml, Set.of("set", "workload", "faults", "expect"));
-    Yaml expected = fields.required("expect");
+    YamlFields fields = Field.VERIFY.readNested(yaml);
+    Yaml expected = fields.required(Field.VERIFY_EXPECT.key());
     boolean isValid =
         switch (YamlFields.text(expected)) {
           case "valid" -> true;
@@ -361,14 +246,10 @@ record SystemFile(
           default -> throw expected.error("expected 'valid' or 'invalid'");
         };
     return new Control(
-        fields.optional("set", YamlFields::text).stream().toList(),
-        fields.optional("workload", YamlFields::text).orElse(""),
-        fields.optional("faults", YamlFields::text).orElse(""),
+        fields.optional(Field.VERIFY_SET.key(), YamlFields::text).stream().toList(),
+        YamlFields.text(fields.required(Field.VERIFY_WORKLOAD.key())),
+        fields.optional(Field.VERIFY_FAULTS.key(), YamlFields::text).orElse(""),
         isValid);
-  }
-
-  static Set<String> union(Set<String> first, Set<String> second) {
-    return Stream.concat(first.stream(), second.stream()).collect(Collectors.toSet());
   }
 
   private static String setting(Yaml yaml) {

@@ -252,6 +252,12 @@ final class SystemFileTest {
             "line 10: unknown field 'fault'; expected one of expect, faults, set");
   }
 
+  @Test
+  void rejectsUnknownNestedField() {
+    assertThatThrownBy(() -> system(STORE + "files: {wal: log}\n"))
+        .hasMessageContaining("unknown field 'wal'; expected one of log, snapshot, vote");
+  }
+
   /// Uses the YAML parser, since JSON is a subset of YAML.
   @Test
   void schemaHasTheSameFields() throws IOException {
@@ -266,6 +272,7 @@ final class SystemFileTest {
                         Yaml.Mapping.class,
                         properties ->
                             assertThat(properties.fields().keySet())
-                                .containsExactlyInAnyOrderElementsOf(SystemFile.FIELDS)));
+                                .containsExactlyInAnyOrderElementsOf(
+                                    Field.withPrefix("").stream().map(Field::key).toList())));
   }
 }

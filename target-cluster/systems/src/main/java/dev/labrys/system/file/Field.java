@@ -1,0 +1,398 @@
+package dev.labrys.system.file;
+
+import dev.labrys.cluster.Control;
+import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.SystemUnderTest;
+import dev.labrys.cluster.config.Yaml;
+import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.cluster.credentials.Credentials;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The fields of a system file. The parser takes their names and defaults from this table, and
+/// `docs/reference/system-file.md` is generated from it.
+public enum Field {
+  NAME("name", Type.STRING.required(), Scope.ALL, "The name in messages and reports."),
+  DESCRIPTION(
+      "description",
+      Type.STRING,
+      Scope.ALL,
+      "A one-line summary, which `labrys systems` shows for built-in systems."),
+  ELECTION_TIMEOUT(
+      "election-timeout",
+      Type.DURATION.required(),
+      Scope.ALL,
+      "The maximum election timeout, including its random part: `300ms`, or with a setting,"
+          + " `\"{timeout}ms\"`. Hunts scale their faults by it."),
+  SETTINGS(
+      "settings",
+      Type.MAP,
+      Scope.ALL,
+      "Settings and their defaults. Each is a placeholder, and `--set KEY=VALUE` overrides"
+          + " it. One with an empty default is required. Values may contain `{here}`."),
+  ENVIRONMENT(
+      "environment",
+      Type.MAP,
+      Scope.ALL,
+      "Environment variables of `start` and `simulate`. A server inherits only a few"
+          + " others, such as `PATH`. For `simulate`, the placeholders of a node are empty."),
+  STATUS(
+      "status",
+      Type.BOOLEAN,
+      Scope.ALL,
+      "Whether nodes report their role and term. Hunts need this to time faults by"
+          + " elections."),
+  WORKLOAD(
+      "workload",
+      Type.STRING.orElse(SystemUnderTest.DEFAULT_WORKLOAD),
+      Scope.ALL,
+      "The default of `run --workload`."),
+  FAULTS(
+      "faults",
+      Type.STRING.orElse(SystemUnderTest.DEFAULT_FAULTS),
+      Scope.ALL,
+      "The default of `run --faults`. Impossible ones are skipped."),
+  DOES_NOT_TOLERATE(
+      "does-not-tolerate",
+      Type.listOf(Hazard.values()),
+      Scope.ALL,
+      "What hunts, the default faults and `--faults auto` avoid. `kill` covers every fault"
+          + " that may terminate a node. Reports list these exclusions."),
+  NEEDS(
+      "needs",
+      Type.MAP,
+      Scope.BUILDS,
+      "Programs that must be on the `PATH`, each with a hint: `{go: install Go}`."),
+  LINK_SDK(
+      "link-sdk",
+      Type.BOOLEAN,
+      Scope.BUILDS,
+      "Whether to restore the directory `.labrys` beside this file before each build. Git"
+          + " ignores it, and its links `sdk` and `labrys` lead to the packages and the launcher"
+          + " of this installation."),
+  MAVEN(
+      "maven",
+      Type.LIST,
+      Scope.BUILDS,
+      "Java libraries to download for `{classpath}`, each as `GROUP:ARTIFACT:VERSION`."),
+  BUILD(
+      "build",
+      Type.COMMAND,
+      Scope.BUILDS,
+      "Builds the nodes. It runs in `{build}` with the environment of Labrys, once per"
+          + " `labrys` command and combination of the settings that it uses."),
+  LIBRARY(
+      "library",
+      Type.FIELDS,
+      Scope.BUILDS,
+      "Lets `--set library=` select a release or a directory of the library, which runs"
+          + " then record. Declare the default release as the setting `library`, and pass"
+          + " `{library}` to `build`. Omit this to test only your working tree."),
+  LIBRARY_NAME(
+      "library.name", Type.STRING.required(), Scope.BUILDS, "Its name in its package registry."),
+  LIBRARY_VERSIONS(
+      "library.versions",
+      Type.LIST,
+      Scope.BUILDS,
+      "The minor versions that may be selected: `[\"3.6\", \"3.7\"]`."),
+  SIMULATE(
+      "simulate",
+      Type.COMMAND,
+      Scope.ADAPTERS,
+      "Starts the adapter: a process that hosts all nodes of a run, and speaks [the"
+          + " simulator protocol](simulator-protocol.md). Later runs reuse it."),
+  ADAPTER_FUNCTIONS(
+      "adapter-functions",
+      Type.STRING,
+      Scope.ADAPTERS,
+      "A regular expression for the start of the names of the adapter's functions. A crash"
+          + " in one of them is inconclusive, and not blamed on the library."),
+  COVERAGE(
+      "coverage",
+      Type.FIELDS,
+      Scope.ADAPTERS,
+      "Enables `hunt --coverage`. It adds the setting `coverage`, which is then `true`, so"
+          + " that `build` can instrument the code."),
+  COVERAGE_REPORT(
+      "coverage.report",
+      Type.COMMAND.required(),
+      Scope.ADAPTERS,
+      "Runs in `{build}` after the hunt. It must write `{report}/index.html`, and print the"
+          + " total on its last line."),
+  COVERAGE_MAVEN(
+      "coverage.maven",
+      Type.LIST,
+      Scope.ADAPTERS,
+      "Libraries that join `{classpath}` while coverage is measured."),
+  START(
+      "start",
+      Type.COMMAND,
+      Scope.SERVERS,
+      "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`."
+          + " It runs in `{data}`, and must recover from there after a kill. Required unless there"
+          + " is `simulate`."),
+  MEMBER_FORMAT(
+      "member-format",
+      Type.STRING.orElse("{id}={dial}"),
+      Scope.SERVERS,
+      "The text for each node in `{others}` and `{all}`."),
+  ADDRESSES(
+      "addresses",
+      Type.STRING.orElse("per-link"),
+      Scope.SERVERS,
+      "`per-link`: each node dials a peer at a different address, that of the link's proxy."
+          + " `common`: all use the same host name, as libraries that replicate addresses need;"
+          + " listen on exactly `{peer}`. It requires Linux, and for processes root or user"
+          + " namespaces. `ip`: all use the same IP address, which implies `--links kernel`."),
+  READY(
+      "ready",
+      Type.STRING,
+      Scope.SERVERS,
+      "Text that a node prints when it is ready. Without it, a node is ready when"
+          + " `{client}` accepts connections."),
+  VERSION(
+      "version", Type.COMMAND, Scope.SERVERS, "Prints the version for reports on its first line."),
+  CRASH_MESSAGES(
+      "crash-messages",
+      Type.LIST,
+      Scope.SERVERS,
+      "Log messages that indicate a crash even if the process keeps running: `[\"panic:\","
+          + " FATAL]`. Exits are always detected."),
+  GATEWAY(
+      "gateway",
+      Type.COMMAND,
+      Scope.SERVERS,
+      "Starts a gateway for each node that has its own client protocol. It serves the line"
+          + " protocol on `{listen}` and forwards to `{node}`, without retries. Faults don't"
+          + " affect it."),
+  CREDENTIALS(
+      "credentials",
+      Type.listOf(Credentials.Kind.values()),
+      Scope.SERVERS,
+      "The credentials of a cluster file that the gateway reads from its environment."
+          + " `tls`: `LABRYS_TLS`, `LABRYS_TLS_CA`, `LABRYS_TLS_CERT`, `LABRYS_TLS_KEY`."
+          + " `server-name`: `LABRYS_TLS_SERVER_NAME`. `password`: `LABRYS_USER`,"
+          + " `LABRYS_PASSWORD`."),
+  ADMIN(
+      "admin",
+      Type.LIST,
+      Scope.SERVERS,
+      "The admin requests of the line protocol that nodes implement: any of `members`,"
+          + " `transfer` and `snapshot`."),
+  FRAMING(
+      "framing",
+      Type.STRING,
+      Scope.SERVERS,
+      "How messages between nodes are [delimited](toxiproxy.md), such as `lines` or"
+          + " `length:4:big`. It enables the fault `unreliable`."),
+  FILES(
+      "files",
+      Type.FIELDS,
+      Scope.SERVERS,
+      "Glob patterns within `{data}`, for the fault `corrupt`."),
+  FILES_LOG("files.log", Type.STRING, Scope.SERVERS, "The log, such as `wal/*`."),
+  FILES_SNAPSHOT("files.snapshot", Type.STRING, Scope.SERVERS, "The snapshots."),
+  FILES_VOTE("files.vote", Type.STRING, Scope.SERVERS, "The term and the vote."),
+  IMAGE(
+      "image",
+      Type.STRING,
+      Scope.CONTAINERS,
+      "An image, or the path of a Dockerfile, starting with `.` or `/`. It makes containers"
+          + " the default. If `start` begins with an option, it is passed to the entry point."
+          + " `build` and `gateway` still run on the host; `needs` and `version` are ignored."),
+  REPLACED_IN_SIMULATION(
+      "replaced-in-simulation",
+      Type.LIST,
+      Scope.JAVA_SERVERS,
+      "The parts that the server replaces if the system property `labrys.simulated` is set,"
+          + " such as native code. Summaries list them as not tested."),
+  VARY(
+      "vary",
+      Type.MAP,
+      Scope.HUNTS,
+      "The values from which each run draws a setting, unless `--set` pins it: `{pre-vote:"
+          + " [true, false]}`. Repeat a value to make it more likely."),
+  CLUSTER_SIZES(
+      "cluster-sizes",
+      Type.LIST,
+      Scope.HUNTS,
+      "Restricts the numbers of nodes, each from 1 to 9: `[3, 5]`."),
+  TOLERATES(
+      "tolerates",
+      Type.LIST,
+      Scope.HUNTS,
+      "[Conditions](#conditions) that hunts create only if they are listed. `CONDITION:"
+          + " {SETTING: VALUE}` holds only with all of those values; repeat the condition for"
+          + " alternatives."),
+  KNOWN(
+      "known",
+      Type.ENTRIES,
+      Scope.HUNTS,
+      "Findings that have a bug report. A hunt labels those that match all fields of an"
+          + " entry, but still fails. In a suite file or the file of `--known`, the same entries"
+          + " accept them."),
+  KNOWN_FINDING(
+      "known.finding",
+      Type.STRING.required(),
+      Scope.HUNTS,
+      "The name of the violation, such as `stale-read`, or the ID of the finding."),
+  KNOWN_AT("known.at", Type.STRING, Scope.HUNTS, "Text that the place of the crash contains."),
+  KNOWN_VERSION("known.version", Type.STRING, Scope.HUNTS, "The version of the system or library."),
+  KNOWN_SET(
+      "known.set",
+      Type.MAP,
+      Scope.HUNTS,
+      "Values of settings, whether drawn, chosen or by default."),
+  KNOWN_FAULTS(
+      "known.faults",
+      Type.LIST,
+      Scope.HUNTS,
+      "Kinds of faults that preceded the violation, and situations that the run reached."),
+  KNOWN_ISSUE("known.issue", Type.STRING, Scope.HUNTS, "Where the bug is tracked."),
+  KNOWN_UNTIL(
+      "known.until",
+      Type.STRING,
+      Scope.HUNTS,
+      "The last day on which the entry accepts the finding, as `YYYY-MM-DD`."),
+  VERIFY(
+      "verify",
+      Type.ENTRIES,
+      Scope.VERIFICATION,
+      "The runs of `systems check --verify`. Include a broken configuration, to show that"
+          + " tests can fail."),
+  VERIFY_EXPECT(
+      "verify.expect", Type.STRING.required(), Scope.VERIFICATION, "`valid` or `invalid`."),
+  VERIFY_SET("verify.set", Type.STRING, Scope.VERIFICATION, "One setting, as `KEY=VALUE`."),
+  VERIFY_WORKLOAD(
+      "verify.workload",
+      Type.STRING.orElse(Control.DEFAULT_WORKLOAD),
+      Scope.VERIFICATION,
+      "The workload."),
+  VERIFY_FAULTS(
+      "verify.faults",
+      Type.STRING,
+      Scope.VERIFICATION,
+      "The kinds of faults, if not those of `faults`.");
+
+  /// Where a field applies.
+  public enum Scope {
+    ALL,
+    BUILDS,
+    ADAPTERS,
+    SERVERS,
+    CONTAINERS,
+    JAVA_SERVERS,
+    HUNTS,
+    VERIFICATION
+  }
+
+  /// The form of a field's value, and what its absence means.
+  public record Type(String name, boolean isRequired, Optional<String> defaultValue) {
+    private static final Type STRING = of("string");
+    private static final Type BOOLEAN = of("boolean").orElse("false");
+    private static final Type DURATION = of("duration");
+    private static final Type COMMAND = of("command");
+    private static final Type LIST = of("list");
+    private static final Type MAP = of("map");
+    private static final Type FIELDS = of("object");
+    private static final Type ENTRIES = of("list of objects");
+
+    private static Type of(String name) {
+      return new Type(name, false, Optional.empty());
+    }
+
+    private static Type listOf(Enum<?>[] choices) {
+      return of(
+          Stream.of(choices)
+              .map(Object::toString)
+              .collect(Collectors.joining("`, `", "list of `", "`")));
+    }
+
+    private Type required() {
+      return new Type(name, true, Optional.empty());
+    }
+
+    private Type orElse(String value) {
+      return new Type(name, false, Optional.of(value));
+    }
+  }
+
+  private final String path;
+
+  // A record of immutable values.
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Type type;
+
+  private final Scope scope;
+  private final String description;
+
+  Field(String path, Type type, Scope scope, String description) {
+    this.path = path;
+    this.type = type;
+    this.scope = scope;
+    this.description = description;
+  }
+
+  /// Returns the top-level fields of a file, with their defaults.
+  static YamlFields readFile(Yaml yaml) {
+    return read(yaml, withPrefix(""));
+  }
+
+  /// Returns the fields that are nested in a value of this field, with their defaults.
+  YamlFields readNested(Yaml yaml) {
+    return read(yaml, nested());
+  }
+
+  private static YamlFields read(Yaml yaml, List<Field> table) {
+    Set<String> keys = table.stream().map(Field::key).collect(Collectors.toSet());
+    YamlFields given = YamlFields.of(yaml, keys);
+    Map<String, Yaml> values = new LinkedHashMap<>(given.fields());
+    for (Field field : table) {
+      if (field.type.isRequired()) {
+        Yaml _ = given.required(field.key());
+      }
+      field
+          .type
+          .defaultValue()
+          .ifPresent(text -> values.putIfAbsent(field.key(), new Yaml.Scalar(yaml.line(), text)));
+    }
+    return new YamlFields(yaml, values);
+  }
+
+  public List<Field> nested() {
+    return withPrefix(path + ".");
+  }
+
+  static List<Field> withPrefix(String prefix) {
+    return Stream.of(values()).filter(field -> field.path.equals(prefix + field.key())).toList();
+  }
+
+  /// Returns the name within the enclosing mapping.
+  public String key() {
+    return path.substring(path.indexOf('.') + 1);
+  }
+
+  public Type type() {
+    return type;
+  }
+
+  public Scope scope() {
+    return scope;
+  }
+
+  /// Returns the description, in Markdown.
+  public String description() {
+    return description;
+  }
+
+  /// Returns the full name, such as `library.versions`.
+  @Override
+  public String toString() {
+    return path;
+  }
+}
