@@ -15,6 +15,8 @@ simulate: ["{build}/tool", host, "{build}/node"]
 adapter-functions: 'main\.(?!fatal\()'
 # The maximum election timeout, in virtual time.
 election-timeout: 300ms
+# Set to true once nodes report the feature `state`, so that faults can wait for elections.
+status: false
 # Each node is a process, so large clusters are slow.
 cluster-sizes: [3, 3, 3, 5]
 # Nodes read their settings with Env.Settings. Hunts draw the values under `vary`.

@@ -10,6 +10,8 @@ simulate: "{build}/node"
 adapter-functions: 'main\.(?!fatal\()'
 # The maximum election timeout, in virtual time.
 election-timeout: 300ms
+# Set to true once nodes report the feature `state`, so that faults can wait for elections.
+status: false
 # Nodes read their settings with Env.Settings. Hunts draw the values under `vary`.
 # settings: {pre-vote: "true"}
 # vary: {pre-vote: ["true", "false"]}

@@ -11,6 +11,8 @@ simulate: "{build}/adapter"
 adapter-functions: "adapter::"
 # The maximum election timeout, in virtual time.
 election-timeout: 300ms
+# Set to true once nodes report the feature `state`, so that faults can wait for elections.
+status: false
 # Nodes read their settings with Env::setting. Hunts draw the values under `vary`.
 # settings: {pre-vote: "true"}
 # vary: {pre-vote: ["true", "false"]}
