@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /// neither which run shows a finding first nor where a hunt stops.
 public final class Hunt {
   private static final int MAX_PROBLEMS = 5;
-  private static final int MAX_REAL_CLUSTERS = 8;
+  public static final int REAL_CLUSTERS_PER_CPU = 3;
+  public static final int MAX_REAL_CLUSTERS = 8;
   private static final long POLL_MILLIS = 20;
 
   /// The CPU utilization below which a further real cluster is started, and its averaging period.
@@ -105,7 +106,7 @@ public final class Hunt {
     int processors = Runtime.getRuntime().availableProcessors();
     return switch (cluster.deployment()) {
       case SIMULATION -> processors;
-      case PROCESSES, CONTAINERS -> Math.min(3 * processors, MAX_REAL_CLUSTERS);
+      case PROCESSES, CONTAINERS -> Math.min(REAL_CLUSTERS_PER_CPU * processors, MAX_REAL_CLUSTERS);
       case RUNNING -> 1;
     };
   }

@@ -37,8 +37,8 @@ import picocli.CommandLine.Spec;
       "  # Generate a valid register history",
       "  labrys gen register run.jsonl",
       "",
-      "  # Generate a large history with some unknown outcomes",
-      "  labrys gen kv --ops 100k --clients 30 --keys 1000 --crash 0.01 run.jsonl.gz",
+      "  # Generate a large history",
+      "  labrys gen kv --ops 100k --clients 30 --keys 1000 run.jsonl.gz",
       "",
       "  # Generate an invalid history",
       "  labrys gen queue --corrupt double-dequeue --seed 7 bad.edn",
@@ -90,12 +90,6 @@ public final class GenCommand implements Callable<Integer> {
       converter = CountArgument.class,
       description = "Number of keys. Default: 1, or 5 for transactional models.")
   private @Nullable Long keys;
-
-  @Option(
-      names = "--crash",
-      paramLabel = "FRACTION",
-      description = "Fraction of operations whose outcome is unknown. Default: ${DEFAULT-VALUE}.")
-  private double crashFraction;
 
   @Option(
       names = {"-s", "--seed"},
@@ -162,8 +156,7 @@ public final class GenCommand implements Callable<Integer> {
     Recipe recipe =
         Recipe.of(objectKind)
             .withOperations(operations == null ? DEFAULT_OPERATIONS : operations)
-            .withClients(clamp(clients))
-            .withCrashFraction(crashFraction);
+            .withClients(clamp(clients));
     return keys == null ? recipe : recipe.withKeys(clamp(keys));
   }
 

@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
       "The API has no authentication, and anyone who can reach it can make this"
           + " machine connect to any address. Listen on a non-loopback address only in a"
           + " trusted network."
+          + " Byte counters for each proxy are at /metrics."
     },
     footer = {
       "  # Start the server",
@@ -63,11 +64,6 @@ public final class ToxiproxyCommand implements Callable<Integer> {
       description = "Seed for jitter, slicing and toxicity. Default: a random seed.")
   private @Nullable Long seed;
 
-  @Option(
-      names = "--proxy-metrics",
-      description = "Expose byte counters for each proxy at /metrics.")
-  private boolean showsMetrics;
-
   public ToxiproxyCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -92,10 +88,7 @@ public final class ToxiproxyCommand implements Callable<Integer> {
     try {
       return ToxiproxyOptions.anywhere(root::stream)
           .at(host, port)
-          .with(
-              showsMetrics
-                  ? ToxiproxyOptions.MetricsChoice.SHOWN
-                  : ToxiproxyOptions.MetricsChoice.HIDDEN);
+          .with(ToxiproxyOptions.MetricsChoice.SHOWN);
     } catch (IllegalArgumentException e) {
       throw InvalidInputException.in("--port", e);
     }

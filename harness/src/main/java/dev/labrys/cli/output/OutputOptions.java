@@ -26,9 +26,6 @@ public final class OutputOptions {
   @Option(names = "--fail-fast", description = "Stop at the first violation.")
   private boolean failFast;
 
-  @Option(names = "--json", description = "Print the contents of results.json instead of text.")
-  private boolean json;
-
   @Option(
       names = "--list",
       description = "List the workloads, settings and possible faults instead of running.")
@@ -49,10 +46,6 @@ public final class OutputOptions {
 
   public boolean endsAtViolation() {
     return failFast;
-  }
-
-  public boolean isJson() {
-    return json;
   }
 
   public boolean isList() {

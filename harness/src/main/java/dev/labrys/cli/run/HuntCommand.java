@@ -55,7 +55,7 @@ import picocli.CommandLine.Spec;
     header = "Search for violations with many randomized runs.",
     descriptionHeading = "%n",
     description = {
-      "Each run has one of the scenarios below, and a random cluster size, workload, system options"
+      "Each run has one of the scenarios below, and a random cluster size, workload, settings"
           + " and timing of faults. Only faults that a correct Raft implementation must"
           + " tolerate are injected. Each kind of violation is printed when it is first found; the"
           + " summary says how many runs showed it.",
@@ -133,8 +133,11 @@ public final class HuntCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Max number of concurrent runs. More real clusters than CPUs run only while the CPUs are"
-              + " partly idle. Default: one per CPU in simulation; otherwise three, at most 8 in"
-              + " all.")
+              + " partly idle. Default: one per CPU in simulation; otherwise "
+              + Hunt.REAL_CLUSTERS_PER_CPU
+              + " per CPU, at most "
+              + Hunt.MAX_REAL_CLUSTERS
+              + " in all; one on a running cluster.")
   private @Nullable Integer parallel;
 
   @Option(
@@ -163,7 +166,8 @@ public final class HuntCommand implements Callable<Integer> {
       names = {"-o", "--out"},
       paramLabel = "DIR",
       defaultValue = "runs",
-      description = "Directory in which to save failing runs and the summary. Default: runs.")
+      description =
+          "Directory in which to save failing runs and the summary. Default: ${DEFAULT-VALUE}.")
   private String out = "runs";
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")

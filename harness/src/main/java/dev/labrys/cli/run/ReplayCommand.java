@@ -85,7 +85,9 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       description =
-          "Number of new seeds to try. Default with --set or --system: 50 in simulation, otherwise"
+          "Number of new seeds to try. Default with --set or --system: "
+              + Replay.SIMULATED_SEEDS
+              + " in simulation, otherwise"
               + " 3.")
   private @Nullable Integer seeds;
 
@@ -102,7 +104,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
-      description = "Directory in which to save the new run. Default: runs.")
+      description = "Directory in which to save the new run. Default: ${DEFAULT-VALUE}.")
   private String out = "runs";
 
   public ReplayCommand(Terminal terminal) {
@@ -138,7 +140,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     terminal.warn(HuntText.sources(experiment.cluster()));
-    if (!isTraced && (seeds != null || original.hasOverrides())) {
+    if (!isTraced && (seeds != null || original.hasOverrides(experiment.cluster()))) {
       return retest(experiment, source).code();
     }
     RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());

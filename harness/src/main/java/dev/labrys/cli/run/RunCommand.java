@@ -16,7 +16,6 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.RunReport;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -31,9 +30,9 @@ import picocli.CommandLine.Parameters;
     header = "Run one test with the workload and faults that you choose.",
     description = {
       "Starts a cluster, runs clients against it while injecting faults, lets it recover, and"
-          + " checks what happened. The history, the node logs and an HTML report are saved in a"
-          + " new run directory. To search for bugs, use 'labrys hunt', which chooses the workloads"
-          + " and faults of many runs.",
+          + " checks what happened. The history, the node logs, results.json and an HTML report are"
+          + " saved in a new run directory. To search for bugs, use 'labrys hunt', which chooses"
+          + " the workloads and faults of many runs.",
       "",
       "All random choices are derived from the seed. A simulated run is fully"
           + " deterministic. On a real cluster, the same seed produces the same operations"
@@ -113,12 +112,9 @@ public final class RunCommand implements Callable<Integer> {
 
     // An interrupted run still prints a verdict for the partial history.
     try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
-      RunReport report = new RunScreen(terminal, experiment, output.isJson()).watch(run);
-      if (output.isJson()) {
-        terminal.printAsIs(Files.readString(folder.results()));
-      } else {
-        terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
-      }
+      RunReport report = new RunScreen(terminal, experiment, /* isQuiet= */ false).watch(run);
+
+      terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw unsupported(e);
@@ -143,14 +139,10 @@ public final class RunCommand implements Callable<Integer> {
       load.applyTo(builder);
 
       Experiment experiment = builder.nemesis(nemesis.nemesis(plan, terminal)).build();
-      if (!output.isJson()) {
-        terminal.warn(HuntText.sources(plan));
-      }
+      terminal.warn(HuntText.sources(plan));
       // Validate before starting the cluster.
       List<String> omitted = Run.check(experiment);
-      if (!output.isJson()) {
-        omitted.forEach(message -> terminal.warn("labrys: %s%n".formatted(message)));
-      }
+      omitted.forEach(message -> terminal.warn("labrys: %s%n".formatted(message)));
       return experiment;
     } catch (UnsupportedOperationException e) {
       throw unsupported(e);

@@ -49,12 +49,6 @@ final class StoredRunOptions {
   private boolean trust;
 
   @Option(
-      names = "--cluster",
-      paramLabel = "FILE",
-      description = "Cluster file. Required if the run tested an existing cluster.")
-  private @Nullable String clusterFile;
-
-  @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
       description = "Override a setting of the saved run, such as library=PATH. May be repeated.")
@@ -63,7 +57,9 @@ final class StoredRunOptions {
   @Option(
       names = "--system",
       paramLabel = "PATH",
-      description = "Test this system file or directory of the MIT labs instead of the saved one.")
+      description =
+          "Test this system file or directory of the MIT labs instead of the saved one. If the run"
+              + " tested a running cluster, this is required, and names its cluster file.")
   private @Nullable String system;
 
   @Option(
@@ -88,8 +84,8 @@ final class StoredRunOptions {
   }
 
   /// Returns whether the user tests something other than what was saved.
-  boolean hasOverrides() {
-    return system != null || !settings.isEmpty();
+  boolean hasOverrides(ClusterPlan stored) {
+    return (system != null && stored.running().isEmpty()) || !settings.isEmpty();
   }
 
   /// Returns the folder of the run, which must have finished.
@@ -108,10 +104,12 @@ final class StoredRunOptions {
     }
     List<String> overrides = SourcePaths.resolve(settings, terminal.path(""));
     cluster =
-        (system == null ? cluster : cluster.withSystem(terminal.system(system)))
+        (system == null || cluster.running().isPresent()
+                ? cluster
+                : cluster.withSystem(terminal.system(system)))
             .overriding(overrides);
     Set<String> chosen = new HashSet<>(SystemSettings.parse(overrides).keySet());
-    if (system != null) {
+    if (system != null && cluster.running().isEmpty()) {
       chosen.add(SourcePaths.SYSTEM);
     }
     requireTrust(UntrustedOptions.of(cluster, chosen));
@@ -167,19 +165,20 @@ final class StoredRunOptions {
   }
 
   private ClusterPlan cluster(ClusterPlan stored, Terminal terminal) throws IOException {
-    if (stored.running().isPresent() != (clusterFile != null)) {
-      throw CommandFailure.usage(
-          clusterFile == null
-              ? run + " tested an existing cluster: specify its file with --cluster FILE"
-              : "--cluster: " + run + " did not test an existing cluster");
-    }
-    if (clusterFile == null) {
-
+    if (stored.running().isEmpty()) {
+      if (system != null && terminal.isClusterFile(system)) {
+        throw CommandFailure.usage(
+            "%s is a cluster file, but %s did not test a running cluster".formatted(system, run));
+      }
       return stored;
+    }
+    if (system == null) {
+      throw CommandFailure.usage(
+          run + " tested a running cluster: specify its cluster file with --system FILE");
     }
     List<String> own = new ArrayList<>(stored.settings());
     stored.running().orElseThrow().settings().forEach(own::remove);
-    ClusterFile file = ClusterCheck.read(terminal, clusterFile).running().orElseThrow();
+    ClusterFile file = ClusterCheck.read(terminal, system).running().orElseThrow();
     return ClusterPlan.of(file, own);
   }
 

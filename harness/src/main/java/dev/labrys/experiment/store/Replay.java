@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 /// @param isOwnRun whether this process has performed the run. Only then do the commands include
 ///   `--trust`, if they need it.
 public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) {
+  public static final int SIMULATED_SEEDS = 50;
+  public static final int REAL_SEEDS = 3;
 
   /// Returns the name by which Labrys was started, which the launcher passes as a system property.
   public static String launcher() {
@@ -37,7 +39,9 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
 
   /// Returns the number of new seeds with which a fix is tested.
   public static int defaultSeeds(Experiment experiment) {
-    return experiment.cluster().deployment() == Deployment.SIMULATION ? 50 : 3;
+    return experiment.cluster().deployment() == Deployment.SIMULATION
+        ? SIMULATED_SEEDS
+        : REAL_SEEDS;
   }
 
   /// Returns the command that shrinks a run.
@@ -70,7 +74,7 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
     return experiment
         .cluster()
         .running()
-        .map(cluster -> List.of("--cluster", cluster.file().toString()))
+        .map(cluster -> List.of("--system", cluster.file().toString()))
         .orElse(List.of());
   }
 

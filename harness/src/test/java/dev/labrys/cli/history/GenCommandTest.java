@@ -154,7 +154,6 @@ final class GenCommandTest {
         "queue --corrupt nonsense",
         "queue --corrupt stale-read",
         "queue --clients 0",
-        "queue --crash 2",
         "queue --ops many",
         "nobody",
         "aba --ops 1",

@@ -165,10 +165,10 @@ final class ReplayCommandTest {
     store(ClusterPlan.of(ClusterFile.parse(mine, cluster + "max-rate: 9999\n"), List.of()));
 
     CommandLineResult withoutFile = labrys("replay theirs --trust");
-    CommandLineResult withFile = labrys("replay theirs --cluster mine.yaml");
+    CommandLineResult withFile = labrys("replay theirs --system mine.yaml");
 
     assertThat(withoutFile.exitCode()).isEqualTo(64);
-    assertThat(withoutFile.err()).contains("--cluster FILE");
+    assertThat(withoutFile.err()).contains("--system FILE");
     assertThat(withFile.exitCode()).isEqualTo(64);
     assertThat(withFile.err()).contains("max-rate");
   }
