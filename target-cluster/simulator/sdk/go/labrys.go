@@ -1,5 +1,3 @@
-// Package labrys implements version 1 of the Labrys simulator protocol. You don't need to change it.
-// docs/reference/simulator-protocol.md in Labrys defines every input and output.
 package labrys
 
 import (
@@ -13,17 +11,20 @@ import (
 // Node is a simulated node, from one start to the next crash. It must be deterministic: no
 // goroutines, system clocks, real files, global state or unseeded randomness, and no outputs that
 // depend on the iteration order of a map.
+//
+// A panic crashes the node.
 type Node interface {
 	// OnMessage handles a message, which may be late, duplicated or reordered.
 	OnMessage(from uint64, data []byte)
 	// OnTimer handles the expiry of a timer.
 	OnTimer(id int)
 	// OnRequest handles "get KEY", "put KEY VALUE" or "cas KEY OLD NEW". A request is delivered at
-	// most once, and its ID is unique in the run.
+	// most once, and its ID is unique in the run. Reply, now or in a later call, with Env.OK, Env.Fail,
+	// Env.Redirect or Env.Unknown.
 	OnRequest(id uint64, command string)
 }
 
-// SyncHandler is implemented by a node that calls Env.Sync.
+// SyncHandler is implemented by a node that calls [Env.Sync]. It gets the ID of each completed sync.
 type SyncHandler interface{ OnSynced(id uint64) }
 
 // MembersHandler is implemented by a node with the feature "members". The node replies OK once
@@ -33,7 +34,8 @@ type MembersHandler interface {
 	OnMembers(id uint64, voters, learners []uint64)
 }
 
-// CampaignHandler is implemented by a node with the feature "campaign". The node starts an election.
+// CampaignHandler is implemented by a node with the feature "campaign". The node starts an election,
+// and replies as to a request.
 type CampaignHandler interface{ OnCampaign(id uint64) }
 
 // ConnectionHandler is implemented by a node that calls Env.Via. A connection is complete if the node
@@ -42,10 +44,12 @@ type ConnectionHandler interface {
 	OnClosed(connection uint64, isComplete bool)
 }
 
-// TransferHandler is implemented by a node with the feature "transfer".
+// TransferHandler is implemented by a node with the feature "transfer". The node starts to hand its
+// leadership to the target, and replies as to a request.
 type TransferHandler interface{ OnTransfer(id, target uint64) }
 
-// SnapshotHandler is implemented by a node with the feature "snapshot".
+// SnapshotHandler is implemented by a node with the feature "snapshot". The node takes a snapshot,
+// compacts its log, and replies as to a request.
 type SnapshotHandler interface{ OnSnapshot(id uint64) }
 
 // Env is a node's only connection to the outside. The simulator performs its calls in order, and
@@ -78,7 +82,7 @@ type Summary struct {
 	OK bool
 }
 
-// Send sends a message. The summary may be empty.
+// Send sends a message, which may be lost, duplicated or reordered. The summary may be empty.
 func (e *Env) Send(to uint64, data []byte, summary Summary) {
 	e.out.Begin("send").Number(to).Data(data)
 	if summary.Kind != "" {
@@ -120,10 +124,11 @@ func (e *Env) SetTimer(id int, delay time.Duration) {
 // CancelTimer cancels a timer.
 func (e *Env) CancelTimer(id int) { e.out.Begin("cancel").Number(uint64(id)) }
 
-// Append appends to a file. Until it is synced, a power loss may keep any prefix of the data.
+// Append appends to a file, which it creates if necessary. Until it is synced, a power loss may keep
+// any prefix of the data; see [AppendRecord].
 func (e *Env) Append(file string, data []byte) { e.out.Begin("append").Text(file).Data(data) }
 
-// Replace replaces a file atomically.
+// Replace replaces a file atomically. It is durable only after a sync.
 func (e *Env) Replace(file string, data []byte) { e.out.Begin("replace").Text(file).Data(data) }
 
 // Delete deletes a file.
@@ -141,10 +146,6 @@ func (e *Env) Print(text string) { e.out.Begin("print").Text(text) }
 // Abort ends the run without a verdict, for an error that is not a bug in the system under test, such
 // as an invalid setting. It returns, and takes effect at the end of the step.
 func (e *Env) Abort(reason string) { e.out.Begin("abort").Text(reason) }
-
-// The following methods report events, which enable invariants. Report an event before any message
-// or reply that depends on it: first log changes, then the state, then applied entries. At a start,
-// first report the recovered snapshot, entries, voters and state.
 
 // ReportState reports a change of any of these values (feature "state"). The vote is 0 for none and
 // -1 for unknown. The role is "follower", "precandidate", "candidate" or "leader".
@@ -171,7 +172,7 @@ func (e *Env) ReportCause(n uint64) { e.out.Begin("cause").Number(n) }
 func (e *Env) ReportEstimate(event string) { e.out.Begin("estimate").Text(event) }
 
 // ReportEntry reports a new entry, durable or not, which replaces all entries from its index on
-// (feature "log").
+// (feature "log"). Indexes start at 1. Use the same [Hash] of its contents as for [Env.ReportApply].
 func (e *Env) ReportEntry(index, term, hash uint64) { e.out.Begin("entry").Number(index, term, hash) }
 
 // ReportTruncate reports that the entries from this index on were removed (feature "log").

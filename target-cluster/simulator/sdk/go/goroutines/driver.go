@@ -1,6 +1,15 @@
 // Package goroutines runs a node that uses goroutines, timers and blocking calls. Each start of a node
-// is a separate process, so a crash ends all of its goroutines. The program must be built as described
-// in docs/how-to/write-an-adapter.md in Labrys.
+// is a separate process, so a crash ends all of its goroutines.
+// Implement [Service], and call [Serve]. The program needs a special build, which this sets up:
+//
+//	labrys systems new labrys --driver goroutines
+//
+// The packages time, math/rand and crypto/rand are then virtual and seeded, and one goroutine runs at
+// a time. Sockets, real files and cgo are not simulated. Implement the library's transport with
+// [Process.Call] or [Process.Notify], and its storage with the files of [labrys.Env].
+//
+// Messages that the library's timers cause may leave up to 40 ms late, or 150 ms on an idle node, so
+// use election timeouts of at least 300 ms. Whatever a node prints is in its log in the report.
 package goroutines
 
 import (
@@ -36,7 +45,8 @@ const (
 )
 
 // Service is a node that is driven by Process. Its methods may block, and each call has its own
-// goroutine.
+// goroutine, which does not hold the lock. For the matching features, it also implements
+// [labrys.MembersHandler], [labrys.TransferHandler], [labrys.SnapshotHandler] or [labrys.CampaignHandler].
 type Service interface {
 	// OnCall handles a call from another node, and ends by calling Process.Respond.
 	OnCall(call Call)
@@ -59,7 +69,11 @@ type Call struct {
 	Number uint64
 }
 
-// Process is the environment of a Service. Hold its lock while you use Env.
+// Process is the environment of a Service. Hold its lock while you call the methods of Env or use its
+// Rand, but never while you block or call the library. The lock is not reentrant.
+//
+// The driver owns the messages, timers and asynchronous syncs of Env. Instead of Send, SetTimer and
+// Sync, use [Process.Call] or [Process.Notify], the package time, and [Process.AwaitSync].
 type Process struct {
 	sync.Mutex
 	*labrys.Env
@@ -82,7 +96,8 @@ type Process struct {
 	handlers int
 }
 
-// Serve runs one node until it is stopped. The function start may block.
+// Serve runs one node until it is stopped. The features are those of [labrys.Serve]. The function
+// start does not hold the lock. It may block, but incoming calls and requests wait until it returns.
 func Serve(features string, start func(*Process) Service) {
 	p := &Process{started: make(chan struct{}), pending: map[uint64]chan Call{}}
 	if !hook.IsExact {

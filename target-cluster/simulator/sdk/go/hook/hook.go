@@ -1,4 +1,6 @@
-// Package hook contains the functions that instrumented code calls. Importing it also seeds all
+// Package hook contains the functions that instrumented code calls. Adapters do not use it.
+//
+// Importing it also seeds all
 // randomness from LABRYS_SEED, before the importing package is initialized.
 //
 // The program runs on one processor in the runtime's virtual time (the build tag faketime), which

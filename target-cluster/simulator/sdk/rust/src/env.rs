@@ -78,6 +78,7 @@ impl Env {
         *chosen
     }
 
+    /// Sends a message, which may be lost, duplicated or reordered.
     pub fn send(&self, to: u64, data: &[u8], summary: Summary) {
         emit_send(to, data, summary);
     }
@@ -93,6 +94,7 @@ impl Env {
         emit!("close {connection}");
     }
 
+    /// Answers the [`Input`](crate::Input) with this ID.
     pub fn reply(&self, id: u64, reply: Reply) {
         match reply {
             Reply::Ok(result) => emit!("ok {id}{}", Text(&result)),
@@ -107,6 +109,7 @@ impl Env {
         emit!("timer {id} {}", i64::try_from(delay.as_nanos()).unwrap_or(i64::MAX));
     }
 
+    /// Cancels a timer.
     pub fn cancel_timer(&self, id: u32) {
         emit!("cancel {id}");
     }
@@ -116,16 +119,18 @@ impl Env {
         emit!("append {file} {}", Data(data));
     }
 
-    /// Replaces a file atomically.
+    /// Replaces a file atomically. It is durable only after a sync.
     pub fn replace(&self, file: &str, data: &[u8]) {
         emit!("replace {file} {}", Data(data));
     }
 
+    /// Deletes a file.
     pub fn delete(&self, file: &str) {
         emit!("delete {file}");
     }
 
-    /// Starts to sync all earlier writes. The node keeps running. The ID must be below 2⁶³.
+    /// Starts to sync all earlier writes. The node keeps running, and later gets
+    /// [`Input::Synced`](crate::Input::Synced). The ID must be below 2⁶³.
     pub fn sync(&self, id: u64) {
         emit!("sync {id}");
     }
@@ -151,6 +156,7 @@ impl Env {
         emit!("print{}", Text(text));
     }
 
+    /// Reports an event. [`Event`] describes the required order.
     pub fn report(&self, event: Event) {
         event.emit();
     }

@@ -1,7 +1,61 @@
 //! Connects a Raft implementation to the Labrys simulator: implement [`Node`], and call [`serve`].
 //!
-//! `docs/reference/simulator-protocol.md` in Labrys defines the protocol. For a library that runs
-//! on tokio, use the crate `labrys-tokio`.
+//! For a library that runs on tokio, enable the Cargo feature `tokio`, and use the module of that
+//! name. [`replay()`] runs regression tests. To create an adapter, run
+//! `labrys systems new labrys --simulated` in the library's project.
+//!
+//! A node does everything through its [`Env`]. This one is a durable store for a cluster of one:
+//!
+//! ```no_run
+//! use std::sync::Arc;
+//!
+//! use labrys::{Env, Input, Node, Reply, Store, join_records};
+//!
+//! struct Single(Arc<Env>, Store);
+//!
+//! impl Node for Single {
+//!     const FEATURES: &str = "";
+//!
+//!     fn start(env: Arc<Env>) -> Single {
+//!         let mut store = Store::default();
+//!         for command in env.recover_records("log") {
+//!             store.apply(&String::from_utf8_lossy(command));
+//!         }
+//!         Single(env, store)
+//!     }
+//!
+//!     fn handle(&mut self, input: Input) {
+//!         let Single(env, store) = self;
+//!         if let Input::Request { id, command } = input {
+//!             env.append("log", &join_records([&command]));
+//!             env.fsync();
+//!             env.reply(id, Reply::Ok(store.apply(&command)));
+//!         }
+//!     }
+//! }
+//!
+//! fn main() -> std::io::Result<()> {
+//!     labrys::serve::<Single>()
+//! }
+//! ```
+//!
+//! # Features of a node
+//!
+//! Labrys always checks linearizability, recovery and crashes. Each word in [`Node::FEATURES`]
+//! enables more invariants or faults:
+//!
+//! | Feature | What the node reports or handles |
+//! |---|---|
+//! | `state` | [`Event::State`] |
+//! | `log` | [`Event::Entry`], [`Event::Truncate`], [`Event::Snapshot`] |
+//! | `apply` | [`Event::Apply`], [`Event::Restore`] |
+//! | `messages` | A [`Summary`] of each message |
+//! | `durable` | [`Event::Durable`] |
+//! | `members`, `learners` | [`Input::Members`], [`Event::Voters`] |
+//! | `config-at-append`, `config-at-commit` or `config-at-apply` | [`Event::Config`] |
+//! | `transfer`, `snapshot`, `campaign` | The [`Input`] of that name |
+//!
+//! `docs/reference/simulator-protocol.md` in Labrys defines all features and events.
 
 mod env;
 mod input;
@@ -37,12 +91,13 @@ static SOCKET: OnceLock<UnixStream> = OnceLock::new();
 /// It must be deterministic: no threads, system clocks, real files, global state or unseeded
 /// randomness, and no outputs that depend on the iteration order of a `HashMap`.
 pub trait Node {
-    /// The optional parts of the protocol that the node implements, separated by spaces.
+    /// The [features](crate#features-of-a-node) that the node implements, separated by spaces.
     const FEATURES: &str;
 
     /// Starts or restarts the node. Only its files survive a crash.
     fn start(env: Arc<Env>) -> Self;
 
+    /// Handles one input, in no virtual time. A request may be answered in a later call.
     fn handle(&mut self, input: Input);
 }
 

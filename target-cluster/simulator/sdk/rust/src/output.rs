@@ -77,7 +77,8 @@ pub enum Vote {
 pub enum Event<'a> {
     /// Any of these has changed (feature `state`). `commit` is `None` if it can't be observed.
     State { term: u64, vote: Vote, role: Role, commit: Option<u64> },
-    /// A new entry, durable or not, replaces all entries from its index on (feature `log`).
+    /// A new entry, durable or not, replaces all entries from its index on (feature `log`). Use
+    /// the same [`hash`](crate::hash) of its contents as for `Apply`.
     Entry { at: Position, hash: u64 },
     /// The entry just reported changes the configuration (features `config-at-…`). The lists are
     /// empty if it holds only the difference.

@@ -17,7 +17,9 @@ pub struct Context {
 
 /// The request or the response of a call.
 pub struct Message {
+    /// The payload, in any encoding.
     pub data: Vec<u8>,
+    /// Its meaning, for the feature `messages`.
     pub summary: Summary,
     /// What reports should show besides the summary; may be empty.
     pub fields: String,
@@ -53,7 +55,7 @@ impl Context {
         response.await.ok_or(io::ErrorKind::ConnectionReset.into())
     }
 
-    /// Sends a message without waiting for a response.
+    /// Sends a message without waiting for a response. It may be lost, duplicated or reordered.
     pub fn send(&self, to: u64, message: Message) {
         self.transmit(to, Kind::Call, 0, &message);
     }

@@ -5,6 +5,10 @@
 //! wait. Clocks are virtual, and randomness is seeded, including that of `HashMap` and `select!`. A
 //! panic in any task crashes the node. Threads, sockets, files and blocking calls end the run with
 //! an error.
+//!
+//! Implement the library's transport with [`Context::call`] or [`Context::send`], and its storage
+//! with [`Env::append`] and [`Context::sync`]. `labrys systems new labrys --driver tokio` creates an
+//! adapter. This module needs Linux with glibc, some of whose functions it replaces.
 
 #[cfg(not(all(target_os = "linux", target_env = "gnu")))]
 compile_error!(
@@ -31,13 +35,13 @@ const MAX_LATE_MICROS: u64 = 3_000;
 
 /// A simulated node, from one start to the next crash. Each call of a handler is its own task.
 pub trait Service: Sized + Send + Sync + 'static {
-    /// The optional parts of the protocol that the node implements, separated by spaces.
+    /// The [features](crate#features-of-a-node) that the node implements, separated by spaces.
     const FEATURES: &str;
 
     /// Starts or restarts the node. Calls and requests wait until this has returned.
     fn start(context: Arc<Context>) -> impl Future<Output = Self> + Send;
 
-    /// Handles a [`Context::call`] of another node, and returns the response, if any.
+    /// Handles a [`Context::call`] or [`Context::send`] of another node, and returns any response.
     fn call(&self, from: u64, data: &[u8]) -> impl Future<Output = Option<Message>> + Send;
 
     /// Handles a client or admin request: any [`Input`] that has an `id`.

@@ -2,6 +2,7 @@ package dev.labrys.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +27,8 @@ final class GoCodeTest {
 
   @Test
   void everyFileIsFormatted() throws Exception {
-    assertThat(run(ROOT, "gofmt", "-d", "target-cluster", "harness/src", "docs")).isEmpty();
+    assertThat(run(ROOT, "gofmt", "-d", "target-cluster", "harness/src", "docs", "examples"))
+        .isEmpty();
   }
 
   @ParameterizedTest
@@ -57,6 +59,40 @@ final class GoCodeTest {
     run(ROOT, "go", "vet", "harness/src/main/resources/dev/labrys/cli/scaffold/server/node.go");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"stepped", "goroutines"})
+  void templateJoinsAWorkspaceAndTellsWhoseCodeCrashed(String driver) throws Exception {
+    Path library = folder.resolve("raft");
+    Files.writeString(folder.resolve("go.work"), "go 1.21\nuse ./raft\nreplace dep => ./dep\n");
+    write(folder.resolve("dep/go.mod"), "module dep\n");
+    write(folder.resolve("dep/dep.go"), "package dep\nconst Count = -1\n");
+    write(library.resolve("go.mod"), "module raft\ngo 1.21\nrequire dep v0.0.0\n");
+    write(
+        library.resolve("internal/core/core.go"),
+        """
+        package core
+        import ("dep"; "strings")
+        func Step() string { return strings.Repeat("a", dep.Count) }
+        """);
+    labrys(library, 0, "systems new labrys --driver " + driver);
+    run(library, "go", "vet", "./...");
+    run(library.resolve("labrys"), "go", "vet", "./...");
+    buildAndRun(library, 0);
+
+    Path adapter = library.resolve("labrys/adapter.go");
+    String template = Files.readString(adapter);
+    String reply = "n.store.Apply(command)";
+    Files.writeString(
+        adapter,
+        template
+            .replace(reply, "core.Step()")
+            .replace("import (", "import (\"raft/internal/core\""));
+    assertThat(buildAndRun(library, 1)).contains("core.Step(core.go:3)");
+
+    Files.writeString(adapter, template.replace(reply, "n.store.Apply(\"invalid\")"));
+    assertThat(buildAndRun(library, 4)).contains("not the library", "OnRequest(adapter.go:");
+  }
+
   /// Needs the patched runtime, whose overlay the build of a lab writes.
   @Test
   void checksHookInVirtualTime() throws Exception {
@@ -69,6 +105,25 @@ final class GoCodeTest {
     run(hook, "go", "test", "-c", "-o", test, "-vet=off", "-tags=faketime,labrysexact", overlay);
     assertThat(run(folder, "env", "GOMAXPROCS=1", test, "-test.v", "-test.timeout=0"))
         .contains("--- PASS");
+  }
+
+  /// Runs a copy of the system file, because a JVM builds each one only once.
+  private static String buildAndRun(Path project, int exitCode) throws IOException {
+    String copy = "labrys/exit-%d.yaml".formatted(exitCode);
+    Files.copy(project.resolve("labrys/labrys.yaml"), project.resolve(copy));
+    return labrys(project, exitCode, "run " + copy + " --nodes 3 --seed 1 --time 1s --faults none");
+  }
+
+  private static String labrys(Path directory, int exitCode, String arguments) {
+    CommandLineResult result = CommandLineResult.in(directory, arguments.split(" ", -1));
+    String output = result.out() + result.err();
+    assertThat(result.exitCode()).as(output).isEqualTo(exitCode);
+    return output;
+  }
+
+  private static void write(Path file, String text) throws IOException {
+    Files.createDirectories(file.resolveSibling(""));
+    Files.writeString(file, text);
   }
 
   private void vetAndTest(Path module, String tags) throws Exception {

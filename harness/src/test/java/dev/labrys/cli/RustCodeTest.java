@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cli.terminal.CommandLineResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -51,6 +52,34 @@ final class RustCodeTest {
         CommandLineResult.in(folder, "hunt mine/mine.yaml --seed 1 --runs 10".split(" "));
 
     assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stepped", "tokio"})
+  void templateJoinsAWorkspace(String driver) throws Exception {
+    Path sources = Files.createDirectories(folder.resolve("crates/raft/src"));
+    Files.writeString(sources.resolve("lib.rs"), "pub const QUORUM: u8 = 2;\n");
+    Files.writeString(
+        sources.resolveSibling("Cargo.toml"),
+        "[package]\nname = \"raft\"\nedition.workspace = true\n");
+    Files.writeString(
+        folder.resolve("Cargo.toml"),
+        "[workspace]\nmembers = [\"crates/*\"]\npackage.edition = \"2021\"\n");
+    String[] create = {"systems", "new", "labrys", "--driver", driver};
+
+    assertThat(CommandLineResult.in(folder.resolve("crates"), create).err())
+        .contains("workspace.exclude");
+    assertThat(CommandLineResult.in(folder, create).exitCode()).isZero();
+
+    Path adapter = folder.resolve("labrys");
+    // These versions are already compiled.
+    Files.copy(CLUSTER.resolve("simulator/sdk/rust/Cargo.lock"), adapter.resolve("Cargo.lock"));
+    Files.writeString(
+        adapter.resolve("src/main.rs"), "const _: u8 = raft::QUORUM;\n", StandardOpenOption.APPEND);
+    cargo(adapter.toString(), "fmt --check");
+    cargo(adapter.toString(), "clippy --all-targets -- -D warnings");
+    Files.delete(adapter.resolve(".labrys/sdk"));
+    cargo(folder.toString(), "check --workspace");
   }
 
   private void cargo(String directory, String arguments) throws Exception {
