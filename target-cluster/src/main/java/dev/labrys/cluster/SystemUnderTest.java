@@ -4,6 +4,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.credentials.Credentials;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -75,6 +76,12 @@ public interface SystemUnderTest {
   ///
   /// @throws InvalidInputException if a setting is unknown or invalid
   default Optional<SimulatedSystem> simulated(SystemSettings settings) {
+    return Optional.empty();
+  }
+
+  /// Links the system's sources to the SDKs of this installation, as each build does. Returns the
+  /// directory of the links, or empty if the system needs none.
+  default Optional<Path> linkSdk() throws IOException {
     return Optional.empty();
   }
 

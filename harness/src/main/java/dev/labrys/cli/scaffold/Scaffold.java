@@ -1,7 +1,7 @@
 package dev.labrys.cli.scaffold;
 
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.system.file.SdkLinks;
+import dev.labrys.cluster.SystemUnderTest;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URI;
@@ -96,12 +96,12 @@ final class Scaffold {
       Files.writeString(path, file.getValue());
       terminal.print("%s %s%n".formatted(verb, directory.resolveSibling("").relativize(path)));
     }
-    if (Files.readAllLines(systemFile()).contains("link-sdk: true")) {
-      SdkLinks.restore(systemFile());
-      terminal.print(
-          "linked  %s/%s to this installation; Git ignores it%n"
-              .formatted(name(), SdkLinks.DIRECTORY));
-    }
+    SystemUnderTest.named(systemFile().toString())
+        .linkSdk()
+        .ifPresent(links ->
+            terminal.print(
+                "linked  %s/%s to this installation; Git ignores it%n"
+                    .formatted(name(), links.getFileName())));
     notes.forEach(note -> terminal.print("\n" + note.strip() + "\n"));
   }
 }

@@ -282,7 +282,9 @@ final class LauncherTest {
         .satisfies(ending -> assertThat(ending.code()).isZero())
         .satisfies(ending ->
             assertThat(ending.out())
-                .contains(" ran: -Dlabrys.command=" + checkout + "/labrys -jar "));
+                .contains(
+                    " ran: -Dlabrys.command=%1$s/labrys -Dlabrys.home=%1$s -jar "
+                        .formatted(checkout)));
   }
 
   private record Ending(int code, String out, String err) {}

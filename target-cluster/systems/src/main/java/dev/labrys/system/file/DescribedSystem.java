@@ -169,6 +169,13 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
   }
 
   @Override
+  public Optional<Path> linkSdk() throws IOException {
+    return file.preparation().linksSdk()
+        ? Optional.of(SdkLinks.restore(file.file()))
+        : Optional.empty();
+  }
+
+  @Override
   public Optional<SimulatedSystem> simulated(SystemSettings settings) {
     if (!deployments().contains(Deployment.SIMULATION)) {
       return Optional.empty();

@@ -5,26 +5,24 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.UUID;
 
 /// The directory `.labrys` beside a system file, which Git ignores. Its links `sdk` and `labrys`
 /// lead to the packages and the launcher of this installation, so that committed files need only
 /// relative paths.
-public final class SdkLinks {
-  /// The name of the directory.
-  public static final String DIRECTORY = ".labrys";
-
+final class SdkLinks {
   private SdkLinks() {}
 
-  /// Creates or corrects the links. Writes nothing if they are correct.
-  public static void restore(Path systemFile) throws IOException {
-    Path directory = systemFile.resolveSibling(DIRECTORY);
+  /// Creates or corrects the links, and returns their directory. Writes nothing if they are
+  /// correct.
+  static synchronized Path restore(Path systemFile) throws IOException {
+    Path directory = systemFile.resolveSibling(".labrys");
     try {
       Path ignored = Files.createDirectories(directory).resolve(".gitignore");
       if (!Files.exists(ignored)) {
         Files.writeString(ignored, "*\n");
       }
       linkInstallation(directory);
+      return directory;
     } catch (FileSystemException e) {
       throw new IOException(
           "cannot link the SDK in %s; delete that directory, and make its parent writable"
@@ -50,7 +48,7 @@ public final class SdkLinks {
       return;
     }
     // Another command may be building through the link, so it must never be absent.
-    Path next = Files.createSymbolicLink(link.resolveSibling(UUID.randomUUID().toString()), target);
-    Files.move(next, link, StandardCopyOption.ATOMIC_MOVE);
+    Path next = link.resolveSibling("next-" + ProcessHandle.current().pid());
+    Files.move(Files.createSymbolicLink(next, target), link, StandardCopyOption.ATOMIC_MOVE);
   }
 }
