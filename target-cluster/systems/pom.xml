@@ -112,6 +112,7 @@
           <exclude>**/target/**</exclude>
           <exclude>goroutines/**/*_test.go</exclude>
           <exclude>sdk/go/**/*_test.go</exclude>
+          <exclude>**/__pycache__/**</exclude>
           <exclude>sdk/conformance/**</exclude>
           <exclude>sdk/rust/examples/**</exclude>
         </excludes>

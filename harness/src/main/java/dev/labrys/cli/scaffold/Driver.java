@@ -6,7 +6,8 @@ import java.util.Optional;
 enum Driver {
   STEPPED,
   GOROUTINES,
-  TOKIO;
+  TOKIO,
+  THREADS;
 
   /// Returns the language of this driver, if it supports only one.
   Optional<Language> language() {
@@ -14,6 +15,7 @@ enum Driver {
       case STEPPED -> Optional.empty();
       case GOROUTINES -> Optional.of(Language.GO);
       case TOKIO -> Optional.of(Language.RUST);
+      case THREADS -> Optional.of(Language.JAVA);
     };
   }
 }

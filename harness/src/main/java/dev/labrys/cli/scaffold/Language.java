@@ -46,15 +46,19 @@ enum Language {
         switch (this) {
           case GO -> List.of("go.mod", "go.work");
           case RUST -> List.of("Cargo.toml");
-          case JAVA, PYTHON, C -> List.of();
+          case JAVA -> List.of(Pom.FILE, "settings.gradle", "settings.gradle.kts");
+          case PYTHON -> List.of("pyproject.toml", "setup.py");
+          case C -> List.of();
         };
     return manifests.stream().map(directory::resolve).anyMatch(Files::isRegularFile);
   }
 
-  /// Returns a directory and its ancestors, up to the root of its Git repository.
-  private static List<Path> enclosing(Path directory) {
+  /// Returns a directory and its ancestors, up to the root of its Git repository. A clone of Labrys
+  /// is not a project to join.
+  static List<Path> enclosing(Path directory) {
     List<Path> directories = new ArrayList<>();
-    for (Path next = directory; next != null; next = next.getParent()) {
+    Path home = Path.of(System.getProperty("labrys.home", ""));
+    for (Path next = directory; next != null && !next.equals(home); next = next.getParent()) {
       directories.add(next);
       if (Files.exists(next.resolve(".git"))) {
         break;

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,7 +60,8 @@ public final class NewSystemCommand implements Callable<Integer> {
       paramLabel = "DRIVER",
       description =
           "How the simulator runs your code: stepped, for a library without threads or I/O;"
-              + " goroutines; or tokio. Implies --simulated. Default: stepped.")
+              + " goroutines; tokio; or threads, for Java with its own threads, sockets and files."
+              + " Implies --simulated. Default: stepped.")
   private @Nullable Driver driver;
 
   public NewSystemCommand(Terminal terminal) {
@@ -84,12 +84,13 @@ public final class NewSystemCommand implements Callable<Integer> {
     String next;
     if (isSimulated || driver != null) {
       addAdapter(scaffold, language(directory), Objects.requireNonNullElse(driver, Driver.STEPPED));
-      next = "hunt " + file;
+      next = "hunt " + file + (driver == Driver.THREADS ? " --deploy simulation" : "");
     } else {
       addServer(scaffold, language(directory));
       next = "run " + file + " --nodes 3";
     }
-    scaffold.note("Try it:\n  labrys systems check %s\n  labrys %s".formatted(file, next));
+    String checked = driver == Driver.THREADS ? file + " --simulated" : file;
+    scaffold.note("Try it:\n  labrys systems check %s\n  labrys %s".formatted(checked, next));
     scaffold.write(terminal);
     return ExitCode.SUCCESS.code();
   }
@@ -111,24 +112,27 @@ public final class NewSystemCommand implements Callable<Integer> {
     switch (language) {
       case GO -> new GoScaffold(scaffold).create(driver);
       case RUST -> new RustScaffold(scaffold).create(driver);
-      case JAVA, PYTHON, C -> scaffold.addTemplate("sdk/" + Choice.name(language), Map.of());
+      case JAVA -> new JavaScaffold(scaffold, driver).create();
+      case PYTHON -> PythonScaffold.create(scaffold);
+      case C -> scaffold.addTemplate("sdk/c", Map.of());
     }
   }
 
   private static void addServer(Scaffold scaffold, Language language) throws IOException {
-    List<String> files =
-        switch (language) {
-          case PYTHON -> List.of("node.py");
-          case GO -> List.of("node.go");
-          case JAVA -> List.of("Node.java");
-          case C, RUST ->
-              throw CommandFailure.usage(
-                  "there is no example server in %s; add --simulated, or choose another --language"
-                      .formatted(Choice.name(language)));
-        };
-    for (String file : files) {
-      scaffold.add(file.substring(file.lastIndexOf('/') + 1), resource(file));
+    switch (language) {
+      case PYTHON -> addSingleFileServer(scaffold, language, "node.py");
+      case GO -> addSingleFileServer(scaffold, language, "node.go");
+      case JAVA -> new JavaScaffold(scaffold, Driver.THREADS).create();
+      case C, RUST ->
+          throw CommandFailure.usage(
+              "there is no example server in %s; add --simulated, or choose another --language"
+                  .formatted(Choice.name(language)));
     }
+  }
+
+  private static void addSingleFileServer(Scaffold scaffold, Language language, String file)
+      throws IOException {
+    scaffold.add(file, resource(file));
     scaffold.add(
         scaffold.name() + ".yaml",
         resource("system.yaml")
@@ -137,7 +141,7 @@ public final class NewSystemCommand implements Callable<Integer> {
   }
 
   private static String resource(String file) throws IOException {
-    String path = file.startsWith("/") ? file : "server/" + file;
+    String path = "server/" + file;
     try (InputStream resource = NewSystemCommand.class.getResourceAsStream(path)) {
       if (resource == null) {
         throw new IOException("missing resource: " + path);

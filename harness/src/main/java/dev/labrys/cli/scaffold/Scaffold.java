@@ -3,9 +3,11 @@ package dev.labrys.cli.scaffold;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.SystemUnderTest;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -15,10 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The files of a new system, and advice for its user. Nothing is written until all of it is known.
 final class Scaffold {
+  private static final Pattern BLOCK = Pattern.compile("(?m)^( *)@([A-Z_]+)@\n");
+
   private final Path directory;
   private final Map<Path, String> files = new TreeMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -68,6 +74,32 @@ final class Scaffold {
     }
   }
 
+  /// Returns one file of the simulator, with the replacements of [#addTemplate]. A key on a line of
+  /// its own stands for any number of lines with its indentation.
+  String render(String file, Map<String, String> values) throws IOException {
+    String text;
+    try (InputStream resource = Scaffold.class.getResourceAsStream("/simulator/" + file)) {
+      text =
+          new String(Objects.requireNonNull(resource, file).readAllBytes(), StandardCharsets.UTF_8);
+    }
+    return fill(
+        BLOCK
+            .matcher(text)
+            .replaceAll(line ->
+                Matcher.quoteReplacement(
+                    Objects.requireNonNull(values.get(line.group(2)))
+                        .indent(line.group(1).length()))),
+        values);
+  }
+
+  private String fill(String template, Map<String, String> values) {
+    String text = template.replace("@NAME@", name());
+    for (Map.Entry<String, String> value : values.entrySet()) {
+      text = text.replace("@" + value.getKey() + "@", value.getValue());
+    }
+    return text;
+  }
+
   private static Path toPath(URL file) {
     return Path.of(URI.create(file.toString()));
   }
@@ -76,10 +108,7 @@ final class Scaffold {
     Path template = Objects.requireNonNull(systemFile.getParent());
     try (Stream<Path> paths = Files.walk(template)) {
       for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        String text = Files.readString(file).replace("@NAME@", name());
-        for (Map.Entry<String, String> value : values.entrySet()) {
-          text = text.replace("@" + value.getKey() + "@", value.getValue());
-        }
+        String text = fill(Files.readString(file), values);
         // The suffix hides an incomplete manifest from the tools that scan this repository.
         String name = template.relativize(file).toString().replaceFirst("\\.in$", "");
         add(file.equals(systemFile) ? name() + ".yaml" : name, text.stripTrailing() + "\n");

@@ -45,7 +45,7 @@ final class ConformanceTest {
           c      | gcc -Wall -Werror -Ic -o "$OUT" c/labrys.c conformance/node.c && "$OUT"
           go     | cd conformance/go && CGO_ENABLED=0 go run -trimpath .
           java   | "$JAVA_HOME/bin/java" dev.labrys.sim.protocol.ConformanceNode
-          python | PYTHONPATH=python python3 -B conformance/node.py
+          python | PYTHONPATH=python/src python3 -B conformance/node.py
           rust   | cd rust && cargo run --locked --target-dir "$OUT" --example conformance
           """)
   void clientMatchesTheVectors(String client, String script) throws IOException {

@@ -119,7 +119,7 @@ final class Builds {
   }
 
   /// Identifies the contents of files and folders, wherever they are.
-  private static String fingerprint(List<Path> paths) throws IOException {
+  static String fingerprint(List<Path> paths) throws IOException {
     StringBuilder hashes = new StringBuilder();
     for (Path path : paths) {
       try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
@@ -134,6 +134,10 @@ final class Builds {
   /// Returns a copy of the bundled SDKs and drivers.
   static Path simulatorSources() throws IOException {
     return ReadyMadeSystems.simulatorIn(bundled(new BuildCache(cacheFolder())));
+  }
+
+  static Path javaSdk() throws IOException {
+    return JavaSdk.jar(new BuildCache(cacheFolder()));
   }
 
   private static Path bundled(BuildCache cache) throws IOException {

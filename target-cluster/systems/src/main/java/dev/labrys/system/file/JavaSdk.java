@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.spi.ToolProvider;
 
 /// Finds `labrys-sim`, which Labrys itself uses too.
 final class JavaSdk {
   static final String JAR = "labrys-sim.jar";
+  private static final String PACKAGE = "dev/labrys/sdk";
 
   private JavaSdk() {}
 
@@ -27,14 +29,12 @@ final class JavaSdk {
     if (Files.isRegularFile(code)) {
       return code;
     }
-    // The digest covers the sources of the SDK.
-    return cache
-        .computeIfAbsent("sdk", ReadyMadeSystems.digest(), empty -> pack(code, empty.resolve(JAR)))
-        .resolve(JAR);
+    String key = Builds.fingerprint(List.of(code.resolve(PACKAGE)));
+    return cache.computeIfAbsent("sdk", key, empty -> pack(code, empty.resolve(JAR))).resolve(JAR);
   }
 
   private static void pack(Path classes, Path jar) throws IOException {
-    String[] arguments = {"cf", jar.toString(), "-C", classes.toString(), "dev/labrys/sdk"};
+    String[] arguments = {"cf", jar.toString(), "-C", classes.toString(), PACKAGE};
     if (ToolProvider.findFirst("jar").orElseThrow().run(System.err, System.err, arguments) != 0) {
       throw new IOException("cannot create " + jar);
     }

@@ -10,7 +10,10 @@ public enum Placeholder {
   HERE(Group.PATHS, "The directory of the system file."),
   WORKING_DIRECTORY(Group.PATHS, "The directory in which Labrys was started."),
   BUILD(Group.PATHS, "An initially empty directory for the output of `build`."),
-  CLASSPATH(Group.PATHS, "The libraries under `maven`, with their dependencies."),
+  CLASSPATH(
+      Group.PATHS,
+      "The libraries under `maven`, with their dependencies. After the build, also the class path"
+          + " that it has written to `{build}/classpath.txt`."),
   JAVA_HOME(Group.PATHS, "The Java installation that runs Labrys."),
   LABRYS_CLASSPATH(Group.PATHS, "The class path of Labrys itself."),
   LABRYS_SIM_JAR(Group.PATHS, "The Java SDK, `dev.labrys:labrys-sim`, for a class path."),

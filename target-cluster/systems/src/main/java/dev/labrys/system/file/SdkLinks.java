@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/// The directory `.labrys` beside a system file, which Git ignores. Its links `sdk` and `labrys`
-/// lead to the packages and the launcher of this installation, so that committed files need only
-/// relative paths.
+/// The directory `.labrys` beside a system file, which Git ignores. Its links `sdk`,
+/// `labrys-sim.jar` and `labrys` lead to the packages and the launcher of this installation, so
+/// that committed files need only relative paths.
 final class SdkLinks {
   private SdkLinks() {}
 
@@ -32,6 +32,7 @@ final class SdkLinks {
   }
 
   private static void linkInstallation(Path directory) throws IOException {
+    link(directory.resolve(JavaSdk.JAR), Builds.javaSdk());
     String home = System.getProperty("labrys.home");
     if (home == null) {
       // Labrys is being used as a library, so there is no launcher.

@@ -1,4 +1,4 @@
-"""Connects a node to the Labrys simulator. You should not need to change this file.
+"""Connects a node to the Labrys simulator.
 
 Subclass Node, and pass the class to serve(). A node must be deterministic: use self.now and
 self.random instead of the modules time and random, and don't use threads, sockets or real files.
@@ -11,6 +11,8 @@ import random
 import socket
 import traceback
 from urllib.parse import unquote
+
+__all__ = ["MILLISECOND", "Node", "serve", "stable_hash"]
 
 MILLISECOND = 1_000_000
 
@@ -136,6 +138,8 @@ def stable_hash(data):
 
 def serve(node_class, features=()):
     """Hosts all nodes until the simulator disconnects."""
+    if "LABRYS_SOCKET" not in os.environ:
+        raise SystemExit("LABRYS_SOCKET is not set: name this program under 'simulate' in a system file")
     nodes = {}
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(os.environ["LABRYS_SOCKET"])

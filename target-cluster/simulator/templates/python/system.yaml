@@ -1,7 +1,13 @@
-# See docs/how-to/write-an-adapter.md in the Labrys repository.
+# docs/reference/system-file.md in Labrys describes all fields.
 name: @NAME@
 needs: {python3: install Python 3.8 or newer}
+# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
+link-sdk: true
 simulate: python3 -B {here}/node.py
+environment:
+  PYTHONPATH: "{here}/.labrys/sdk/python/src@PROJECT@"
+  # Makes the order of sets repeatable.
+  PYTHONHASHSEED: "0"
 election-timeout: 200ms  # the maximum, in virtual time
 status: true             # the nodes report their state, so faults can wait for elections
 

@@ -65,7 +65,7 @@ public final class RaftNode implements Node {
   private record Message(Summary header, int extra, List<Entry> entries) {
     static Message parse(byte[] data) {
       List<String> lines = new String(data, UTF_8).lines().toList();
-      String[] words = lines.getFirst().split(" ");
+      String[] words = lines.get(0).split(" ");
       return new Message(
           new Summary(
               Kind.valueOf(words[0]),
@@ -102,13 +102,16 @@ public final class RaftNode implements Node {
   @Override
   public void step(long nowNanos, Input input, Consumer<Output> outputs) {
     out = outputs;
-    switch (input) {
-      case Input.Start start -> onStart(start);
-      case Input.Timer(int timer) when timer == ELECTION -> onElectionTimeout();
-      case Input.Timer _ when role == Role.LEADER -> broadcast();
-      case Input.Message(int from, byte[] data) -> onMessage(from, Message.parse(data));
-      case Input.Request(long request, byte[] data) -> onRequest(request, new String(data, UTF_8));
-      default -> {}
+    if (input instanceof Input.Start start) {
+      onStart(start);
+    } else if (input instanceof Input.Timer timer && timer.id() == ELECTION) {
+      onElectionTimeout();
+    } else if (input instanceof Input.Timer && role == Role.LEADER) {
+      broadcast();
+    } else if (input instanceof Input.Message message) {
+      onMessage(message.from(), Message.parse(message.data()));
+    } else if (input instanceof Input.Request request) {
+      onRequest(request.id(), new String(request.data(), UTF_8));
     }
   }
 

@@ -1,8 +1,7 @@
-# See docs/how-to/write-an-adapter.md in the Labrys repository.
+# docs/reference/system-file.md in Labrys describes all fields.
 name: @NAME@
-# To use libraries, list them under "maven", and add {classpath} to both class paths.
-build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/RaftNode.java"
-simulate: "{java-home}/bin/java -XX:+UseSerialGC -cp {build}:{labrys-classpath} RaftNode"
+@BUILD@
+simulate: "{java-home}/bin/java -ea -XX:+UseSerialGC -cp @CLASSPATH@ @MAIN@"
 election-timeout: 200ms  # the maximum, in virtual time
 status: true             # the nodes report their state, so faults can wait for elections
 

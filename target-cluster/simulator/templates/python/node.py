@@ -190,4 +190,5 @@ class Raft(labrys.Node):
         return "true" if operation == "cas" else ""
 
 
-labrys.serve(Raft, ["state", "log", "apply", "messages"])
+if __name__ == "__main__":
+    labrys.serve(Raft, ["state", "log", "apply", "messages"])

@@ -1,0 +1,6 @@
+<dependency>
+  <groupId>@GROUP@</groupId>
+  <artifactId>@ARTIFACT@</artifactId>
+  <version>@VERSION@</version>
+  <scope>test</scope>
+</dependency>
