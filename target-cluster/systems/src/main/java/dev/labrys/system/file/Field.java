@@ -188,7 +188,7 @@ public enum Field {
       "framing",
       Type.STRING,
       Scope.SERVERS,
-      "How messages between nodes are [delimited](toxiproxy.md), such as `lines` or"
+      "How messages between nodes are [delimited](faults.md#links), such as `lines` or"
           + " `length:4:big`. It enables the fault `unreliable`."),
   FILES(
       "files",
