@@ -56,7 +56,7 @@ final class ShrinkCommandTest {
                 for: 1s
             """);
 
-    CommandLineResult shrink = labrys("shrink " + failed.path() + " --parallel 1");
+    CommandLineResult shrink = labrys("shrink " + failed.path());
 
     assertThat(shrink.exitCode()).as("%s", shrink).isZero();
     assertThat(shrink.err()).contains("faults 0");
