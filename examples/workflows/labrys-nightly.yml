@@ -71,9 +71,9 @@ jobs:
       - uses: actions/download-artifact@v8
         with:
           pattern: labrys-shard-*
-          path: labrys-results/shards
+          path: labrys-shards
       - name: Merge
-        run: labrys merge labrys-results/shards --out labrys-results
+        run: labrys merge labrys-shards --out labrys-results
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

@@ -32,13 +32,13 @@ jobs:
           version: ${{ env.LABRYS_VERSION }}
           sha256: ${{ env.LABRYS_SHA256 }}
           base-url: ${{ env.LABRYS_BASE_URL }}
-      - name: Build and check the adapter
-        run: labrys systems check labrys/labrys.yaml
-      - name: Run the regression tests
-        working-directory: labrys
-        run: go test -count=1 ./...
+      # The hunt comes first, because it also links the checkout to the Labrys package.
       - name: Hunt
         run: labrys hunt labrys/labrys.yaml --seed 1 --runs 500 --out labrys-results
+      - name: Run the regression tests
+        if: ${{ !cancelled() }}
+        working-directory: labrys
+        run: go test ./...
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

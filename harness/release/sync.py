@@ -50,7 +50,6 @@ def rules(address, version):
         (rf"(LABRYS_VERSION: ){VERSION}", version),
         (rf"(labrys-go[ @]v){VERSION}", package_version),
         (rf'(name = "labrys"\nversion = "){VERSION}', package_version),
-        (rf'(labrys = (?:\{{.*version = )?"){VERSION}', package_version),
     ]
 
 

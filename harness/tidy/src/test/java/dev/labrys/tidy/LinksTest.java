@@ -35,7 +35,13 @@ final class LinksTest {
 
   @Test
   void everyLinkResolves() {
-    assertThat(Checkout.violations(Checkout.files(".md"), LinksTest::broken)).isEmpty();
+    // ContentsTest checks the README of the archive, whose links resolve only there.
+    List<Path> pages =
+        Checkout.files(".md").stream()
+            .filter(page -> !page.endsWith("release/src/README.md"))
+            .toList();
+
+    assertThat(Checkout.violations(pages, LinksTest::broken)).isEmpty();
   }
 
   @Test
