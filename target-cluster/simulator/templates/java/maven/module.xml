@@ -20,7 +20,26 @@
   </dependencies>
   <build>
     <plugins>
-      @ENFORCER@
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        @ENFORCER_VERSION@
+        <executions>
+          <execution>
+            <id>@NAME@</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules combine.self="override">
+                <requireProperty>
+                  <property>project.parent.file</property>
+                  <message>Update the version of the parent in @NAME@/pom.xml: it names a copy in a repository, not the working tree.</message>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>

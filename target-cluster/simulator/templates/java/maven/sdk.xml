@@ -1,8 +1,8 @@
 <dependency>
-  <!-- Unlike a snapshot in a repository, a link can't be stale. -->
+  <!-- Unlike a snapshot in a repository, a link can't be stale. Maven prints the version if the link is missing. -->
   <groupId>dev.labrys</groupId>
   <artifactId>labrys-sim</artifactId>
-  <version>linked</version>
+  <version>run-labrys-systems-check-once</version>
   <scope>system</scope>
   <systemPath>${labrys.sdk}</systemPath>
   <optional>true</optional>

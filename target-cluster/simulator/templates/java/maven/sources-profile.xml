@@ -16,7 +16,6 @@
   </dependencies>
   <build>
     <plugins>
-      @ENFORCER@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

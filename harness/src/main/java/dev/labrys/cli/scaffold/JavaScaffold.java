@@ -74,7 +74,9 @@ final class JavaScaffold {
                 ? "\n"
                     + "A library with its own threads, sockets or files needs --driver threads"
                     + " instead."
-                : ""));
+                : "\n"
+                      + "It keeps a single copy of the data, so a hunt finds that it needs n1 to be"
+                      + " available."));
   }
 
   private void addSystemFile(String build, String classPath, String main) throws IOException {

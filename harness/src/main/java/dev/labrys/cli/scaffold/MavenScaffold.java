@@ -89,7 +89,7 @@ final class MavenScaffold {
                 "PARENT", scaffold.relative(pom.directory().resolve(Pom.FILE)),
                 "JAVA", javaLevel(),
                 "DEPENDENCIES", dependencies.toString(),
-                "ENFORCER", enforcer(render("parent-rule.xml", Map.of())))));
+                "ENFORCER_VERSION", pluginVersion("maven-enforcer-plugin", "3.6.3"))));
     addProfile(render("module-profile.xml", Map.of("DIRECTORY", directory())));
     scaffold.note(
         scaffold.name()
@@ -125,7 +125,6 @@ final class MavenScaffold {
                 "DIRECTORY", directory(),
                 "JAVA", javaLevel(),
                 "DEPENDENCIES", render("sdk.xml", Map.of()) + framework,
-                "ENFORCER", enforcer(""),
                 "VERSION", pluginVersion("build-helper-maven-plugin", "3.6.1"))));
     return build(pom.directory(), annotation.orElse(JUNIT_4));
   }
@@ -177,16 +176,6 @@ final class MavenScaffold {
             .limit(1)
             .anyMatch(level -> level.matches("\\d\\d") && Integer.parseInt(level) >= 17);
     return isRecent ? "" : render("java-17.xml", Map.of());
-  }
-
-  private String enforcer(String rules) throws IOException {
-    return render(
-        "enforcer.xml",
-        Map.of(
-            "VERSION", pluginVersion("maven-enforcer-plugin", "3.6.3"),
-            "SYSTEM_FILE",
-                ancestry.getLast().directory().relativize(scaffold.systemFile()).toString(),
-            "RULES", rules));
   }
 
   /// Returns a version element, unless it would override the project's own.

@@ -245,7 +245,7 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
     return (settings.deployment() == Deployment.SIMULATION
             ? file.simulate().or(file::start)
             : file.start())
-        .filter(command -> command.has("classpath"))
+        .filter(command -> command.has("classpath") && !file.preparation().libraries().isEmpty())
         .map(_ ->
             String.join(", ", file.preparation().coordinates(file.values(settings.options()))));
   }
