@@ -3,16 +3,22 @@ package dev.labrys.hunt;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.FailureRate;
+import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.RegressionTest;
 import dev.labrys.history.Seed;
+import dev.labrys.scenario.Swarm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -25,9 +31,12 @@ public final class Calibration {
   /// second plan.
   private static final int PLANS = 2;
 
+  private static final int MAX_HUNTED_PLANS = 6;
+
   private static final int FAILURES_TO_RANK = 8;
   private static final int FAILURES_TO_MEASURE = 30;
   private static final int MIN_SEEDS = 20;
+  private static final double MIN_DETECTION = 0.95;
   private static final double TARGET_DETECTION = 0.9999;
 
   private final Trials trials;
@@ -41,7 +50,11 @@ public final class Calibration {
   /// @param time about how long these take
   /// @param others the other violations that the plans have shown
   public record Result(
-      List<Experiment> plans, FailureRate rate, int seeds, Duration time, List<Violation> others) {}
+      List<Experiment> plans, FailureRate rate, int seeds, Duration time, List<Violation> others) {
+    public boolean isWeak() {
+      return rate.detection(seeds) < MIN_DETECTION;
+    }
+  }
 
   /// Plans that take turns, and their results so far.
   private record Sample(List<Experiment> plans, FailureRate rate, long nanos) {
@@ -61,9 +74,41 @@ public final class Calibration {
     this.onRun = onRun;
   }
 
-  /// Spends up to half of `time` on choosing among `candidates`, and the rest on measuring. The
-  /// test takes at most about as long.
-  public Result perform(List<Experiment> candidates, Duration time) {
+  /// Returns a test that takes at most about `time`. If the `candidates` fail too rarely for that,
+  /// it also hunts for better plans, and takes three times as long.
+  public Result perform(List<Experiment> candidates, Duration time) throws IOException {
+    Result result = measureBest(candidates, time);
+    List<Experiment> further = result.isWeak() ? hunt(candidates.getLast(), time) : List.of();
+    return further.isEmpty()
+        ? result
+        : measureBest(Stream.concat(further.stream(), result.plans().stream()).toList(), time);
+  }
+
+  /// Returns other failing runs with the settings of `example`. The more often a plan fails, the
+  /// likelier it is among them.
+  private List<Experiment> hunt(Experiment example, Duration time) throws IOException {
+    long start = System.nanoTime();
+    HuntContext context = example.huntContext();
+    Swarm swarm =
+        Swarm.of(
+            example.cluster(),
+            OptionalInt.of(example.cluster().nodes()),
+            context.system(),
+            context.known());
+    Iterator<Swarm.Slot> slots = swarm.slots(new Seed(example.seed())).iterator();
+    List<Experiment> failing = new ArrayList<>();
+    while (failing.size() < MAX_HUNTED_PLANS && System.nanoTime() - start < time.toNanos()) {
+      List<Experiment> runs =
+          Stream.generate(slots::next).limit(trials.parallel()).map(swarm::draw).toList();
+      trials
+          .inParallel(runs, run -> Optional.of(run).filter(this::fails))
+          .forEach(run -> run.ifPresent(failing::add));
+    }
+    return failing;
+  }
+
+  /// Spends up to half of `time` on choosing among `candidates`, and the rest on measuring.
+  private Result measureBest(List<Experiment> candidates, Duration time) {
     long deadlineNanos = System.nanoTime() + time.toNanos();
     List<Experiment> plans = choose(candidates, time.toNanos() / 2);
     others.clear();

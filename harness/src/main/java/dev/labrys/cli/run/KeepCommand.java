@@ -48,7 +48,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"  labrys keep runs/20261121T101500-hunt-failover-shrunk --trust"})
 public final class KeepCommand implements Callable<Integer> {
-  private static final double MIN_DETECTION = 0.95;
 
   private final Terminal terminal;
 
@@ -67,8 +66,8 @@ public final class KeepCommand implements Callable<Integer> {
       defaultValue = "1m",
       converter = DurationArgument.class,
       description =
-          "About how long this command, and each run of the test, may take. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "About how long the test may take. For a rare bug, this command takes three times as"
+              + " long. Default: ${DEFAULT-VALUE}.")
   private Duration limit = Duration.ZERO;
 
   public KeepCommand(Terminal terminal) {
@@ -118,10 +117,9 @@ public final class KeepCommand implements Callable<Integer> {
   }
 
   private Calibration.Result calibrate(
-      List<Experiment> candidates, Violation violation, RunFolder source) {
+      List<Experiment> candidates, Violation violation, RunFolder source) throws IOException {
     terminal.warn(
-        "labrys: measuring how often new seeds show %s, for up to %s%n"
-            .formatted(HuntText.title(violation), Seconds.format(limit.toNanos(), 0)));
+        "labrys: measuring how often new seeds show %s%n".formatted(HuntText.title(violation)));
     try (RunCounter counter = new RunCounter(terminal, HuntText::runs)) {
       Calibration calibration =
           new Calibration(
@@ -153,7 +151,7 @@ public final class KeepCommand implements Callable<Integer> {
                 file,
                 result.rate().describe(result.seeds()),
                 Seconds.format(result.time().toNanos(), 1)));
-    if (result.rate().detection(result.seeds()) < MIN_DETECTION) {
+    if (result.isWeak()) {
       terminal.print("  this is a weak test: allow more time with --for\n");
     }
     result

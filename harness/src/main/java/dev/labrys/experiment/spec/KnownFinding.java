@@ -105,17 +105,20 @@ public record KnownFinding(
   ///
   /// @param system the name of the system, followed by the settings that the user has chosen
   public static String id(String system, Violation violation) {
-    // Neither the order of the settings nor the directory of a library matters.
-    String tested =
-        Stream.of(system.split(" ", -1))
-            .map(word -> word.replaceFirst("^library=(?!v?\\d).*", SourcePaths.LIBRARY))
-            .sorted()
-            .collect(Collectors.joining(" "));
+
     int hash =
-        (String.join("\n", tested, violation.property(), violation.kind().name())
+        (String.join("\n", canonical(system), violation.property(), violation.kind().name())
                 + violation.place())
             .hashCode();
     return "%s-%04x".formatted(name(violation), (hash ^ (hash >>> 16)) & 0xffff);
+  }
+
+  /// Neither the order of the settings nor the directory of a library matters for an ID.
+  static String canonical(String system) {
+    return Stream.of(system.split(" ", -1))
+        .map(word -> word.replaceFirst("^library=(?!v?\\d).*", SourcePaths.LIBRARY))
+        .sorted()
+        .collect(Collectors.joining(" "));
   }
 
   public boolean matches(String system, Violation violation, Circumstances circumstances) {

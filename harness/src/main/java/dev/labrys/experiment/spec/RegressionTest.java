@@ -77,7 +77,7 @@ public record RegressionTest(
         KnownFinding.of(violation).toString(),
         violation.describe(),
         relative(first.cluster().system(), directory),
-        first.huntContext().system(),
+        KnownFinding.canonical(first.huntContext().system()),
         first.huntContext().known().stream().map(KnownFinding::toString).toList(),
         seeds,
         measured,
