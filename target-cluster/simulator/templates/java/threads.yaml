@@ -15,6 +15,8 @@ start:
   - -cp
   - "@CLASSPATH@"
   - @MAIN@
+# With --deploy processes, the same server runs on real processes.
+prefer-simulation: true
 # Needed outside of the simulator if nodes pass on each other's addresses.
 # addresses: common
 

@@ -84,13 +84,13 @@ public final class NewSystemCommand implements Callable<Integer> {
     String next;
     if (isSimulated || driver != null) {
       addAdapter(scaffold, language(directory), Objects.requireNonNullElse(driver, Driver.STEPPED));
-      next = "hunt " + file + (driver == Driver.THREADS ? " --deploy simulation" : "");
+      next = "hunt " + file;
     } else {
       addServer(scaffold, language(directory));
       next = "run " + file + " --nodes 3";
     }
-    String checked = driver == Driver.THREADS ? file + " --simulated" : file;
-    scaffold.note("Try it:\n  labrys systems check %s\n  labrys %s".formatted(checked, next));
+
+    scaffold.note("Try it:\n  labrys systems check %s\n  labrys %s".formatted(file, next));
     scaffold.write(terminal);
     return ExitCode.SUCCESS.code();
   }

@@ -210,6 +210,9 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
 
   @Override
   public Deployment defaultDeployment() {
+    if (file.defaults().prefersSimulation()) {
+      return Deployment.SIMULATION;
+    }
     return file.image().isEmpty() || file.start().isEmpty()
         ? SystemUnderTest.super.defaultDeployment()
         : Deployment.CONTAINERS;

@@ -205,6 +205,11 @@ public enum Field {
       "An image, or the path of a Dockerfile, starting with `.` or `/`. It makes containers"
           + " the default. If `start` begins with an option, it is passed to the entry point."
           + " `build` and `gateway` still run on the host; `needs` and `version` are ignored."),
+  PREFER_SIMULATION(
+      "prefer-simulation",
+      Type.BOOLEAN,
+      Scope.JAVA_SERVERS,
+      "Whether commands simulate the server unless `--deploy` says otherwise."),
   REPLACED_IN_SIMULATION(
       "replaced-in-simulation",
       Type.LIST,

@@ -73,8 +73,8 @@ record SystemFile(
     IP
   }
 
-  /// The default workload and faults.
-  record Defaults(String workload, String faults) {}
+  /// The default workload, faults and deployment.
+  record Defaults(String workload, String faults, boolean prefersSimulation) {}
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
 
@@ -129,7 +129,8 @@ record SystemFile(
         fields.optional(Field.IMAGE.key(), YamlFields::text).orElse(""),
         new Defaults(
             YamlFields.text(fields.required(Field.WORKLOAD.key())),
-            YamlFields.text(fields.required(Field.FAULTS.key()))),
+            YamlFields.text(fields.required(Field.FAULTS.key())),
+            YamlFields.isTrue(fields.required(Field.PREFER_SIMULATION.key()))),
         fields.optional(Field.FRAMING.key(), YamlFields::text),
         Set.copyOf(fields.items(Field.DOES_NOT_TOLERATE.key(), SystemFile::hazard)),
         HuntFields.parse(fields, settings.keySet()),

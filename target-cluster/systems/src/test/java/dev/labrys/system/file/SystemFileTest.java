@@ -185,6 +185,8 @@ final class SystemFileTest {
     assertThat(system(STORE + "image: .\n").image(containers))
         .isEqualTo(new ImageRecipe.Dockerfile(folder.resolve("Dockerfile")));
     assertThat(system(STORE + "image: .\n").defaultDeployment()).isEqualTo(Deployment.CONTAINERS);
+    assertThat(system(STORE + "prefer-simulation: true\n").defaultDeployment())
+        .isEqualTo(Deployment.SIMULATION);
   }
 
   @ParameterizedTest
