@@ -64,7 +64,7 @@ final class RustCodeTest {
         "[package]\nname = \"raft\"\nedition.workspace = true\n");
     Files.writeString(
         folder.resolve("Cargo.toml"),
-        "[workspace]\nmembers = [\"crates/*\"]\npackage.edition = \"2021\"\n");
+        "[workspace]\nresolver = \"2\"\nmembers = [\"crates/*\"]\npackage.edition = \"2021\"\n");
     String[] create = {"systems", "new", "labrys", "--driver", driver};
 
     assertThat(CommandLineResult.in(folder.resolve("crates"), create).err())
