@@ -45,7 +45,7 @@ def rules(address, version):
     return [
         (rf"(https://){ADDRESS}", path),
         (rf'([\s"`=(\[]){ADDRESS}(?=-go)', path),
-        (rf"(<groupId>dev\.labrys[\w.]*</groupId>\s*<artifactId>[\w-]+</artifactId>\s*<version>){VERSION}", version),
+        (rf"(<groupId>dev\.labrys</groupId>\s*<artifactId>[\w-]+</artifactId>\s*<version>){VERSION}", version),
         (rf"(dev\.labrys:[\w-]+:){VERSION}", version),
         (rf"(LABRYS_VERSION: ){VERSION}", version),
         (rf"(labrys-go[ @]v){VERSION}", package_version),

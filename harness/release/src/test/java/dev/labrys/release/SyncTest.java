@@ -35,7 +35,12 @@ final class SyncTest {
 
     assertThat(check.exitCode()).isOne();
     assertThat(check.output()).contains("action.yml", "go.mod", "Cargo.toml", "pyproject.toml");
-    assertThat(copy.run("git grep -F -e \"$1\" -e \"$2-SNAPSHOT\"", address, version).output())
+    assertThat(
+            copy.run(
+                    "git grep -F -e \"$1\" -e \"$2-SNAPSHOT\" -- ':!docs/findings/tests'",
+                    address,
+                    version)
+                .output())
         .isEmpty();
     assertThat(
             copy.run("git grep -iE \"labrys.*$1\" -- ':!*/src/test/*'", version.replace(".", "[.]"))
