@@ -46,6 +46,8 @@ public final class Calibration {
   private final Map<Violation.Id, Violation> others =
       Collections.synchronizedMap(new LinkedHashMap<>());
 
+  /// The plans of a test, and how reliably they fail.
+  ///
   /// @param seeds the number of new seeds that the test should try
   /// @param time about how long these take
   /// @param others the other violations that the plans have shown
