@@ -45,7 +45,7 @@ final class ExampleProjectsTest {
     Example(String directory, String lint, String test, String source, String fix, String bug) {
       this.directory = directory;
       this.lint = lint;
-      this.test = "cd labrys && " + test;
+      this.test = test;
       this.source = source;
       this.fix = fix;
       this.bug = bug;
@@ -71,6 +71,7 @@ final class ExampleProjectsTest {
     // The library itself needs no SDK.
     assertThat(project.resolve("labrys/.labrys")).doesNotExist();
     shell.output(example.lint);
+    assertFails(shell.run(example.test), "install Labrys");
 
     shell.output("\"$LABRYS\" hunt labrys/labrys.yaml --seed 1 --runs 10");
     shell.output("cd labrys && " + example.lint);

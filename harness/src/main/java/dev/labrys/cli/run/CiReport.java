@@ -59,8 +59,10 @@ record CiReport(HuntFile hunt) {
         text.append(Markdown.code(story(finding))).append('\n');
       }
       text.append(
-          "To repeat its first run, in a checkout of the same commit:\n\n%s\n"
-              .formatted(Markdown.code(replay(finding))));
+          "To repeat its first run%s, in a checkout of the same commit:\n\n%s\n"
+              .formatted(
+                  finding.directories().size() > 1 ? " as it was before shrinking" : "",
+                  Markdown.code(replay(finding))));
     }
     remarks().forEach(remark -> text.append("- %s\n".formatted(Markdown.escape(remark))));
     return text.append('\n').toString();

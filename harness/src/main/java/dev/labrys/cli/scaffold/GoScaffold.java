@@ -22,6 +22,7 @@ final class GoScaffold {
   /// The relative directory of each of the project's modules, by module path.
   private final Map<String, String> modules = new TreeMap<>();
 
+  private Optional<Path> firstModule = Optional.empty();
   private final StringBuilder replacements = new StringBuilder();
   private String version = "1." + MIN_MINOR_VERSION;
 
@@ -34,6 +35,10 @@ final class GoScaffold {
     String module = scaffold.name() + "-adapter";
     if (project.isPresent()) {
       join(project.get());
+      addProjectTest(
+          Files.exists(project.get().resolve("go.mod"))
+              ? project.get()
+              : firstModule.orElse(project.get()));
       if (Files.exists(project.get().resolve("go.mod"))) {
         // This path may import the library's internal packages.
         module = modulePath(project.get()) + "/" + project.get().relativize(scaffold.directory());
@@ -56,10 +61,29 @@ final class GoScaffold {
     scaffold.note(
         """
         Replace the placeholder in %1$s/adapter.go with your library; see docs/tutorials/go.md.
-        It is a separate module, which 'go test ./...' skips from here. Run its regression tests with:
-          (cd %1$s && go test ./...)
+        It is a separate module, so vet it with: (cd %1$s && go vet ./...)
         """
             .formatted(scaffold.name()));
+  }
+
+  /// Adds the test by which `go test` in a module of the project runs the adapter's tests.
+  private void addProjectTest(Path module) throws IOException, InterruptedException {
+    String name =
+        BuildTool.query(module, "go", "list", "-e", "-find", "-json", ".")
+            .path("Name")
+            .asText("labrys");
+    String word = scaffold.name().replace("-", "");
+    Map<String, String> values =
+        Map.of(
+            "PACKAGE",
+            name,
+            "TEST",
+            Character.toUpperCase(word.charAt(0)) + word.substring(1),
+            "ADAPTER",
+            module.relativize(scaffold.directory()).toString());
+    scaffold.addToProject(
+        module.resolve(scaffold.name() + "_test.go"),
+        scaffold.render("templates/project/test.go.in", values));
   }
 
   private void join(Path project) throws IOException, InterruptedException {
@@ -101,6 +125,7 @@ final class GoScaffold {
 
   private void use(Path module) throws IOException, InterruptedException {
     modules.put(modulePath(module), relative(module));
+    firstModule = firstModule.or(() -> Optional.of(module.normalize()));
   }
 
   private String relative(Path directory) throws IOException {

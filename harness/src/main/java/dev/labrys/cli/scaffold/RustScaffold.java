@@ -36,8 +36,7 @@ final class RustScaffold {
     scaffold.note(
         """
         Replace the placeholder in %1$s/src/main.rs with your library; see docs/tutorials/rust.md.
-        It is a separate workspace, which 'cargo test' skips from here. Run its regression tests with:
-          (cd %1$s && cargo test)
+        It is a separate workspace, so lint it with: (cd %1$s && cargo clippy)
         """
             .formatted(scaffold.name()));
   }
@@ -57,6 +56,7 @@ final class RustScaffold {
                 + String.join(", ", libraries.keySet())
                 + ".");
     inherit(Path.of(metadata.path("workspace_root").asText()));
+    addProjectTest(libraries.values().stream().findFirst().orElse(project));
     StringBuilder lines = new StringBuilder();
     for (Map.Entry<String, Path> library : libraries.entrySet()) {
       lines.append(
@@ -64,6 +64,15 @@ final class RustScaffold {
               .formatted(library.getKey(), scaffold.relative(library.getValue())));
     }
     return lines.toString();
+  }
+
+  /// Adds the test by which `cargo test` in a crate of the project runs the adapter's tests.
+  private void addProjectTest(Path crate) throws IOException {
+    scaffold.addToProject(
+        crate.resolve("tests/" + scaffold.name() + ".rs"),
+        scaffold.render(
+            "templates/project/test.rs.in",
+            Map.of("ADAPTER", crate.relativize(scaffold.directory()).toString())));
   }
 
   /// Returns the directory of each library in the workspace, by name.

@@ -1,5 +1,6 @@
 package dev.labrys.cli.scaffold;
 
+import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.SystemUnderTest;
 import java.io.IOException;
@@ -53,6 +54,14 @@ final class Scaffold {
   /// Adds or replaces a file, given its path from the new directory.
   void add(String file, String text) {
     files.put(directory.resolve(file).normalize(), text);
+  }
+
+  /// Adds a file outside of the new directory, which must not exist.
+  void addToProject(Path file, String text) {
+    if (Files.exists(file)) {
+      throw CommandFailure.usage(file + " already exists: remove it, or choose another name");
+    }
+    files.put(file, text);
   }
 
   /// Adds a paragraph to the output.

@@ -1,6 +1,7 @@
 package dev.labrys.experiment.story;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.crash.CrashPlace;
 import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.report.Story;
 import java.io.IOException;
@@ -52,14 +53,15 @@ public record SourceLines(Map<String, Location> lines) {
     Map<String, Location> lines = new TreeMap<>();
     for (MatchResult position : positions) {
       String function = Objects.toString(position.group("function"), "");
-      List<Path> matches =
+      int line = Integer.parseInt(position.group("line"));
+      List<Location> matches =
           files.stream()
               .filter(file -> file.endsWith(position.group("file")))
               .filter(file -> read(file).anyMatch(text -> mayDeclare(text, function)))
+              .flatMap(file -> locate(file, line).stream())
               .toList();
       if (matches.size() == 1) {
-        locate(matches.getFirst(), Integer.parseInt(position.group("line")))
-            .ifPresent(location -> lines.put(position.group("position"), location));
+        lines.put(position.group("position"), matches.getFirst());
       }
     }
     return new SourceLines(lines);
@@ -84,6 +86,8 @@ public record SourceLines(Map<String, Location> lines) {
     return POSITION
         .matcher(violation.evidence())
         .results()
+        .filter(
+            position -> !CrashPlace.onlyRaises(Objects.toString(position.group("function"), "")))
         .flatMap(position -> Stream.ofNullable(lines.get(position.group("position"))))
         .findFirst();
   }

@@ -130,7 +130,7 @@ final class MergeCommandTest {
         peer.sendall(b"labrys 1\\n")
         for line in peer.makefile():
             if " request " in line:
-                peer.sendall(b"crash <out of range>\\tat core.commitTo(log.go:2)\\n")
+                peer.sendall(b"crash <out of range>\\tat core.panic(log.go:1)\\tat core.commitTo(log.go:2)\\n")
             peer.sendall(b"done\\n")
         """);
 

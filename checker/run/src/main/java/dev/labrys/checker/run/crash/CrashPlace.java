@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /// Identifies a crash by where it happened: its two innermost functions, and the constant words of
 /// its message. Line numbers, directories and values are left out, so that the result is the same
 /// in every run and checkout, and after unrelated edits.
-final class CrashPlace {
+public final class CrashPlace {
   private static final int MAX_FUNCTIONS = 2;
   private static final int MAX_WORDS = 8;
   private static final int MAX_LENGTH = 4_000;
@@ -69,7 +69,7 @@ final class CrashPlace {
             .matcher(text)
             .results()
             .map(CrashPlace::function)
-            .filter(RAISES.asPredicate().negate())
+            .filter(function -> !onlyRaises(function))
             .toList();
     List<String> lines = FRAME.matcher(text).replaceAll("\n").strip().lines().toList();
     boolean isReversed = text.startsWith(TRACEBACK);
@@ -79,6 +79,11 @@ final class CrashPlace {
     String message =
         lines.isEmpty() ? "" : constantWords(isReversed ? lines.getLast() : lines.getFirst());
     return stack.isEmpty() ? message : stack + ": " + message;
+  }
+
+  /// Returns whether a function only raises a failure for its caller.
+  public static boolean onlyRaises(String function) {
+    return RAISES.matcher(function).find();
   }
 
   private static String rootCause(String report) {
