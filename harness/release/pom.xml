@@ -88,6 +88,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>javadoc</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${jdk.bin}javadoc</executable>
+              <commandlineArgs>-quiet -notimestamp -Xdoclint:none -cp %classpath -sourcepath "${release.root}/target-cluster/simulator/sdk/java/src/main/java" -d "${project.build.directory}/javadoc" dev.labrys.sdk dev.labrys.sdk.node dev.labrys.sdk.server</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>completion</id>
             <phase>prepare-package</phase>
             <goals>

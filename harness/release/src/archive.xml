@@ -37,6 +37,7 @@
       <directory>${project.build.directory}</directory>
       <outputDirectory/>
       <includes>
+        <include>javadoc/**</include>
         <include>licenses/*.txt</include>
         <include>licenses/*/*/*</include>
         <include>share/**</include>

@@ -1,4 +1,4 @@
-name: @NAME@
+name: @SYSTEM@
 needs:
   gcc: "install Debian's package gcc"
 # No shell is involved. For wildcards, use: [sh, -c, 'gcc -o {build}/node {here}/*.c']

@@ -1,9 +1,9 @@
 # docs/reference/system-file.md in Labrys describes all fields.
-name: @NAME@
+name: @SYSTEM@
 needs:
   go: "install Go 1.19 or later; see https://go.dev/dl"
 # Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: true
+link-sdk: sources
 build:
   - sh
   - "{labrys-simulator}/goroutines/build.sh"

@@ -1,5 +1,5 @@
 # docs/reference/system-file.md in Labrys describes all fields.
-name: @NAME@
+name: @SYSTEM@
 @BUILD@
 simulate: "{java-home}/bin/java -ea -XX:+UseSerialGC -cp @CLASSPATH@ @MAIN@"
 election-timeout: 200ms  # the maximum, in virtual time

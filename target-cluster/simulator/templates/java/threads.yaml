@@ -1,5 +1,5 @@
 # docs/reference/system-file.md in Labrys describes all fields.
-name: @NAME@
+name: @SYSTEM@
 @BUILD@
 start:
   - "{java-home}/bin/java"

@@ -1,5 +1,5 @@
 # Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: true
+link-sdk: jar
 # Compiles the working tree, and writes the value of {classpath}. It must not run the tests.
 build:
   - sh

@@ -1,8 +1,8 @@
 # docs/reference/system-file.md in Labrys describes all fields.
-name: @NAME@
+name: @SYSTEM@
 needs: {python3: install Python 3.8 or newer}
 # Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: true
+link-sdk: sources
 simulate: python3 -B {here}/node.py
 environment:
   PYTHONPATH: "{here}/.labrys/sdk/python/src@PROJECT@"

@@ -1,9 +1,9 @@
 # docs/reference/system-file.md in Labrys describes all fields.
-name: @NAME@
+name: @SYSTEM@
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
 # Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: true
+link-sdk: sources
 # {cache} survives between commands, so only what you have changed is compiled again.
 build: [sh, -c, 'cd "$0" && cargo build --message-format short --target-dir "$1" && cp "$1/debug/adapter" "$2"', "{here}", "{cache}", "{build}"]
 simulate: "{build}/adapter"

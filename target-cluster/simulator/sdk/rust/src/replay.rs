@@ -22,7 +22,7 @@ pub fn replay(system_file: impl AsRef<Path>) {
         "{system_file:?} is missing; give the path of the system file from the package's directory"
     );
     let program = find_labrys(system_file)
-        .expect("cannot find Labrys; put labrys on the PATH, or set LABRYS to its path");
+        .expect("cannot find Labrys; set LABRYS to its path, or unset it to search the PATH");
     let mut files = list_tests(&system_file.with_file_name("testdata/labrys"))
         .expect("cannot list testdata/labrys");
     if files.is_empty() {

@@ -41,8 +41,9 @@ public final class DeterminismCheck {
   ///
   /// @param progress receives a description of each step before it starts
   /// @param results receives the result for each seed
+  /// @return the run that failed
   /// @throws IOException if the system can't be started
-  public static void perform(
+  public static Optional<Experiment> perform(
       Experiment.ClusterPlan cluster,
       Consumer<String> progress,
       Consumer<SystemCheck.Result> results)
@@ -51,22 +52,23 @@ public final class DeterminismCheck {
       progress.accept(
           "%scomparing three runs of seed %d of %d"
               .formatted(seed == 1 ? "building the system and " : "", seed, SEEDS));
-      SystemCheck.Result result =
-          check(
-              Experiment.builder(cluster)
-                  .name("check")
-                  .seed(seed)
-                  .workload(cluster.tested().defaultWorkload())
-                  .lightLoad()
-                  .time(LOAD_TIME)
-                  .faults("auto:" + cluster.tested().defaultFaults())
-                  .build());
+      Experiment experiment =
+          Experiment.builder(cluster)
+              .name("check")
+              .seed(seed)
+              .workload(cluster.tested().defaultWorkload())
+              .lightLoad()
+              .time(LOAD_TIME)
+              .faults("auto:" + cluster.tested().defaultFaults())
+              .build();
+      SystemCheck.Result result = check(experiment);
       results.accept(
           new SystemCheck.Result(result.passed(), "seed %d: %s".formatted(seed, result.text())));
       if (!result.passed()) {
-        return;
+        return Optional.of(experiment);
       }
     }
+    return Optional.empty();
   }
 
   private static SystemCheck.Result check(Experiment experiment) throws IOException {
@@ -123,7 +125,9 @@ public final class DeterminismCheck {
     } else if (isRepeatedSame) {
       cause = "a value that differs between processes, such as the iteration order of a hash set";
     } else {
-      cause = "unseeded randomness, the system clock, a thread, or the iteration order of a map";
+      cause =
+          "unseeded randomness, the system clock, a thread, or the iteration order of a map; no"
+              + " driver can seed an order that depends on addresses";
     }
     return "      likely cause: " + cause;
   }

@@ -106,7 +106,8 @@ final class SimulatedRun {
       } catch (ViolationException _) {
         // The record shows it.
       } catch (AdapterException e) {
-        recorder.record(new Entry.AdapterFailed("the adapter failed: " + e.getMessage()));
+        recorder.record(
+            new Entry.AdapterFailed("the adapter or its library failed: " + e.getMessage()));
       }
       system.caveats().forEach(text -> recorder.record(new Entry.Remark(text)));
       if (simulation.features().contains(Feature.INEXACT)) {

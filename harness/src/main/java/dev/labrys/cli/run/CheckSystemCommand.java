@@ -15,14 +15,17 @@ import dev.labrys.experiment.Run;
 import dev.labrys.experiment.SystemCheck;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.SourcePaths;
+import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunStore;
+import dev.labrys.hunt.Trials;
 import dev.labrys.report.RunReport;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -110,7 +113,13 @@ public final class CheckSystemCommand implements Callable<Integer> {
   private int check(Experiment.ClusterPlan plan) throws IOException {
     plan.check();
     if (plan.deployment() == Deployment.SIMULATION) {
-      DeterminismCheck.perform(plan, this::showStep, this::show);
+      Optional<Experiment> failed = DeterminismCheck.perform(plan, this::showStep, this::show);
+      if (failed.isPresent()) {
+        RunFolder saved = new Trials(terminal.folder(out), Registry.ofUser()).folder(failed.get());
+        terminal.print(
+            "to see every event: %s --trace%n"
+                .formatted(new Replay(failed.get(), saved, true).command()));
+      }
       return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
     }
     RunFolder folder = RunFolder.create(terminal.folder(out), "check", Instant.now());

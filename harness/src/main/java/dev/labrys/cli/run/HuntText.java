@@ -73,6 +73,11 @@ final class HuntText {
       lines.add("    to look past it: --ignore " + Replay.quote(entryFor(found)));
     }
     hunt.setup().known().forEach(entry -> lines.addAll(matches(entry, hunt)));
+    if (result.found().stream().anyMatch(found -> found.fileSystem().isPresent())) {
+      lines.add(
+          "  a missing sync has many symptoms; 'does-not-tolerate: [power-loss]' looks past all of"
+              + " them");
+    }
     result.problems().forEach(problem -> lines.add("  failed: " + problem));
     Coverage coverage = result.coverage();
     lines.add(
@@ -248,7 +253,7 @@ final class HuntText {
     return "%d. %s, in run %d (%s) after %s%s%n"
         .formatted(
             number,
-            title(found.violation()),
+            title(found),
             found.firstRun().number(),
             found.firstRun().scenario(),
             Seconds.format(elapsed.toNanos(), 1),

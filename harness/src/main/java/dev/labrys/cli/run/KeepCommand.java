@@ -146,7 +146,7 @@ public final class KeepCommand implements Callable<Integer> {
 
   private void print(Calibration.Result result, Path file) {
     terminal.print(
-        "Wrote %s%n  %s%n  it takes about %s on this machine%n"
+        "Wrote %s%n  %s%n  its runs take about %s on this machine, after the build%n"
             .formatted(
                 file,
                 result.rate().describe(result.seeds()),
@@ -158,8 +158,10 @@ public final class KeepCommand implements Callable<Integer> {
         .others()
         .forEach(other ->
             terminal.print(
-                "  its plans also showed %s, which fails the test too%n"
-                    .formatted(HuntText.title(other))));
+                "  its plans also showed %s, which fails the test too; if that is another bug, add \"%s\" to \"known\" in the file%n"
+                    .formatted(
+                        HuntText.title(other),
+                        KnownFinding.of(other).toString().replace('"', '\''))));
     terminal.print(
         "  run it with: %s replay %s --trust%n"
             .formatted(Replay.quote(Replay.launcher()), Replay.quote(file.toString())));

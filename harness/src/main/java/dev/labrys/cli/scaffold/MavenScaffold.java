@@ -153,7 +153,7 @@ final class MavenScaffold {
   private JavaScaffold.Build build(Path module, String testAnnotation) throws IOException {
     Path root = ancestry.getLast().directory();
     String command =
-        "%s -B -P%s%s test-compile dependency:build-classpath -Dmdep.outputFile=\"$1\""
+        "%s -B -ntp -P%s%s test-compile dependency:build-classpath -Dmdep.outputFile=\"$1\""
             .formatted(
                 Files.isExecutable(root.resolve("mvnw")) ? "./mvnw" : "mvn",
                 scaffold.name(),

@@ -38,6 +38,12 @@ final class Scaffold {
     return String.valueOf(directory.getFileName());
   }
 
+  /// Returns the name in reports. A directory named after Labrys takes that of its project.
+  private String systemName() {
+    String project = String.valueOf(directory.resolveSibling("").getFileName());
+    return name().equals("labrys") && project.matches("[A-Za-z][\\w-]*") ? project : name();
+  }
+
   Path directory() {
     return directory;
   }
@@ -102,7 +108,7 @@ final class Scaffold {
   }
 
   private String fill(String template, Map<String, String> values) {
-    String text = template.replace("@NAME@", name());
+    String text = template.replace("@NAME@", name()).replace("@SYSTEM@", systemName());
     for (Map.Entry<String, String> value : values.entrySet()) {
       text = text.replace("@" + value.getKey() + "@", value.getValue());
     }

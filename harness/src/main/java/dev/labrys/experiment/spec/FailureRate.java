@@ -32,7 +32,7 @@ public record FailureRate(int failed, int runs) {
       return "none of %,d new seeds showed the bug, so any change of the code may hide it from this test"
           .formatted(runs);
     }
-    return "%,d of %,d new seeds showed the bug; at that rate, %,d catch it with a probability of %.1f%%"
+    return "%,d of %,d new seeds showed the bug; allowing for sampling error, %,d catch it with a probability of %.1f%%"
         .formatted(failed, runs, count, Math.min(999, Math.floor(1_000 * detection(count))) / 10);
   }
 }

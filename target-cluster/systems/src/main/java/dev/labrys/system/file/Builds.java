@@ -51,8 +51,8 @@ final class Builds {
 
   private static Map<String, List<String>> build(
       SystemFile system, Map<String, List<String>> settings) throws IOException {
-    if (system.preparation().linksSdk()) {
-      SdkLinks.restore(system.file());
+    if (system.preparation().sdkLinks().isPresent()) {
+      SdkLinks.restore(system.file(), system.preparation().sdkLinks().get());
     }
     BuildCache cache = new BuildCache(cacheFolder());
     Map<String, List<String>> values = inputs(system, settings, cache);

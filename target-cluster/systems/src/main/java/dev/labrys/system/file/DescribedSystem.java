@@ -170,8 +170,8 @@ record DescribedSystem(SystemFile file, Optional<LabTree> lab) implements System
 
   @Override
   public Optional<Path> linkSdk() throws IOException {
-    return file.preparation().linksSdk()
-        ? Optional.of(SdkLinks.restore(file.file()))
+    return file.preparation().sdkLinks().isPresent()
+        ? Optional.of(SdkLinks.restore(file.file(), file.preparation().sdkLinks().get()))
         : Optional.empty();
   }
 

@@ -70,11 +70,11 @@ public enum Field {
       "Programs that must be on the `PATH`, each with a hint: `{go: install Go}`."),
   LINK_SDK(
       "link-sdk",
-      Type.BOOLEAN,
+      Type.STRING,
       Scope.BUILDS,
-      "Whether to restore the directory `.labrys` beside this file before each build. Git"
-          + " ignores it, and its links `sdk` and `labrys` lead to the packages and the launcher"
-          + " of this installation."),
+      "Restores the directory `.labrys` beside this file before each build. Git ignores it. It"
+          + " links to the launcher of this installation, and with `sources` to the Go, Rust and"
+          + " Python SDKs, or with `jar` to the Java SDK."),
   MAVEN(
       "maven",
       Type.LIST,

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /// The steps to perform before the first node starts.
 ///
 /// @param programs the required programs, each with installation instructions
-/// @param linksSdk whether the build needs the [SdkLinks]
+/// @param sdkLinks the links that the build needs
 /// @param libraries the Maven coordinates of the required libraries
 /// @param build the command that builds the nodes
 /// @param coverage the tool that measures their coverage
 record Preparation(
     Map<String, String> programs,
-    boolean linksSdk,
+    Optional<SdkLinks.Kind> sdkLinks,
     List<Template> libraries,
     Optional<Template> build,
     Optional<CoverageTool> coverage) {

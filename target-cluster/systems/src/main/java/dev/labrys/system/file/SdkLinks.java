@@ -5,6 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Locale;
 
 /// The directory `.labrys` beside a system file, which Git ignores. Its links `sdk`,
 /// `labrys-sim.jar` and `labrys` lead to the packages and the launcher of this installation, so
@@ -12,16 +13,28 @@ import java.nio.file.StandardCopyOption;
 final class SdkLinks {
   private SdkLinks() {}
 
+  /// What a project links to. Maven plugins follow links, and would rewrite the sources of the SDK,
+  /// so a Java project gets only the jar.
+  enum Kind {
+    SOURCES,
+    JAR;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   /// Creates or corrects the links, and returns their directory. Writes nothing if they are
   /// correct.
-  static synchronized Path restore(Path systemFile) throws IOException {
+  static synchronized Path restore(Path systemFile, Kind kind) throws IOException {
     Path directory = systemFile.resolveSibling(".labrys");
     try {
       Path ignored = Files.createDirectories(directory).resolve(".gitignore");
       if (!Files.exists(ignored)) {
         Files.writeString(ignored, "*\n");
       }
-      linkInstallation(directory);
+      linkInstallation(directory, kind);
       return directory;
     } catch (FileSystemException e) {
       throw new IOException(
@@ -31,17 +44,21 @@ final class SdkLinks {
     }
   }
 
-  private static void linkInstallation(Path directory) throws IOException {
-    link(directory.resolve(JavaSdk.JAR), Builds.javaSdk());
+  private static void linkInstallation(Path directory, Kind kind) throws IOException {
+    // It is null if Labrys is being used as a library.
     String home = System.getProperty("labrys.home");
-    if (home == null) {
-      // Labrys is being used as a library, so there is no launcher.
-      link(directory.resolve("sdk"), Builds.simulatorSources().resolve("sdk"));
-      return;
+    if (kind == Kind.JAR) {
+      link(directory.resolve(JavaSdk.JAR), Builds.javaSdk());
+    } else {
+      Path simulator =
+          home == null ? Builds.simulatorSources() : Path.of(home, "target-cluster/simulator");
+      link(directory.resolve("sdk"), simulator.resolve("sdk"));
     }
-    Path released = Path.of(home, "bin/labrys");
-    link(directory.resolve("labrys"), Files.exists(released) ? released : Path.of(home, "labrys"));
-    link(directory.resolve("sdk"), Path.of(home, "target-cluster/simulator/sdk"));
+    if (home != null) {
+      Path released = Path.of(home, "bin/labrys");
+      link(
+          directory.resolve("labrys"), Files.exists(released) ? released : Path.of(home, "labrys"));
+    }
   }
 
   private static void link(Path link, Path target) throws IOException {

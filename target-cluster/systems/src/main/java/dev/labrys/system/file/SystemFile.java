@@ -107,7 +107,7 @@ record SystemFile(
         fields.optional(Field.DESCRIPTION.key(), YamlFields::text).orElse(""),
         new Preparation(
             fields.map(Field.NEEDS.key(), YamlFields::text),
-            YamlFields.isTrue(fields.required(Field.LINK_SDK.key())),
+            fields.optional(Field.LINK_SDK.key(), SystemFile::sdkLinks),
             templates.items(fields, Field.MAVEN),
             templates.optional(fields, Field.BUILD),
             fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),
@@ -223,6 +223,10 @@ record SystemFile(
       throw yaml.error("'credentials' requires a 'gateway'");
     }
     return constant(Credentials.Kind.class, yaml, YamlFields.text(yaml));
+  }
+
+  private static SdkLinks.Kind sdkLinks(Yaml yaml) {
+    return constant(SdkLinks.Kind.class, yaml, YamlFields.text(yaml));
   }
 
   private static Hazard hazard(Yaml yaml) {

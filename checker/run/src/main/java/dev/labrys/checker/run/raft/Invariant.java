@@ -86,7 +86,7 @@ public enum Invariant {
       "§6",
       "A node counts votes among the voters of the configuration in its log",
       "state",
-      "config-at-*"),
+      "config with config-at-*"),
   MEMBERSHIP_OVERLAP(
       "Membership Overlap",
       "§6",

@@ -136,7 +136,7 @@ public final class Invariants implements Observer {
       case Event.Config config -> {
         seen.add("config");
         if (configurations.declaresPoint(node)) {
-          seen.add("config-at-*");
+          seen.add("config with config-at-*");
         }
         configurations.append(node, config);
       }
