@@ -11,6 +11,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Readiness;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.history.Seed;
 import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.keyvalue.line.LineConnection;
@@ -20,7 +21,6 @@ import dev.labrys.keyvalue.store.Store;
 import dev.labrys.raft.node.NodeMain;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.sdk.node.Node;
-import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.ReplicaState;
 import java.io.File;
 import java.io.IOException;
@@ -86,7 +86,13 @@ public record RaftProgram(
   /// Returns the jars or directories that contain the classes of the server.
   private static List<Path> classPath() {
     return Stream.of(
-            NodeMain.class, Store.class, Output.class, Node.class, ReplicaState.class, Seed.class)
+            NodeMain.class,
+            Store.class,
+            Node.class,
+            NodeStatus.class,
+            Await.class,
+            ReplicaState.class,
+            Seed.class)
         .map(RaftProgram::location)
         .distinct()
         .toList();
