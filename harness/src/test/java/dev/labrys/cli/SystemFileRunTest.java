@@ -333,7 +333,7 @@ final class SystemFileRunTest {
   void showsLastOutputOfFailedBuild() throws IOException {
     FileTrees.delete(folder.resolve("mystore"));
     create("java");
-    Files.writeString(folder.resolve("mystore/Node.java"), "class Node {");
+    Files.writeString(folder.resolve("mystore/Server.java"), "class Server {");
 
     CommandLineResult result = run();
 

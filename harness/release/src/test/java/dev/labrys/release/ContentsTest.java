@@ -90,6 +90,7 @@ final class ContentsTest {
       return false;
     }
     return link.getFragment() == null
+        || link.getFragment().isEmpty()
         || !target.toString().endsWith(".html")
         || Files.readString(target).contains(" id=\"" + link.getFragment() + "\"");
   }

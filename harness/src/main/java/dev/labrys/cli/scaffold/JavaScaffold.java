@@ -75,8 +75,8 @@ final class JavaScaffold {
                     + "A library with its own threads, sockets or files needs --driver threads"
                     + " instead."
                 : "\n"
-                      + "It keeps a single copy of the data, so a hunt finds that it needs n1 to be"
-                      + " available."));
+                    + "It keeps a single copy of the data, so a hunt finds that it needs n1 to be"
+                    + " available."));
   }
 
   private void addSystemFile(String build, String classPath, String main) throws IOException {

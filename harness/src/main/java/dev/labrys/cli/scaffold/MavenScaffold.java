@@ -58,7 +58,7 @@ final class MavenScaffold {
               .formatted(scaffold.name()));
     }
     scaffold.note(
-        "On JDK 17 or newer, 'mvn verify' runs the regression tests. -P-%s builds without Labrys."
+        "On JDK 17 or newer, 'mvn test' runs the regression tests. -P-%s builds without Labrys."
             .formatted(scaffold.name()));
     List<String> defaults = pom.values("profiles/profile[activation/activeByDefault='true']/id");
     if (!defaults.isEmpty()) {

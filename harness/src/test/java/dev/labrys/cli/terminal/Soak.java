@@ -164,7 +164,9 @@ public final class Soak {
   }
 
   private void requireSuccess(String... arguments) throws IOException {
-    CommandLineResult result = CommandLineResult.in(machine, arguments);
+    CommandLineResult result =
+        CommandLineResult.withEnvironment(
+            machine, Map.of("XDG_STATE_HOME", machine.resolve("state").toString()), arguments);
     if (result.exitCode() != 0) {
       throw new IOException("%s: %s".formatted(List.of(arguments), result));
     }

@@ -21,6 +21,9 @@ final class AdminFailures {
   /// The minimum number of consecutive failures: a single request may lose a race with an election.
   private static final int MIN_FAILURES = 3;
 
+  /// The minimum number of client requests that must succeed meanwhile.
+  private static final int MIN_SUCCESSES = 4;
+
   private final RunEvents events;
   private final Availability availability;
   private final long boundNanos;
@@ -120,14 +123,7 @@ final class AdminFailures {
 
     return series.size() >= MIN_FAILURES
         && stalls.hadEnoughTime(fromNanos, toNanos)
-        && isServing(fromNanos, toNanos);
-  }
-
-  private boolean isServing(long fromNanos, long toNanos) {
-    long outageNanos =
-        availability.outages(fromNanos, toNanos).stream().mapToLong(Interval::nanos).sum();
-    return availability.hasSuccess(fromNanos, toNanos)
-        && toNanos - fromNanos - outageNanos >= boundNanos;
+        && availability.servedNanos(fromNanos, toNanos, boundNanos / MIN_SUCCESSES) >= boundNanos;
   }
 
   private Violation violation(List<Timed<Entry.AdminRequest>> series) {

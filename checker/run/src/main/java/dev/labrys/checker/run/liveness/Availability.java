@@ -162,9 +162,19 @@ public final class Availability {
         : Math.max(0, successes[at] - nextRequestTime(time));
   }
 
-  /// Returns whether a request succeeded after `from`, and not after `to`.
-  boolean hasSuccess(long from, long to) {
-    return countUpTo(successes, to) > countUpTo(successes, from);
+  /// Returns for how long requests are known to have been served between `from` and `to`. Each
+  /// success accounts for the time since the previous one, up to `maxNanos`, unless it ends an
+  /// outage.
+  long servedNanos(long from, long to, long maxNanos) {
+    long served = 0;
+    long last = from;
+    for (int i = countUpTo(successes, from); i < successes.length && successes[i] <= to; i++) {
+      List<Interval> outages = new ArrayList<>();
+      addOutage(last, successes[i], outages);
+      served += outages.isEmpty() ? Math.min(successes[i] - last, maxNanos) : 0;
+      last = successes[i];
+    }
+    return served;
   }
 
   /// Returns whether requests were sent from `time` on and none of them succeeded.

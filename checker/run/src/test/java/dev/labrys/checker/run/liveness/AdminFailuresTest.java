@@ -102,4 +102,15 @@ final class AdminFailuresTest {
 
     assertThat(violations()).isEmpty();
   }
+
+  @Test
+  void doesNotCountTimeWithoutRequestsAsHealthy() {
+    for (int second = 0; second < 8; second++) {
+      run.after(1);
+      request(Optional.of("there is no leader"));
+    }
+    failFor(2);
+
+    assertThat(violations()).isEmpty();
+  }
 }

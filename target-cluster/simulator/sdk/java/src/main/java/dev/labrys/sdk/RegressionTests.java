@@ -39,7 +39,7 @@ public final class RegressionTests {
       throw new AssertionError("the system file " + systemFile + " does not exist");
     }
     String labrys = findLabrys(systemFile, environment).toString();
-    String runs = systemFile.resolveSibling(".labrys/runs").toString();
+    String runs = systemFile.resolveSibling(".labrys/runs").toAbsolutePath().toString();
     List<String> failures = new ArrayList<>();
     for (Path test : list(systemFile.resolveSibling("testdata/labrys"))) {
       Path log = Files.createTempFile("labrys-replay", ".log");
