@@ -19,8 +19,9 @@ func TestLabrysRegressions(t *testing.T) {
 	if _, err := os.Stat("labrys/.labrys/sdk"); err != nil {
 		t.Fatal("install Labrys and run 'labrys systems check labrys/labrys.yaml' once, or use -short")
 	}
-	command := exec.Command("go", "test", "-v", "./...")
+	command := exec.Command("go", "test", "-timeout=0", "-v", "./...")
 	command.Dir = "labrys"
+	command.Env = append(os.Environ(), "GOWORK=")
 	output, err := command.CombinedOutput()
 	t.Logf("%s", output)
 	if err != nil {

@@ -4,7 +4,7 @@ needs:
   go: "install Go; see https://go.dev/dl"
 # Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
 link-sdk: sources
-build: [sh, -c, 'cd "$0" && go build -trimpath -buildvcs=false -o "$1" .', "{here}", "{build}/node"]
+build: [sh, -c, 'cd "$0" && GOWORK= go build -trimpath -buildvcs=false -o "$1" .', "{here}", "{build}/node"]
 simulate: "{build}/node"
 # A panic in these functions is an error of the adapter. Any other is a bug in the library.
 adapter-functions: 'main\.'

@@ -1,6 +1,7 @@
 package dev.labrys.hunt;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.FailureRate;
 import dev.labrys.experiment.spec.HuntContext;
@@ -42,6 +43,7 @@ public final class Calibration {
   private final Trials trials;
   private final Violation.Id id;
   private final Runnable onRun;
+  private volatile Optional<String> adapterFailure = Optional.empty();
   private final RandomGenerator random = new Seed(0).stream("calibration");
   private final Map<Violation.Id, Violation> others =
       Collections.synchronizedMap(new LinkedHashMap<>());
@@ -165,7 +167,9 @@ public final class Calibration {
   /// @throws UncheckedIOException if the system can't be started
   public boolean fails(Experiment run) {
     try {
-      List<Violation> violations = trials.perform(run).newViolations(run.huntContext());
+      Trial trial = trials.perform(run);
+      trial.adapterFailure().ifPresent(failure -> adapterFailure = Optional.of(failure));
+      List<Violation> violations = trial.newViolations(run.huntContext());
       onRun.run();
       boolean fails = violations.stream().map(Violation::id).anyMatch(id::equals);
       if (!fails) {
@@ -175,5 +179,10 @@ public final class Calibration {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /// Returns how the adapter has failed, if it did in any run.
+  public Optional<String> adapterFailure() {
+    return adapterFailure;
   }
 }

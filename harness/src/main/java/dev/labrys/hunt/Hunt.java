@@ -273,7 +273,9 @@ public final class Hunt {
       return;
     }
     pending.put(slot, Optional.of(run));
-    while (!pending.isEmpty() && pending.firstEntry().getValue().isPresent() && !shouldStop()) {
+    while (!pending.isEmpty()
+        && pending.firstEntry().getValue().isPresent()
+        && !(failFast && hasFound)) {
       count(pending.pollFirstEntry().getValue().orElseThrow());
     }
   }

@@ -100,9 +100,11 @@ public record HuntFile(
     for (Map.Entry<Path, HuntFile> entry : shards.entrySet()) {
       HuntFile part = entry.getValue();
       Shard shard = part.shard.orElseThrow();
-      if (!part.setup.equals(first.setup) || shard.count() != count) {
+      if (!part.setup.equals(first.setup)
+          || shard.count() != count
+          || !part.scope.scenarios().equals(first.scope.scenarios())) {
         throw new InvalidInputException(
-            "%s and %s belong to different hunts: shards need the same arguments, seed, versions and number of shards"
+            "%s and %s belong to different hunts: shards need the same arguments, seed, versions, applicable scenarios and number of shards"
                 .formatted(shards.firstKey(), entry.getKey()));
       }
       Path duplicate = seen.put(shard, entry.getKey());

@@ -134,7 +134,7 @@ public record HuntResult(
   }
 
   public Status verdict() {
-    Status verdict = Verdicts.of(counts);
+    Status verdict = found().isEmpty() ? Verdicts.of(counts) : Status.INVALID;
     return problems.isEmpty() ? verdict : verdict.worse(Status.INCONCLUSIVE);
   }
 

@@ -37,7 +37,11 @@ public final class Retest {
   ///
   /// @param known the runs that had only known violations
   /// @param undecided the runs that had no verdict
-  public record Tally(int runs, int failed, int known, int undecided) {}
+  public record Tally(int runs, int failed, int known, int undecided) {
+    public int passed() {
+      return runs - failed - known - undecided;
+    }
+  }
 
   /// @param failFast whether to skip the runs after the first failure
   public Retest(Trials trials, boolean failFast) {

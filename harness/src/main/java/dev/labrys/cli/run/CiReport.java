@@ -1,5 +1,6 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.cli.terminal.Printable;
 import dev.labrys.hunt.Finding;
 import dev.labrys.hunt.HuntFile;
 import dev.labrys.hunt.HuntResult;
@@ -9,6 +10,7 @@ import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// Formats the results of a hunt for CI servers. Nothing in them depends on the time or the
 /// machine.
@@ -139,7 +141,7 @@ record CiReport(HuntFile hunt) {
   }
 
   private static String escapeData(String text) {
-    return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
+    return text.replace("%", "%25").lines().map(Printable::line).collect(Collectors.joining("%0A"));
   }
 
   private static String escapeProperty(String text) {

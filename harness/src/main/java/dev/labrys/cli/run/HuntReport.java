@@ -77,7 +77,7 @@ record HuntReport(Terminal terminal, HuntFile hunt, Path parent) {
 
   private void publishToGitHub(CiReport ci) {
     if ("true".equals(terminal.environment().get("GITHUB_ACTIONS"))) {
-      terminal.print(ci.annotations());
+      terminal.printAsIs(ci.annotations());
     }
     String summary = terminal.environment().getOrDefault("GITHUB_STEP_SUMMARY", "");
     try {

@@ -89,6 +89,12 @@ public final class KeepCommand implements Callable<Integer> {
                 trial.newViolations(saved.huntContext()).stream(), trial.violations().stream())
             .findFirst()
             .orElseThrow(() -> CommandFailure.usage(run + " has no violation to test for"));
+    trial.newViolations(saved.huntContext()).stream()
+        .skip(1)
+        .forEach(other ->
+            terminal.warn(
+                "labrys: the run also shows %s, for which this test is not measured%n"
+                    .formatted(HuntText.title(other))));
     // An entry that could describe the finding would hide its return.
     HuntContext context =
         saved
@@ -127,11 +133,20 @@ public final class KeepCommand implements Callable<Integer> {
               violation.id(),
               counter);
       if (candidates.stream().noneMatch(calibration::fails)) {
+        if (calibration.adapterFailure().isPresent()) {
+          throw CommandFailure.unavailable(calibration.adapterFailure().get());
+        }
         throw CommandFailure.usage(
             "%s no longer shows its violation: check out the code in which it was found, or hunt again"
                 .formatted(run));
       }
-      return calibration.perform(candidates, limit);
+      Calibration.Result result = calibration.perform(candidates, limit);
+      calibration
+          .adapterFailure()
+          .ifPresent(failure ->
+              terminal.warn(
+                  "labrys: this may keep the test from passing: %s%n".formatted(failure)));
+      return result;
     }
   }
 

@@ -182,7 +182,7 @@ public final class ReplayCommand implements Callable<Integer> {
           "new seeds of its plan",
           Retest.withNewSeeds(
               List.of(experiment), seeds == null ? Replay.defaultSeeds(experiment) : seeds));
-      conclude(retest, trials);
+      conclude(retest.verdict(), retest, trials);
       return ExitCode.of(retest.verdict());
     }
   }
@@ -199,13 +199,20 @@ public final class ReplayCommand implements Callable<Integer> {
     int count = seeds == null ? test.seeds() : seeds;
     try (Closeable _ = terminal.stopOnInterrupt(trials::stop)) {
       perform(retest, "the saved runs", plans);
-      perform(retest, "new seeds of their plans", Retest.withNewSeeds(plans, count));
-      conclude(retest, trials).forEach(run -> terminal.print("\n" + run.story()));
+      Retest.Tally tally =
+          perform(retest, "new seeds of their plans", Retest.withNewSeeds(plans, count));
+      // The shrunk plan, which has half of the runs, may test nothing once its bug is fixed.
+      boolean hasTested = 4 * tally.passed() >= tally.runs();
+      Status verdict = retest.verdict().worse(hasTested ? Status.VALID : Status.VACUOUS);
+      conclude(verdict, retest, trials).forEach(run -> terminal.print("\n" + run.story()));
       List<Violation> violations =
           retest.failures().stream().map(Retest.Failure::violation).toList();
-      if (retest.verdict() == Status.VALID) {
+      if (verdict == Status.VACUOUS) {
+        terminal.print("  a test passes only if at least a quarter of its runs are valid\n");
+      } else if (verdict == Status.VALID) {
         terminal.print(
-            "  when this test was written, %s%n".formatted(test.measured().describe(count)));
+            "  when this test was written, %s%n"
+                .formatted(test.measured().describe(tally.passed())));
       } else if (!violations.isEmpty() && violations.stream().noneMatch(test::isFor)) {
         terminal.print(
             "%nThis test was written for another finding: %s%nTo look past this one, add %s to \"known\" in %s%n"
@@ -214,7 +221,7 @@ public final class ReplayCommand implements Callable<Integer> {
                     JSON.valueToTree(KnownFinding.of(violations.getFirst()).toString()).toString(),
                     terminal.displayPath(file)));
       }
-      return ExitCode.of(retest.verdict());
+      return ExitCode.of(verdict);
     }
   }
 
@@ -226,9 +233,10 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   /// Prints the verdict, and saves a run of each violation.
-  private List<Reproduction> conclude(Retest retest, Trials trials) throws IOException {
+  private List<Reproduction> conclude(Status verdict, Retest retest, Trials trials)
+      throws IOException {
     terminal.print(
-        switch (retest.verdict()) {
+        switch (verdict) {
           case INVALID -> "FAILS\n";
           case VALID -> "PASSES\n";
           case VACUOUS, UNKNOWN, INCONCLUSIVE -> "NO VERDICT\n";
@@ -255,14 +263,14 @@ public final class ReplayCommand implements Callable<Integer> {
     return kept;
   }
 
-  private void perform(Retest retest, String group, List<Experiment> runs) {
+  private Retest.Tally perform(Retest retest, String group, List<Experiment> runs) {
     Retest.Tally tally;
     try (RunCounter counter =
         new RunCounter(terminal, done -> "%s: %d of %d".formatted(group, done, runs.size()))) {
       tally = retest.perform(runs, counter);
     }
     if (tally.runs() == 0) {
-      return;
+      return tally;
     }
     terminal.print(
         "%-26s %d of %d fail%s%s%n"
@@ -274,6 +282,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 tally.undecided() == 0
                     ? ""
                     : ", %d without a verdict".formatted(tally.undecided())));
+    return tally;
   }
 
   private void print(Trace.Line line) {

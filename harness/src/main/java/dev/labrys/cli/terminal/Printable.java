@@ -12,7 +12,8 @@ public final class Printable {
     text.codePoints()
         .forEach(next ->
             escaped.append(isUnsafe(next) ? "\\u%04x".formatted(next) : Character.toString(next)));
-    return escaped.toString();
+    // GitHub Actions would execute such a line as a command.
+    return escaped.toString().replaceAll("(?m)^(\\h*)::(?=[a-zA-Z][\\w-]*( .*)?::)", "$1: :");
   }
 
   /// Returns `text` on a single line, with line feeds and tabs escaped, too.

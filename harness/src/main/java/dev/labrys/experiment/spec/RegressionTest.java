@@ -114,6 +114,9 @@ public record RegressionTest(
               true,
               label,
               known.stream().map(YamlReader::read).map(KnownFinding::parse).toList());
+      if (context.known().contains(KnownFinding.parse(YamlReader.read(finding)))) {
+        throw new IllegalArgumentException("it lists its own finding as known");
+      }
       return plans.stream()
           .map(plan ->
               Experiment.builder(

@@ -3,12 +3,15 @@ package dev.labrys.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.spec.FailureRate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,8 +69,24 @@ final class KeepCommandTest {
   }
 
   @Test
-  void runsWithKnownFindingsDoNotMakeAPass() throws IOException {
-    assertThat(replayEdited("\"known\" : \\[", "$0\"apply-order\"").exitCode()).isIn(1, 3);
+  void rejectsATestThatIgnoresItsOwnFinding() throws IOException {
+    assertThat(replayEdited("\"known\" : \\[", "$0\"apply-order\"").err())
+        .contains("its own finding");
+  }
+
+  @Test
+  void doesNotPassIfMostRunsTestNothing() throws IOException {
+    ObjectNode test =
+        (ObjectNode) new ObjectMapper().readTree(folder.resolve(first("testdata/labrys")).toFile());
+    ObjectNode tooShort = test.withArray("plans").get(0).deepCopy();
+    tooShort.withObject("load").put("time-nanos", 100_000_000);
+    test.withArray("plans").addAll(Collections.nCopies(7, tooShort));
+    Files.writeString(folder.resolve("short.json"), test.toString());
+
+    CommandLineResult result = labrys("replay short.json --seeds 8 --set mutant=reads-via-log");
+
+    assertThat(result.out()).contains("7 without a verdict", "NO VERDICT");
+    assertThat(result.exitCode()).isEqualTo(3);
   }
 
   @Test

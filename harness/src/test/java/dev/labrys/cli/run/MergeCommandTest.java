@@ -97,16 +97,19 @@ final class MergeCommandTest {
   }
 
   @Test
-  void copiesNothingFromOutsideAShard() throws IOException {
+  void distrustsThePathsAndTextOfAShard() throws IOException {
     FileTrees.copy(folder.resolve("shards"), folder.resolve("hostile"));
     Files.writeString(Files.createDirectory(folder.resolve("private")).resolve("secret"), "");
     for (int shard = 1; shard <= 3; shard++) {
       String out = "hostile/" + shard;
       Files.writeString(
-          find(out, "hunt.json"), read(out, "hunt.json").replace("RUN", "../../private"));
+          find(out, "hunt.json"),
+          read(out, "hunt.json").replace("RUN", "../../private").replace("Rule:", "::warning::"));
     }
 
-    assertThat(labrys("merge hostile -o safe").exitCode()).isEqualTo(1);
+    assertThat(labrys("merge hostile -o safe").out())
+        .contains("warning")
+        .doesNotContain("::warning");
     assertThat(FileTrees.tree(folder.resolve("safe"))).noneMatch(file -> file.endsWith("secret"));
   }
 
