@@ -1,6 +1,5 @@
 package dev.labrys.suite;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.labrys.suite.Samples.but;
 import static dev.labrys.suite.Samples.result;
 import static org.assertj.core.api.Assertions.assertThat;
