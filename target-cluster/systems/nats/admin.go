@@ -52,6 +52,35 @@ func (a *admin) setup(ctx context.Context, nodes []string) (string, error) {
 	return "", err
 }
 
+// access only has to connect: NATS has no request that tests permissions.
+func (c *client) access(context.Context, string) (string, error) { return "", nil }
+
+// clear deletes the messages and consumers of all keys with a prefix.
+func (c *client) clear(ctx context.Context, prefix string) (string, error) {
+	handle, err := c.js.Stream(ctx, stream)
+	if errors.Is(err, jetstream.ErrStreamNotFound) {
+		return "", nil
+	} else if err != nil {
+		return "", err
+	}
+	info, err := handle.Info(ctx, jetstream.WithSubjectFilter(stream+".>"))
+	if err != nil {
+		return "", err
+	}
+	for name := range info.State.Subjects {
+		if err == nil && strings.HasPrefix(name, stream+"."+token(prefix)) {
+			err = handle.Purge(ctx, jetstream.WithPurgeSubject(name))
+		}
+	}
+	consumers := handle.ConsumerNames(ctx)
+	for name := range consumers.Name() {
+		if err == nil && strings.HasPrefix(name, token(prefix)) {
+			err = handle.DeleteConsumer(ctx, name)
+		}
+	}
+	return "", errors.Join(err, consumers.Err())
+}
+
 func (a *admin) transfer(ctx context.Context, args []string) (string, error) {
 	return "", a.moveLeader(ctx, streamGroup, args[0])
 }

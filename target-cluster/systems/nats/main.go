@@ -42,6 +42,8 @@ func main() {
 			"get":                c.connected(gateway.Words(1, c.get)),
 			"put":                c.connected(gateway.Words(2, c.put)),
 			"cas":                c.connected(gateway.Words(3, c.cas)),
+			"access":             c.connected(c.access),
+			"clear":              c.connected(c.clear),
 			"stream.publish":     c.connected(gateway.Operation(c.append)),
 			"stream.poll":        c.connected(gateway.Operation(c.poll)),
 			"stream.read":        c.connected(gateway.Operation(c.readLog)),

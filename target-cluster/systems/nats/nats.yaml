@@ -53,7 +53,7 @@ credentials: [tls, server-name, password]
 operations: [key-value, stream, work-queue]
 workload: stream
 status: true
-admin: [members, transfer, snapshot, hash]
+admin: [members, transfer, snapshot, prefix, hash]
 files:
   log: jetstream/*/streams/labrys/msgs/*.blk
   snapshot: jetstream/*/_js_/*/snapshots/snap.*

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -117,15 +118,28 @@ func (c *client) consumer(ctx context.Context, key string) (jetstream.Consumer, 
 	}
 	consumer, err := c.js.Consumer(ctx, stream, token(key))
 	if errors.Is(err, jetstream.ErrConsumerNotFound) {
-		consumer, err = c.js.CreateConsumer(ctx, stream, jetstream.ConsumerConfig{
-			Durable:       token(key),
-			FilterSubject: subject(key, "*"),
-			AckWait:       ackWait,
-			MaxAckPending: -1,
-		})
+		consumer, err = c.createConsumer(ctx, key)
 	}
 	if err == nil {
 		c.consumers[key] = consumer
+	}
+	return consumer, err
+}
+
+// createConsumer creates the consumer of a queue only once, because a new one would hide its loss.
+func (c *client) createConsumer(ctx context.Context, key string) (jetstream.Consumer, error) {
+	created := subject(key, "consumer.created")
+	if _, err := c.message(ctx, object{"last_by_subj": created}); !errors.Is(err, jetstream.ErrMsgNotFound) {
+		return nil, cmp.Or(err, errors.New("the durable consumer was created, but is not found"))
+	}
+	consumer, err := c.js.CreateConsumer(ctx, stream, jetstream.ConsumerConfig{
+		Durable:       token(key),
+		FilterSubject: subject(key, "*"),
+		AckWait:       ackWait,
+		MaxAckPending: -1,
+	})
+	if err == nil {
+		_, err = c.publish(ctx, created, nil)
 	}
 	return consumer, err
 }

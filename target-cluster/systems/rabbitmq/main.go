@@ -34,6 +34,8 @@ var (
 	autoAck  = flag.Bool("auto-ack", false, "acknowledge each message on delivery")
 )
 
+var errChanged = errors.New("the queue has changed")
+
 func main() {
 	flag.Parse()
 	config, err := gateway.TLS()
@@ -123,6 +125,8 @@ func (c *client) declare(queue string) (amqp.Queue, error) {
 		"x-quorum-initial-group-size": maxReplicas,
 		// By default, a message is dropped after 20 deliveries.
 		"x-delivery-limit": -1,
+		// AMQP can't list queues, so an existing cluster must remove those of past runs itself.
+		"x-expires": (24 * time.Hour).Milliseconds(),
 	})
 }
 
@@ -183,8 +187,8 @@ func (c *client) read(_ context.Context, queue string, _ json.RawMessage) (any, 
 	if err != nil {
 		return nil, gateway.Fail(err)
 	}
-	values := []any{}
-	for len(values) < count {
+	values, consumers := []any{}, 0
+	for ; len(values) < count; consumers++ {
 		size := min(count-len(values), math.MaxUint16)
 		if err := c.channel.Qos(size, 0, false); err != nil {
 			return nil, gateway.Fail(err)
@@ -203,7 +207,11 @@ func (c *client) read(_ context.Context, queue string, _ json.RawMessage) (any, 
 	}
 	// The counts may be stale, or 0 without a leader. Only a get goes through the Raft log.
 	if _, hasMore, err := c.channel.Get(queue, false); hasMore || err != nil {
-		return nil, gateway.Fail(cmp.Or(err, errors.New("the queue has changed")))
+		return nil, gateway.Fail(cmp.Or(err, errChanged))
+	}
+	// Now that there is a leader, its counts show any messages that were held during the get.
+	if state, err := c.declare(queue); err != nil || state.Consumers != consumers || state.Messages > 0 {
+		return nil, gateway.Fail(cmp.Or(err, errChanged))
 	}
 	return values, nil
 }
