@@ -4,6 +4,7 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.system.file.SystemUnderTest;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -54,8 +56,17 @@ final class NemesisOptions {
   /// @throws IOException if a file cannot be read
   Experiment.NemesisPlan nemesis(Experiment.ClusterPlan cluster, Terminal terminal)
       throws IOException {
+    Plan plan = plan(cluster, terminal);
+    Optional<FaultKind> rollout = cluster.targetRelease().map(FaultKind::changingTo);
+    if (faults != null
+        && rollout.isPresent()
+        && plan.faults().stream().noneMatch(fault -> fault.kind() == rollout.get())) {
+      throw CommandFailure.usage(
+          "no node would change its version: add %s:target=all to the faults"
+              .formatted(rollout.get()));
+    }
     return new Experiment.NemesisPlan(
-        plan(cluster, terminal), recovery == null ? cluster.defaultRecovery() : recovery);
+        plan, recovery == null ? cluster.defaultRecovery() : recovery);
   }
 
   private static String defaultFaults(Experiment.ClusterPlan cluster) {

@@ -155,7 +155,7 @@ final class ComposeFields {
             });
   }
 
-  private static boolean uses(Yaml yaml, String placeholder) {
+  static boolean uses(Yaml yaml, String placeholder) {
     return switch (yaml) {
       case Yaml.Scalar(int _, String text) -> text.contains("{" + placeholder + "}");
       case Yaml.Sequence(int _, List<Yaml> items) ->

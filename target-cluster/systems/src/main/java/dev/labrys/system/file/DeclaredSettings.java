@@ -44,6 +44,14 @@ public record DeclaredSettings(String system, List<Setting> all) {
     return new Settings(values);
   }
 
+  DeclaredSettings withAbsoluteDefaults(Path directory) {
+    return new DeclaredSettings(
+        system,
+        all.stream()
+            .map(each -> each.withDefault(each.withAbsolutePath(each.defaultValue(), directory)))
+            .toList());
+  }
+
   /// Returns `resolved` if it has all settings that a run needs.
   Settings requireComplete(Settings resolved) {
     for (Setting setting : all) {
@@ -77,14 +85,7 @@ public record DeclaredSettings(String system, List<Setting> all) {
     if (implied.isRequired() || !value.isEmpty()) {
       implied.requireValid(value);
     }
-    others.add(
-        new Setting(
-            implied.name(),
-            implied.type(),
-            implied.choices(),
-            value,
-            implied.isRequired(),
-            implied.description()));
+    others.add(implied.withDefault(value));
     return new DeclaredSettings(system, others);
   }
 

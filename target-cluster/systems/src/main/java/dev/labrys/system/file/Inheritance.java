@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /// Applies the field `extends` of a system file.
 final class Inheritance {
@@ -40,6 +42,7 @@ final class Inheritance {
   }
 
   private static Yaml merge(YamlFields base, YamlFields own) {
+    requireUsedSettings(base, own);
     Map<String, Yaml> all = new LinkedHashMap<>(base.fields());
     all.putAll(own.fields());
     for (Field field : MERGED) {
@@ -56,6 +59,27 @@ final class Inheritance {
       all.put(field.key(), new Yaml.Mapping(own.mapping().line(), entries));
     }
     return new Yaml.Mapping(own.mapping().line(), all);
+  }
+
+  /// Rejects a new setting that would be reported without having any effect.
+  private static void requireUsedSettings(YamlFields base, YamlFields own) {
+    Set<String> known = new TreeSet<>(entries(base, Field.SETTINGS).keySet());
+    if (base.fields().containsKey(Field.PROGRAM.key())
+        || own.fields().containsKey(Field.PROGRAM.key())
+        || own.fields().containsKey(Field.IMAGE.key())) {
+      known.addAll(Releases.SETTINGS);
+    }
+    for (Yaml command : entries(own, Field.COMMANDS).values()) {
+      known.addAll(entries(YamlFields.of(command), Field.COMMANDS_WHEN).keySet());
+    }
+    entries(own, Field.SETTINGS)
+        .forEach((name, yaml) -> {
+          if (!known.contains(name) && !ComposeFields.uses(own.mapping(), name)) {
+            throw yaml.error(
+                "nothing uses the setting '%s'; expected one of %s"
+                    .formatted(name, String.join(", ", known)));
+          }
+        });
   }
 
   private static Map<String, Yaml> entries(YamlFields file, Field field) {

@@ -46,7 +46,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     for (Release release : releases().all()) {
       String version = name(release);
       String setting = releases().settingOf(release) + "=" + version;
-      if (release != releases().initial() && version.equals(name(release.other()))) {
+      if (release != releases().initial() && isSame(version, name(release.other()))) {
         throw new InvalidInputException(
             setting + ": the nodes begin with that version; select another");
       }
@@ -60,13 +60,31 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
 
   private void checkProgram(String setting, String version) {
     boolean canInstall = file.operator().install().isPresent();
-    if (version.equals(Releases.INSTALLED) || version.startsWith("/")) {
-      Path _ = existing(version);
+    if (isExisting(version)) {
+      if (!existing(version).endsWith(file.operator().program().orElseThrow())
+          && !file.nodesUse(PROGRAM)) {
+        throw new InvalidInputException(
+            setting + " would have no effect: use {program} in the field 'start'");
+      }
     } else if (!version.startsWith("{") && !(canInstall && Releases.isNumber(version))) {
       throw new InvalidInputException(
           "%s: expected %s'installed', or a path that begins with . or /"
               .formatted(setting, canInstall ? "a complete release number such as 1.2.3, " : ""));
     }
+  }
+
+  private boolean isSame(String first, String second) {
+    try {
+      return isLocal() && isExisting(first) && isExisting(second)
+          ? Files.isSameFile(existing(first), existing(second))
+          : first.equals(second);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean isExisting(String version) {
+    return version.equals(Releases.INSTALLED) || version.startsWith("/");
   }
 
   private boolean isLocal() {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +24,8 @@ record Releases(Settings settings) {
 
   private static final String UPGRADE_TO = "upgrade-to";
   private static final String DOWNGRADE_TO = "downgrade-to";
+
+  static final Set<String> SETTINGS = Set.of(VERSION, UPGRADE_TO, DOWNGRADE_TO);
 
   /// A complete number. Given less, a package manager would choose the rest, which must be on
   /// record. A suffix can't name a commit, as that of a Go pseudo-version does.

@@ -82,6 +82,10 @@ public record Setting(
     return setting;
   }
 
+  Setting withDefault(String value) {
+    return new Setting(name, type, choices, value, isRequired, description);
+  }
+
   String parseValue(Yaml yaml) {
     return YamlFields.parse(yaml, this::requireValid);
   }

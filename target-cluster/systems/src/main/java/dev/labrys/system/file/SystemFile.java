@@ -43,7 +43,7 @@ final class SystemFile {
   }
 
   private static SystemUnderTest system(Path file, YamlFields fields, Optional<LabTree> lab) {
-    DeclaredSettings own = settings(fields);
+    DeclaredSettings own = settings(fields).withAbsoluteDefaults(file.resolveSibling(""));
     Recipe recipe = recipe(file, fields, own);
     DeclaredSettings settings =
         recipe.simulatesServers()

@@ -169,6 +169,31 @@ final class OperatorFieldsTest {
   }
 
   @Test
+  void rejectsAnUpgradeThatWouldRestartTheSameBinary() throws IOException {
+    Path link = Files.createSymbolicLink(folder.resolve("store-2"), Path.of("/bin/sh"));
+
+    assertThatThrownBy(() -> program(STORE, "version=/bin/sh", "upgrade-to=" + link))
+        .hasMessageContaining("the nodes begin with that version");
+    assertThatThrownBy(() -> program(STORE.replace("{program}", "store"), "upgrade-to=" + link))
+        .hasMessageContaining("use {program}");
+  }
+
+  @Test
+  void resolvesDefaultPathsAgainstTheSystemFile() throws IOException {
+    SystemUnderTest mine = system("{extends: nats, settings: {version: ./nats, config: my.conf}}");
+
+    assertThat(mine.resolve(Settings.NONE).values())
+        .containsEntry("version", folder.resolve("nats").toString())
+        .containsEntry("config", folder.resolve("my.conf").toString());
+  }
+
+  @Test
+  void rejectsAMisspelledSettingOfTheExtendedSystem() {
+    assertThatThrownBy(() -> system("{extends: etcd, settings: {upgrade_to: 3.7.5}}"))
+        .hasMessageContainingAll("nothing uses the setting 'upgrade_to'", "upgrade-to");
+  }
+
+  @Test
   void selectsImagesByTagOrByName() throws IOException {
     SystemUnderTest store = system(STORE + "image: vendor/store:v{version}");
 
