@@ -26,8 +26,6 @@ public enum FaultEffect {
   FAILS_WRITES,
   /// Syncs are slow, but complete.
   DELAYS_WRITES,
-  /// The node's wall clock is wrong, so a time to live may end early or late.
-  SKEWS_CLOCK,
   /// Clients can't reach the node, but other nodes can.
   CUTS_OFF_CLIENTS,
   /// The node is added to the membership or removed from it. It may then shut down, and may rejoin

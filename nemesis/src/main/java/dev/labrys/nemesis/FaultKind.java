@@ -461,8 +461,7 @@ public enum FaultKind {
         .group("clock")
         .targets(ONE, LEADER, MINORITY)
         .needs(Capability.SHIFT_CLOCK)
-        .hazard(Hazard.CLOCK)
-        .effects(FaultEffect.SKEWS_CLOCK);
+        .hazard(Hazard.CLOCK);
   }
 
   private static FaultDefinition disk(String description, Capability need) {

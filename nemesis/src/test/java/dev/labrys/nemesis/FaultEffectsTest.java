@@ -123,9 +123,6 @@ final class FaultEffectsTest {
     if (conditions.disk() != NodeConditions.Disk.HEALTHY) {
       effects.add(FaultEffect.FAILS_WRITES);
     }
-    if (!conditions.clock().equals(NodeConditions.DEFAULT.clock())) {
-      effects.add(FaultEffect.SKEWS_CLOCK);
-    }
     if (conditions.syncDelayNanos() > 0) {
       effects.add(FaultEffect.DELAYS_WRITES);
     }

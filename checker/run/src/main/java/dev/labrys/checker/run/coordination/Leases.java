@@ -5,7 +5,6 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.liveness.HostStalls;
 import dev.labrys.history.Operation;
-import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
@@ -77,11 +76,7 @@ public final class Leases {
   }
 
   private void checkNotEarly(Lease lease, Fact end) {
-    if (lease.mayBeRevokedBy(end.operation())
-        || faults.stream()
-            .anyMatch(fault ->
-                fault.has(FaultEffect.SKEWS_CLOCK)
-                    && fault.overlaps(lease.startNanos(), end.nanos()))) {
+    if (lease.mayBeRevokedBy(end.operation())) {
       return;
     }
     lease
@@ -103,10 +98,7 @@ public final class Leases {
     }
     for (RecordedFault fault : faults) {
       if (fault.overlaps(lease.startNanos(), alive.nanos())) {
-        since =
-            Math.max(
-                since,
-                fault.has(FaultEffect.SKEWS_CLOCK) ? now : Math.min(now, fault.healedNanos()));
+        since = Math.max(since, Math.min(now, fault.healedNanos()));
       }
     }
     Lease.Promise last = lease.promises().toList().getLast();

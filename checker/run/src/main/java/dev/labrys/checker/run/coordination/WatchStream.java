@@ -1,6 +1,7 @@
 package dev.labrys.checker.run.coordination;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.HashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Follows the responses of one watch up to its first violation.
@@ -29,6 +31,9 @@ final class WatchStream {
   private Fact positioned;
 
   private boolean isViolated;
+
+  /// The time from the last response to the last successful poll.
+  private Interval silence;
 
   /// A property that the responses of a watch must satisfy.
   private enum Guarantee {
@@ -59,6 +64,7 @@ final class WatchStream {
                 .formatted(
                     title, name.isNil() ? "all keys" : "key " + name.asText(), complete + 1));
     positioned = opened;
+    silence = new Interval(open.returnTime(), open.returnTime());
   }
 
   static List<Value> events(Value response) {
@@ -68,6 +74,10 @@ final class WatchStream {
   /// Checks the polls of this watch until one is unsuccessful, whose responses may have been lost.
   void check(List<Operation> polls) {
     for (Operation poll : polls.stream().takeWhile(Operation::isOk).toList()) {
+      silence =
+          new Interval(
+              poll.output().asList().isEmpty() ? silence.fromNanos() : poll.returnTime(),
+              poll.returnTime());
       for (Value response : poll.output().asList()) {
         if (!events(response).isEmpty()) {
           onEvents(poll, events(response).stream().map(Version::parse).toList());
@@ -78,6 +88,22 @@ final class WatchStream {
         }
       }
     }
+  }
+
+  /// Returns the time at the end of the checked polls in which the watch owed an event, but sent no
+  /// response.
+  Optional<Interval> overdue() {
+    return changes.tailMap(complete, false).values().stream()
+        .flatMap(revision -> revision.entrySet().stream())
+        .filter(change -> matches(change.getKey()))
+        .findFirst()
+        .map(change -> Math.max(change.getValue().nanos(), silence.fromNanos()))
+        .filter(fromNanos -> fromNanos < silence.toNanos())
+        .map(fromNanos -> new Interval(fromNanos, silence.toNanos()));
+  }
+
+  String title() {
+    return title;
   }
 
   private void onEvents(Operation poll, List<Version> events) {

@@ -3,19 +3,27 @@ package dev.labrys.checker.run.coordination;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.liveness.HostStalls;
 import dev.labrys.history.History;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecord;
+import dev.labrys.record.Timed;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Checks that watches deliver exactly the changes of the store. They may lag without bound.
+/// Checks that watches deliver exactly the changes of the store. They may lag without bound, so one
+/// that falls silent violates nothing, but leaves the run without a verdict.
 public final class Watches {
   public static final String MODEL = "watch";
 
@@ -55,7 +63,19 @@ public final class Watches {
       watches.checkContents();
     }
     if (found.isEmpty()) {
-      watches.checkStreams();
+      for (WatchStream stream : watches.checkStreams()) {
+        Optional<Interval> silence =
+            stream.overdue().filter(interval -> isUnexplained(interval, record.events()));
+        if (silence.isPresent()) {
+          return found.orElse(
+              Status.VACUOUS,
+              "%s owed events, but was silent from %s to %s"
+                  .formatted(
+                      stream.title(),
+                      Timed.seconds(silence.get().fromNanos()),
+                      Timed.seconds(silence.get().toNanos())));
+        }
+      }
     }
     return watches.events == 0
         ? found.orElse(Status.VACUOUS, "no watch delivered an event; every second client watches")
@@ -63,6 +83,16 @@ public final class Watches {
             Status.VALID,
             "watches delivered %s in order and without gaps"
                 .formatted(CheckResult.count(watches.events, "event")));
+  }
+
+  /// Returns whether a silence has outlasted the faults by a recovery bound.
+  private static boolean isUnexplained(Interval silence, RunEvents events) {
+    long fromNanos =
+        events.faults().stream()
+            .filter(fault -> fault.overlaps(silence.fromNanos(), silence.toNanos()))
+            .mapToLong(RecordedFault::healedNanos)
+            .reduce(silence.fromNanos(), Math::max);
+    return new HostStalls(events).hadEnoughTime(fromNanos, silence.toNanos());
   }
 
   private void checkContents() {
@@ -119,14 +149,16 @@ public final class Watches {
         .putIfAbsent(change, fact);
   }
 
-  private void checkStreams() {
+  private List<WatchStream> checkStreams() {
     Map<Value, List<Operation>> polls =
         Revisions.calls(history, "poll")
             .collect(Collectors.groupingBy(poll -> poll.input().field("id")));
-    Revisions.calls(history, "open")
-        .filter(Operation::isOk)
-        .forEach(open ->
-            new WatchStream(open, changes, found)
-                .check(polls.getOrDefault(open.input().field("id"), List.of())));
+    List<WatchStream> streams = new ArrayList<>();
+    for (Operation open : Revisions.calls(history, "open").filter(Operation::isOk).toList()) {
+      WatchStream stream = new WatchStream(open, changes, found);
+      stream.check(polls.getOrDefault(open.input().field("id"), List.of()));
+      streams.add(stream);
+    }
+    return streams;
   }
 }

@@ -97,14 +97,6 @@ final class LeasesTest {
   }
 
   @Test
-  void wrongClockMayEndLease() {
-    store.run.inject("n1", FaultEffect.SKEWS_CLOCK);
-    read(1, "");
-
-    assertThat(store.findings()).isEmpty();
-  }
-
-  @Test
   void pauseMustNotEndLease() {
     store.run.inject("n1", FaultEffect.PAUSES_PROCESS);
     read(1, "");
@@ -113,8 +105,7 @@ final class LeasesTest {
   }
 
   @Test
-  void revocationDeletesKeysEvenWithWrongClock() {
-    store.run.inject("n1", FaultEffect.SKEWS_CLOCK);
+  void revocationDeletesKeys() {
     store.call("revoke", ID, Outcome.ok(Value.of(true)));
     read(1, "a b");
 

@@ -6,6 +6,8 @@ import dev.labrys.checker.Status;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class WatchesTest {
   private final StoreScript store =
@@ -144,5 +146,18 @@ final class WatchesTest {
                 + " the deletion of b in revision 4, although the open at 0.40 s started watch 1 on"
                 + " all keys from revision 4, and the update at 0.30 s committed the deletion of b"
                 + " in revision 4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a=1@2, 1, VACUOUS", "a=1@2, 8, VALID", "a=1@2 a=2@3 b=3@3 -b@4, 1, VALID"})
+  void silenceIsVacuousIfEventsAreOwedLongAfterTheFaults(
+      String events, int healedSeconds, Status expected) {
+    store.open(2).events(events);
+    long fault = store.run.inject("n1");
+    store.run.at(healedSeconds).heal(fault);
+    store.run.at(10);
+    store.poll(Outcome.ok(Value.sequence())).run.finish();
+
+    assertThat(store.result().status()).isEqualTo(expected);
   }
 }
