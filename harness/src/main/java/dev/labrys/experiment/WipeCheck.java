@@ -32,6 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Checks that data is really read from the nodes' files. It writes data and reads it through every
@@ -88,17 +90,17 @@ final class WipeCheck {
     }
     restartWithoutFiles();
     Map<Read, Value> after = readAll(reads);
-    if (after.isEmpty()) {
+    Set<String> unanswered = new TreeSet<>();
+    reads.forEach(read -> unanswered.add(read.action().model()));
+    after.keySet().forEach(read -> unanswered.remove(read.action().model()));
+    if (!unanswered.isEmpty()) {
       return new SystemCheck.Result(
           false,
-          "no read succeeded after the files of all nodes were deleted, so it is unknown whether"
-              + " the data is gone; a gateway must reconnect");
+          "no read of %s succeeded after the files of all nodes were deleted, so it is unknown whether the data is gone; a gateway must reconnect"
+              .formatted(String.join(" or ", unanswered)));
     }
     return after.entrySet().stream()
-        .filter(read ->
-            read.getKey().isDestructive()
-                ? read.getKey().findsData(read.getValue())
-                : read.getValue().equals(before.get(read.getKey())))
+        .filter(read -> read.getKey().findsData(read.getValue()))
         .findFirst()
         .map(read -> failure(read.getKey(), read.getValue()))
         .orElseGet(() ->

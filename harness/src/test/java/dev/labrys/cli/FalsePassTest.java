@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sabotaged systems that must not pass.
 @Tag("full")
@@ -84,9 +86,11 @@ final class FalsePassTest {
     assertThat(result.out()).contains("error busy");
   }
 
-  /// The gateway forwards every request, but remembers the values of keys that the node has lost.
-  @Test
-  void cachingGatewayFailsSystemsCheck() throws IOException {
+  /// The gateway forwards every request, but has values, current or not, for keys that the node has
+  /// lost.
+  @ParameterizedTest
+  @ValueSource(strings = {"cache[request] = reply", "cache[request] = b'ok 999999\\n'"})
+  void cachingGatewayFailsSystemsCheck(String remember) throws IOException {
     Files.writeString(
         folder.resolve("mystore/gateway.py"),
         """
@@ -99,10 +103,13 @@ final class FalsePassTest {
                         node.sendall(request)
                         reply = node.makefile("rb").readline()
                     if reply.strip() != b"ok -":
-                        cache[request] = reply
-                    self.wfile.write(cache.get(request, reply))
+                        %s
+                    else:
+                        reply = cache.get(request, reply)
+                    self.wfile.write(reply)
         socketserver.ThreadingTCPServer(("127.0.0.1", int(sys.argv[1])), Connection).serve_forever()
-        """);
+        """
+            .formatted(remember));
     Files.writeString(
         folder.resolve(FILE),
         Files.readString(folder.resolve(FILE)).replace("500ms", "100ms")

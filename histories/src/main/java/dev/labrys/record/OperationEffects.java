@@ -91,6 +91,9 @@ public final class OperationEffects {
   }
 
   private static boolean isEmpty(Value value) {
+    if (value instanceof Value.MapOf && !value.field("entries").isNil()) {
+      return isEmpty(value.field("entries"));
+    }
     return value.isNil()
         || value.equals(Value.of(0))
         || value.equals(Value.of(""))
