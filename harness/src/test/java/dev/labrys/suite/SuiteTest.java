@@ -9,12 +9,15 @@ import dev.labrys.campaign.Shard;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.TimeRange;
+import dev.labrys.results.Origin;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -117,6 +120,22 @@ final class SuiteTest {
             "nats sync-interval=2m damaged-files=false/3",
             "ratis version=3.3.0/3",
             "zookeeper version=3.9.3 trust-empty-snapshot=true/5");
+  }
+
+  @Test
+  void shardsWithDifferentCanariesHaveDifferentOrigins(@TempDir Path directory) throws IOException {
+    Path system = directory.resolve("mine.yaml");
+    Path file =
+        Files.writeString(
+            directory.resolve("suite.yaml"),
+            "{suite: mine, systems: [./mine.yaml], faults: [kill]}");
+    Files.writeString(system, "{extends: etcd}");
+    Origin withCanaries = Suite.read(file, Optional.empty()).origin();
+    assertThat(Suite.read(file, Optional.empty()).origin()).isEqualTo(withCanaries);
+
+    Files.writeString(system, "{extends: etcd, verify: [{expect: valid}]}");
+
+    assertThat(Suite.read(file, Optional.empty()).origin()).isNotEqualTo(withCanaries);
   }
 
   @Test
