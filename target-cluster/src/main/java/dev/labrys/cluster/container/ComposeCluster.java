@@ -204,7 +204,8 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
       if (--starts == 0) {
         throw failure(id, node.describeExit() + " during startup");
       }
-      // It may have missed a service that is still starting.
+      // It may have missed a service that is still starting, which is not a crash.
+      Optional<String> _ = node.log().takeCrashLine();
       Await.sleep(Duration.ofSeconds(1));
       launch(id);
     }
