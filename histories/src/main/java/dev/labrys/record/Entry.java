@@ -62,6 +62,14 @@ public sealed interface Entry {
   /// The fault with this ID may make its target crash with `message`.
   record CrashArmed(long fault, String message) implements Entry {}
 
+  /// A command of the system file has returned.
+  ///
+  /// @param family its name, without the value of `each`
+  record CommandEnded(String family, boolean hasSucceeded) implements Entry {}
+
+  /// An upgrade or a downgrade has failed, or has moved the whole cluster.
+  record RolloutEnded(String kind, boolean hasSucceeded) implements Entry {}
+
   /// A node runs this version from now on. Only a run with two versions has such entries.
   record VersionStarted(String node, String version) implements Entry {}
 

@@ -65,6 +65,8 @@ final class RunRecordTest {
           new Entry.Damaged("n1", FaultEffect.CORRUPTS_DATA),
           new Entry.Repaired("n1"),
           new Entry.CrashArmed(1, "failpoint"),
+          new Entry.CommandEnded("vacuum", true),
+          new Entry.RolloutEnded("upgrade", false),
           new Entry.VersionStarted("n1", "1.2.3"),
           new Entry.StartTimeout(5),
           new Entry.LimitExceeded("n1", Limit.TIMERS, "too many timers"),

@@ -23,8 +23,8 @@ final class CommandFaults {
   /// The time after an attempt to undo a command, in which a node that was already crashing exits.
   private static final long SETTLE_NANOS = 500_000_000;
 
-  /// A failed command may have had its effect, but if it has not, its undo may fail too.
-  private static final int MAX_UNDOS_AFTER_FAILURE = 3;
+  /// The attempts to undo a command that was refused, or whose node does not start.
+  private static final int MIN_UNDOS = 3;
 
   private final Nemesis nemesis;
   private final Cluster cluster;
@@ -39,7 +39,7 @@ final class CommandFaults {
     private final NodeId node;
     private final Runbook.Command command;
     private boolean isRunning = true;
-    private boolean hasFailed;
+    private boolean wasRefused;
     private boolean isEnding;
     private int undos;
 
@@ -115,11 +115,12 @@ final class CommandFaults {
 
   private void afterCommand(Active own, Optional<Exception> failure) {
     own.isRunning = false;
-    own.hasFailed = failure.isPresent();
-    report(own, own.hasFailed ? FaultPhase.MISSED : FaultPhase.IN_FORCE, failure);
+    own.wasRefused = failure.filter(Runbook.RefusedException.class::isInstance).isPresent();
+    nemesis.record(new Entry.CommandEnded(own.command.declared().family(), failure.isEmpty()));
+    report(own, failure.isPresent() ? FaultPhase.MISSED : FaultPhase.IN_FORCE, failure);
     if (own.fault.isEvent()) {
       finish(own, Optional.empty());
-    } else if (own.hasFailed || own.isEnding) {
+    } else if (failure.isPresent() || own.isEnding) {
       heal(own);
     }
   }
@@ -176,8 +177,8 @@ final class CommandFaults {
       Optional<Exception> startFailure) {
     own.undos++;
     own.undoingNanos += timeline.nowNanos() - fromNanos;
-    boolean hasRetried = own.undos >= MAX_UNDOS_AFTER_FAILURE;
-    if (undoFailure.isEmpty() || (hasRetried && (own.hasFailed || startFailure.isPresent()))) {
+    boolean hasRetried = own.undos >= MIN_UNDOS;
+    if (undoFailure.isEmpty() || (hasRetried && (own.wasRefused || startFailure.isPresent()))) {
       finish(own, startFailure);
     } else if (hasRetried && own.undoingNanos > timeoutNanos()) {
       finish(own, undoFailure);

@@ -2,6 +2,7 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
@@ -9,6 +10,7 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeState;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,7 +30,8 @@ final class Rollouts {
   private static final String LANE = "rollout";
   private static final long POLL_NANOS = 100_000_000;
 
-  /// The longest wait for a restarted node and a leader. Other faults may keep either away.
+  /// The longest wait for a restarted node and a leader, unless the system declares a longer start
+  /// timeout. Other faults may keep either away.
   private static final long MAX_REJOIN_NANOS = 10_000_000_000L;
 
   private final Nemesis nemesis;
@@ -131,11 +134,21 @@ final class Rollouts {
         },
         failure -> {
           if (failure.isPresent()) {
-            obstacle = Optional.of(String.valueOf(failure.get().getMessage()));
-            nemesis.record(new Entry.Deviation(obstacle.get()));
+            String reason = String.valueOf(failure.get().getMessage());
+            nemesis.record(new Entry.Deviation(reason));
+            fail(reason);
           }
           next.run();
         });
+  }
+
+  private void fail(String reason) {
+    obstacle = Optional.of(reason);
+    recordEnd(false);
+  }
+
+  private void recordEnd(boolean hasSucceeded) {
+    nemesis.record(new Entry.RolloutEnded(queue.element().fault().kind().toString(), hasSucceeded));
   }
 
   private void restart(Request request, int entry, List<NodeId> pending) {
@@ -157,9 +170,10 @@ final class Rollouts {
         request.fault().kind().on(Target.of(List.of(node))),
         failures -> {
           if (!failures.isEmpty()) {
-            obstacle = Optional.of(node + " could not be restarted");
+            fail(node + " could not be restarted");
           }
-          awaitRejoin(node, timeline.nowNanos() + MAX_REJOIN_NANOS, next);
+          long startNanos = cluster.runbook().startTimeout().orElse(Duration.ZERO).toNanos();
+          awaitRejoin(node, timeline.nowNanos() + Math.max(MAX_REJOIN_NANOS, startNanos), next);
         });
   }
 
@@ -171,8 +185,9 @@ final class Rollouts {
         () ->
             hasRejoined.set(
                 cluster.state(node) == NodeState.RUNNING
-                    && (!hasStatus
-                        || (cluster.status(node).isPresent() && cluster.leader().isPresent()))),
+                    && (hasStatus
+                        ? cluster.status(node).isPresent() && cluster.leader().isPresent()
+                        : cluster.access(node).address(Program.CLIENT_PORT).isOpen())),
         _ -> {
           if (hasRejoined.get() || obstacle.isPresent() || timeline.nowNanos() >= deadlineNanos) {
             next.run();
@@ -186,7 +201,8 @@ final class Rollouts {
   /// Performs the final steps if the whole cluster has moved, as opposed to returned, to `release`.
   private void complete(Release release) {
     List<Runbook.Step> steps = new ArrayList<>();
-    if (obstacle.isEmpty() && common != release && allHave(release)) {
+    boolean hasMoved = obstacle.isEmpty() && common != release && allHave(release);
+    if (hasMoved) {
       common = release;
       steps.addAll(cluster.runbook().version(release).after());
     }
@@ -195,7 +211,14 @@ final class Rollouts {
           new Runbook.Step(
               "the restart of all nodes", node -> requireStarted(node, release), true));
     }
-    perform(steps, () -> end(obstacle));
+    perform(
+        steps,
+        () -> {
+          if (hasMoved && obstacle.isEmpty()) {
+            recordEnd(true);
+          }
+          end(obstacle);
+        });
   }
 
   private static void requireStarted(Runbook.Node node, Release release) throws IOException {

@@ -35,7 +35,7 @@ final class RunbookFaultsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Runbook.Task REFUSED =
       _ -> {
-        throw new IOException("refused");
+        throw new Runbook.RefusedException(new IOException("refused"));
       };
 
   private final Simulation simulation = Simulations.start(3, new Seed(3));
@@ -53,6 +53,10 @@ final class RunbookFaultsTest {
             + " {fault: 'downgrade:target=all'}]");
 
     assertThat(log).containsExactly("prepare 0", "finalize 3", "enable 3", "confirm 0");
+    assertThat(recorded)
+        .filteredOn(Entry.RolloutEnded.class::isInstance)
+        .containsExactly(
+            new Entry.RolloutEnded("upgrade", true), new Entry.RolloutEnded("downgrade", true));
     assertThat(incidents)
         .extracting(Incident::phase)
         .containsExactlyElementsOf(
@@ -79,6 +83,7 @@ final class RunbookFaultsTest {
     play("plan: [{fault: 'upgrade:target=all'}]");
 
     assertThat(phases(FaultKind.UPGRADE)).containsExactly(MISSED);
+    assertThat(recorded).contains(new Entry.RolloutEnded("upgrade", false));
     assertThat(recorded)
         .filteredOn(Entry.Deviation.class::isInstance)
         .singleElement()
@@ -140,6 +145,29 @@ final class RunbookFaultsTest {
     play("1s.. command:target=n1");
 
     assertThat(phases(FaultKind.COMMAND)).containsExactly(BEGINS, IN_FORCE, HEALING, FAILED);
+  }
+
+  @Test
+  void refusedCommandNeedsNoUndo() {
+    useCommand(REFUSED, REFUSED);
+
+    play("1s..9s command:target=n1");
+
+    assertThat(phases(FaultKind.COMMAND)).endsWith(HEALED);
+    assertThat(recorded).contains(new Entry.CommandEnded("trap", false));
+  }
+
+  @Test
+  void commandWithUnknownOutcomeIsNotHealedWithoutItsUndo() {
+    useCommand(
+        _ -> {
+          throw new IOException("timed out");
+        },
+        REFUSED);
+
+    play("1s..9s command:target=n1");
+
+    assertThat(phases(FaultKind.COMMAND)).endsWith(FAILED);
   }
 
   private Runbook.Task logging(String text) {

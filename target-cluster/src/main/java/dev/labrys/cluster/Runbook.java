@@ -81,6 +81,15 @@ public record Runbook(
     void perform(Node node) throws IOException;
   }
 
+  /// Thrown by a [Task] that has had no effect, and never will.
+  public static final class RefusedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public RefusedException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   /// A task that must succeed on one node, or on each.
   ///
   /// @param name identifies it in messages

@@ -215,7 +215,15 @@ final class DescribedProgram implements Program, Closeable {
       placeholders.put(
           "nodes", List.of(String.join(" ", node.nodes().stream().map(NodeId::name).toList())));
       placeholders.replace(Releases.VERSION, List.of(launcher.releases().version(node.release())));
-      send(node.id(), node::address, call.template().text(placeholders).strip(), runbook.timeout());
+      try {
+        send(
+            node.id(),
+            node::address,
+            call.template().text(placeholders).strip(),
+            runbook.timeout());
+      } catch (NotDoneException e) {
+        throw new Runbook.RefusedException(e);
+      }
     } else {
       node.run(setup -> call.template().fill(placeholders(setup)), runbook.timeout());
     }

@@ -27,11 +27,14 @@ import java.util.stream.Stream;
 /// @param expected the kinds of operation that were attempted, and the declared features that had
 ///   an occasion for an event
 /// @param observed the kinds of operation that succeeded, and the features that had an event
-/// @param failures the number of operations of each kind that failed or had no reply. A
+/// @param failures how often each kind of operation, and each command, failed or had no reply. A
 ///   compare-and-set that does not match is not among them, because the checker verifies that reply
 public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String, Long> failures) {
   /// Fewer operations of one kind may all fail by chance, as during an election.
   public static final int MIN_FAILURES = 30;
+
+  /// The same for commands, whose attempts are seconds apart.
+  private static final int MIN_COMMAND_FAILURES = 5;
 
   public static final Evidence NONE = new Evidence(Set.of(), Set.of());
 
@@ -48,7 +51,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
   /// Something that needs evidence.
   ///
   /// @param name the function of an operation, the protocol's name of a feature, the title of an
-  ///   invariant, a number of nodes, or `KEY=VALUE`
+  ///   invariant, a number of nodes, `KEY=VALUE`, or a fault
   public record Subject(Kind kind, String name) implements Comparable<Subject> {
     private static final Comparator<Subject> ORDER =
         Comparator.comparing(Subject::kind).thenComparing(Subject::name);
@@ -59,7 +62,9 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
       FEATURE,
       INVARIANT,
       CLUSTER_SIZE,
-      SETTING
+      SETTING,
+      COMMAND,
+      ROLLOUT
     }
 
     static Subject of(Operation operation) {
@@ -86,6 +91,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
         case OPERATION -> "no '%s' operation succeeded".formatted(name);
         case CLUSTER_SIZE -> "no write succeeded on a cluster of size " + name;
         case SETTING -> "no write succeeded with " + name;
+        case COMMAND -> "the fault '%s' never succeeded".formatted(name);
+        case ROLLOUT -> "no %s of all nodes succeeded".formatted(name);
         case INVARIANT -> "the events that %s needs are missing".formatted(name);
         case FEATURE -> "the events of the declared feature '%s' are missing".formatted(name);
       };
@@ -100,6 +107,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
     return new Evidence(Set.of(), checked.stream().map(Subject::of).collect(Collectors.toSet()))
         .plus(ofOperations(record.operations()))
         .plus(ofFeatures(record.events()))
+        .plus(ofRunbook(record.events()))
         .plus(ofConfiguration(record, settings));
   }
 
@@ -148,10 +156,29 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
                 .map(entry -> Subject.of(entry.feature()))
                 .collect(Collectors.toSet()));
     for (Entry.ReportsDeclared reports : events.entries(Entry.ReportsDeclared.class)) {
-      Set<Subject> subject = Set.of(new Subject(Subject.Kind.FEATURE, reports.name()));
-      features = features.plus(new Evidence(subject, reports.isReported() ? subject : Set.of()));
+      features =
+          features.plus(ofAttempt(Subject.Kind.FEATURE, reports.name(), reports.isReported()));
     }
     return features;
+  }
+
+  /// The other faults of a run don't make up for a command or a rollout that never works.
+  private static Evidence ofRunbook(RunEvents events) {
+    return Stream.concat(
+            events.entries(Entry.CommandEnded.class).stream()
+                .map(end ->
+                    ofAttempt(
+                        Subject.Kind.COMMAND, "command:name=" + end.family(), end.hasSucceeded())),
+            events.entries(Entry.RolloutEnded.class).stream()
+                .map(end -> ofAttempt(Subject.Kind.ROLLOUT, end.kind(), end.hasSucceeded())))
+        .reduce(NONE, Evidence::plus);
+  }
+
+  private static Evidence ofAttempt(Subject.Kind kind, String name, boolean hasSucceeded) {
+    Set<Subject> subject = Set.of(new Subject(kind, name));
+    return hasSucceeded
+        ? new Evidence(subject, subject)
+        : new Evidence(subject, Set.of(), Map.of(name, 1L));
   }
 
   private static boolean expectsEvent(Feature feature, Set<Feature> declared, RunEvents events) {
@@ -207,12 +234,19 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
     return expected.stream().filter(subject -> !observed.contains(subject)).toList();
   }
 
-  /// Returns the [#missing] subjects that prevent a pass: all but operations that rarely failed.
+  /// Returns the [#missing] subjects that prevent a pass: all but those that may have failed by
+  /// chance.
   public List<Subject> untested() {
     return missing().stream()
-        .filter(subject ->
-            subject.kind() != Subject.Kind.OPERATION
-                || failures.getOrDefault(subject.name(), 0L) >= MIN_FAILURES)
+        .filter(subject -> failures.getOrDefault(subject.name(), 0L) >= minFailures(subject.kind()))
         .toList();
+  }
+
+  private static int minFailures(Subject.Kind kind) {
+    return switch (kind) {
+      case OPERATION -> MIN_FAILURES;
+      case COMMAND -> MIN_COMMAND_FAILURES;
+      case FEATURE, INVARIANT, CLUSTER_SIZE, SETTING, ROLLOUT -> 0;
+    };
   }
 }

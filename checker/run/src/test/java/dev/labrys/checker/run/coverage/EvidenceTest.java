@@ -10,6 +10,7 @@ import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.sdk.node.Feature;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,6 +122,33 @@ final class EvidenceTest {
     assertThat(withoutWrites(RunScript.NODES).plus(evidence(serving())).missing()).isEmpty();
     assertThat(withoutWrites(List.of("n1")).plus(evidence(serving())).missing())
         .containsExactly(new Evidence.Subject(Evidence.Subject.Kind.CLUSTER_SIZE, "1"));
+  }
+
+  @Test
+  void commandThatKeepsFailingNeedsItsOwnSuccess() {
+    Evidence once = withEntry(new Entry.CommandEnded("vacuum", false));
+    Evidence often = Collections.nCopies(5, once).stream().reduce(Evidence.NONE, Evidence::plus);
+
+    assertThat(once.untested()).isEmpty();
+    assertThat(often.plus(withEntry(new Entry.CommandEnded("backup", true))).untested())
+        .singleElement()
+        .hasToString("the fault 'command:name=vacuum' never succeeded");
+    assertThat(often.plus(withEntry(new Entry.CommandEnded("vacuum", true))).untested()).isEmpty();
+  }
+
+  @Test
+  void failedUpgradeNeedsACompleteOne() {
+    Evidence failed = withEntry(new Entry.RolloutEnded("upgrade", false));
+
+    assertThat(failed.plus(evidence(serving())).untested()).hasSize(1);
+    assertThat(failed.plus(withEntry(new Entry.RolloutEnded("upgrade", true))).untested())
+        .isEmpty();
+  }
+
+  private static Evidence withEntry(Entry entry) {
+    RunScript run = serving();
+    run.record(entry);
+    return evidence(run);
   }
 
   private static Evidence withoutWrites(List<String> nodes) {
