@@ -116,6 +116,8 @@ vary:
   election-timeout: [300, 300, 300, 1000]
 vary-together: [heartbeat-interval, election-timeout]
 tolerates: [membership-changes, downgrades]
+known:
+  - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd-early-expiry.md}
 verify:
   - expect: valid
   - set: {reads: local}
