@@ -64,7 +64,13 @@ public record Suite(
   /// An entry in a suite's list of systems.
   ///
   /// @param shape what else tells its cluster from those of other entries
-  private record Target(ClusterPlan cluster, String name, String shape, Goal goal) {
+  private record Target(
+      ClusterPlan cluster, String name, String shape, Goal goal, YamlFields entry) {
+    /// Returns this target's entry if that has the field `name`, and otherwise `suite`.
+    YamlFields sourceOf(String name, YamlFields suite) {
+      return entry.fields().containsKey(name) ? entry : suite;
+    }
+
     Cell cell(String workload, String faults, List<Cell.Mix> mixes, List<String> caveats) {
       return new Cell(new Part.Label(name, shape, workload, faults), cluster, goal, mixes, caveats);
     }
@@ -156,14 +162,15 @@ public record Suite(
 
   /// Returns the cells of one target, without the workloads that only other targets support.
   private static List<Cell> combinations(YamlFields fields, Target target, List<Target> all) {
-    List<String> listed = fields.items("workloads", yaml -> workload(yaml, all));
+    YamlFields source = target.sourceOf("workloads", fields);
+    List<String> listed = source.items("workloads", yaml -> workload(yaml, all));
     SupportedWorkloads supported = SupportedWorkloads.of(target.cluster());
     List<String> workloads =
         listed.isEmpty()
             ? List.of(target.cluster().tested().defaultWorkload())
             : listed.stream().filter(supported::contains).toList();
     if (workloads.isEmpty()) {
-      throw fields
+      throw source
           .required("workloads")
           .error(
               "%s supports none of these; add one of: %s"
@@ -178,12 +185,16 @@ public record Suite(
                     .formatted(target.name(), String.join(", ", skipped)));
     Set<Cell.Mix> mixes = new LinkedHashSet<>();
     for (String workload : workloads) {
-      for (String faults : fields.items("faults", yaml -> faults(yaml, target))) {
+      for (String faults :
+          target.sourceOf("faults", fields).items("faults", yaml -> faults(yaml, target))) {
         mixes.add(
             faults.equals(Cell.Mix.HUNT.faults()) ? Cell.Mix.HUNT : new Cell.Mix(workload, faults));
       }
     }
-    return target.goal().expectsViolation() && !mixes.isEmpty()
+    if (mixes.isEmpty()) {
+      throw target.entry().mapping().error("there is nothing to run: specify 'faults'");
+    }
+    return target.goal().expectsViolation()
         ? List.of(target.cell("any", "expected violation", List.copyOf(mixes), caveats))
         : mixes.stream()
             .map(mix -> target.cell(mix.workload(), mix.faults(), List.of(mix), caveats))
@@ -204,7 +215,7 @@ public record Suite(
 
   private static Target target(Path file, Yaml yaml, Optional<Deployment> deployment, int nodes) {
     Set<String> names = new HashSet<>(ClusterSelection.FIELDS);
-    names.add("expect");
+    names.addAll(Set.of("expect", "workloads", "faults"));
     YamlFields fields =
         yaml instanceof Yaml.Scalar
             ? new YamlFields(yaml, Map.of("system", yaml))
@@ -218,7 +229,8 @@ public record Suite(
       StringJoiner shape = new StringJoiner(", ").add(cluster.nodesText());
       Stream.of("deploy", "links", "image")
           .forEach(name -> fields.optional(name, YamlFields::text).ifPresent(shape::add));
-      return new Target(cluster, cluster.label(selection.settings()), shape.toString(), goal);
+      return new Target(
+          cluster, cluster.label(selection.settings()), shape.toString(), goal, fields);
     } catch (IllegalArgumentException e) {
       throw yaml.error(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -267,7 +279,12 @@ public record Suite(
         // Systems that differ only in the settings of the control share a canary.
         ClusterPlan canary = base.overriding(control.settings());
         Target broken =
-            new Target(canary, canary.label(canary.settings()), target.shape(), Goal.of(control));
+            new Target(
+                canary,
+                canary.label(canary.settings()),
+                target.shape(),
+                Goal.of(control),
+                target.entry());
         String faults = control.faults().isEmpty() ? "" : " with " + control.faults();
         cells.add(
             broken.cell(

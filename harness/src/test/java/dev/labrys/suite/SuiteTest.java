@@ -172,6 +172,22 @@ final class SuiteTest {
   }
 
   @Test
+  void systemMayHaveItsOwnWorkloadsAndFaults() {
+    String text =
+        """
+        suite: s
+        canaries: no
+        systems: [etcd, {system: etcd, workloads: [lease], faults: [kill]}]
+        workloads: [register]
+        """;
+
+    assertThat(suite(text + "faults: [pause]").cells())
+        .flatExtracting(Cell::mixes)
+        .containsExactly(new Cell.Mix("register", "pause"), new Cell.Mix("lease", "kill"));
+    assertThatThrownBy(() -> suite(text)).hasMessageContaining("specify 'faults'");
+  }
+
+  @Test
   void saysWhichWorkloadsASystemLacks() {
     String text = "suite: s\ncanaries: no\nfaults: [kill]\nsystems: [%s]\nworkloads: [%s]\n";
 
