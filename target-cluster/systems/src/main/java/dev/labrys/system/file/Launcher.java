@@ -75,7 +75,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
 
   private boolean isSame(String first, String second) {
     try {
-      return isLocal() && isExisting(first) && isExisting(second)
+      return (isLocal() && isExisting(first) && isExisting(second))
           ? Files.isSameFile(existing(first), existing(second))
           : first.equals(second);
     } catch (IOException e) {
