@@ -6,6 +6,7 @@ import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunOutcome;
 import dev.labrys.campaign.SavedRuns;
 import dev.labrys.campaign.Tally;
 import dev.labrys.campaign.Trials;
@@ -96,11 +97,22 @@ final class CellRun {
         Stream<String> skipped =
             Run.check(plan, trials.drivers()).stream()
                 .map(text -> cell.label().system() + ": " + text);
-        streams.add(PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1).iterator());
+        streams.add(
+            PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1)
+                .map(this::lengthenedIfNeeded)
+                .iterator());
         scope = Scope.of(trials, Stream.concat(cell.caveats().stream(), skipped).toList());
       }
     }
     return scope;
+  }
+
+  /// Random faults can miss the leader in a short run, so runs after a vacuous one are longer.
+  private PlannedRun lengthenedIfNeeded(PlannedRun run) {
+    return campaign.tally().runs(RunOutcome.VACUOUS) == 0
+        ? run
+        : new PlannedRun(
+            run.id(), () -> run.experiment().get().toBuilder().time(time.multipliedBy(2)).build());
   }
 
   Cell cell() {

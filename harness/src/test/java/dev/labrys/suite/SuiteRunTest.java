@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Monitor;
+import dev.labrys.campaign.RunOutcome;
 import dev.labrys.campaign.Tally;
 import dev.labrys.campaign.Trials;
 import dev.labrys.campaign.Verdict;
@@ -61,6 +62,22 @@ final class SuiteRunTest {
         night(TEXT, Optional.of(Duration.ZERO), 1, Monitor.NONE).perform(Deadline.none());
 
     assertThat(results.status()).isEqualTo(Status.VACUOUS);
+  }
+
+  @Test
+  void runsAfterAVacuousOneAreLonger() throws IOException {
+    // Only a longer run has time for the kill.
+    String text =
+        TEXT.replace("time: 5s", "time: 20s")
+            .replaceAll(
+                "faults: .*",
+                "faults:"
+                    + " ['pause:target=one,interval=1s,duration=1ms,kill:target=leader,interval=20s,duration=1s']");
+
+    Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
+
+    assertThat(results.total().runs(RunOutcome.VACUOUS)).isOne();
+    assertThat(results.verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
