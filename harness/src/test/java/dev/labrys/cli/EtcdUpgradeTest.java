@@ -55,6 +55,14 @@ final class EtcdUpgradeTest {
         .contains("n1 changed to 3.7.5");
   }
 
+  @Test
+  void rejectsAPlanWithoutAnUpgrade() throws IOException {
+    CommandLineResult result = upgrade("plan: [{at: 1s, fault: 'kill:target=n1', for: 1s}]", "");
+
+    assertThat(result.exitCode()).as(result.toString()).isEqualTo(64);
+    assertThat(result.err()).contains("no node would change its version");
+  }
+
   private CommandLineResult upgrade(String plan, String options) throws IOException {
     Files.writeString(folder.resolve("plan.yaml"), plan);
     String line =

@@ -27,6 +27,41 @@ final class NatsTest {
     assertThat(result.out()).contains("Lost write");
   }
 
+  @Test
+  void findsDurableConsumerThatWasDeleted() throws IOException {
+    Files.writeString(
+        folder.resolve("delete.py"),
+        """
+        import json, socket, sys
+        server = socket.create_connection(tuple(sys.argv[1:])).makefile("rw", newline="\\r\\n")
+        server.write("CONNECT {}\\nSUB reply 1\\n")
+        def request(subject):
+            print(f"PUB $JS.API.CONSUMER.{subject} reply 0\\n", file=server, flush=True)
+            return json.loads(next(line for line in server if line.startswith("{")))
+        assert request("DELETE.labrys." + request("NAMES.labrys")["consumers"][0])["success"]
+        """);
+    Files.writeString(
+        folder.resolve("mine.yaml"),
+        """
+        extends: nats
+        commands:
+          delete: {run: "python3 {here}/delete.py {client-host} {client-port}"}
+        """);
+    Files.writeString(
+        folder.resolve("plan.yaml"),
+        """
+        plan: [{when: operations=100, fault: "command:target=n1,name=delete"}, {wait: 2s}]
+        end: {quiet: until-recovered}
+        """);
+    String line =
+        "run mine.yaml -n 3 -c 3 -r 100 -s 1 -w work-queue -f plan.yaml -t 2m --recovery 3s";
+
+    CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.toString()).isNotZero();
+    assertThat(result.out()).contains("the durable consumer was created, but is not found");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"work-queue", "cas-register"})
   void survivesATransferAndAuditsEveryReplica(String workload) throws IOException {
