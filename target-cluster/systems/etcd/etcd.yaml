@@ -117,6 +117,7 @@ vary:
 vary-together: [heartbeat-interval, election-timeout]
 tolerates: [membership-changes, downgrades]
 known:
+  - {finding: incomplete-event, issue: docs/findings/etcd-missing-prev-kv.md}
   - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd-early-expiry.md}
 verify:
   - expect: valid

@@ -63,6 +63,8 @@ public record Violation(
     UNORDERED_EVENT("unordered event"),
     /// A watch delivered an event that does not match a change of its keys.
     INCORRECT_EVENT("incorrect event"),
+    /// An event lacked the previous state of its key, which had not been compacted.
+    INCOMPLETE_EVENT("incomplete event"),
     /// A lease that was not revoked ended before its time to live.
     EARLY_EXPIRY("early expiry"),
     /// A lease or its keys still existed after it had ended, or long after its time to live.

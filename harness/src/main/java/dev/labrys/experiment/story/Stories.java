@@ -208,6 +208,8 @@ public final class Stories {
       case UNORDERED_EVENT ->
           "A watch moves only forward from its start, and delivers each change once.";
       case INCORRECT_EVENT -> "Each event of a watch describes a committed change of its keys.";
+      case INCOMPLETE_EVENT ->
+          "An event includes the previous state of its key, unless that has been compacted.";
       case EARLY_EXPIRY ->
           "Unless it is revoked, a lease lasts for its time to live after each renewal.";
       case LATE_EXPIRY ->

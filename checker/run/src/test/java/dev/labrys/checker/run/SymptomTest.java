@@ -25,7 +25,8 @@ final class SymptomTest {
             monotone-commit-index monotone-term vote-durability vote-granting log-durability
             apply-order linearizable-reads current-voters membership-overlap exactly-once
             livelock hang resource-exhaustion
-            revision-conflict missed-event unordered-event incorrect-event early-expiry late-expiry
+            revision-conflict missed-event unordered-event incorrect-event incomplete-event
+            early-expiry late-expiry
             """
                 .split("\\s+"));
   }

@@ -127,15 +127,21 @@ public final class Watches {
   /// so only a later read proves that it had not.
   private void observePrevious(Operation poll, Version event, Value previous) {
     long before = event.revision() - 1;
-    if (!previous.isNil()
-        || Objects.requireNonNull(oldestRead.higherEntry(poll.returnPosition())).getValue()
-            <= before) {
-      Version version = previous.isNil() ? Version.absent(event.name()) : Version.parse(previous);
+    if (!previous.isNil()) {
+      Version version = Version.parse(previous);
       observe(
           version,
           before,
           new Fact(
               poll, "reported " + version + " as the state before revision " + event.revision()));
+    } else if (Objects.requireNonNull(oldestRead.higherEntry(poll.returnPosition())).getValue()
+        <= before) {
+      log.observe(
+          new ChangeLog.Observation(
+              Version.absent(event.name()),
+              before,
+              new Fact(poll, "delivered " + event + " without a previous state"),
+              Violation.Kind.INCOMPLETE_EVENT));
     }
   }
 

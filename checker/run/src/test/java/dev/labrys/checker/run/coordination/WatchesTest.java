@@ -123,7 +123,7 @@ final class WatchesTest {
   void previousValueIsRequiredWhileItIsReadable() {
     store.open(4).events("-b@4").readAt(3, 4, "a=2@3 b=3@3");
 
-    assertThat(store.findings()).containsExactly("incorrect event");
+    assertThat(store.findings()).containsExactly("incomplete event");
   }
 
   @Test
