@@ -8,6 +8,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
 import java.util.ArrayList;
@@ -95,7 +96,21 @@ final class AdminFailures {
         && periods.stream()
             .filter(
                 period -> !period.hasStatus() && attempt.entry().nodes().contains(period.node()))
-            .noneMatch(period -> overlaps(period.interval(), fromNanos, toNanos));
+            .filter(period -> overlaps(period.interval(), fromNanos, toNanos))
+            .allMatch(period -> isPartlyRemoved(period, attempt));
+  }
+
+  /// A node may stop responding because of a removal that is never confirmed. That is part of the
+  /// failure of the membership change, and must not excuse it.
+  private boolean isPartlyRemoved(NodePeriod period, Timed<Entry.AdminRequest> attempt) {
+    return attempt.entry().operation() == Entry.AdminOperation.MEMBERSHIP_CHANGE
+        && period.condition() == NodePeriod.Condition.UNRESPONSIVE
+        && events.faults().stream()
+            .anyMatch(fault ->
+                fault.has(FaultEffect.CHANGES_MEMBERSHIP)
+                    && fault.targets(period.node())
+                    && fault.activeNanos() == RecordedFault.NEVER
+                    && fault.overlaps(attempt.entry().fromNanos(), attempt.nanos()));
   }
 
   private static boolean overlaps(Interval interval, long fromNanos, long toNanos) {

@@ -8,9 +8,12 @@ import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.NodeState;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +95,24 @@ final class AdminFailuresTest {
     failFor(8);
 
     assertThat(violations()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2, 1", "n3, 0"})
+  void unresponsiveNodeDoesNotExcuseItsOwnFailedRemoval(String removed, int violations) {
+    run.follower("n2", 1);
+    run.begin(
+        new FaultDescription(
+            "remove",
+            "remove",
+            List.of(removed),
+            List.of(),
+            Set.of(FaultEffect.CHANGES_MEMBERSHIP),
+            0));
+    run.record(new Entry.Polled("n2", NodeState.RUNNING, Optional.empty()));
+    failFor(8);
+
+    assertThat(violations()).hasSize(violations);
   }
 
   @Test
