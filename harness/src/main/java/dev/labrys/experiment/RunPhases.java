@@ -168,7 +168,9 @@ final class RunPhases implements ClientPool.Listener {
             || timeline.nowNanos() >= experiment.quietNanos() + nemesis.rolloutNanos());
     if (!isPlanFinished) {
       if (context.manual().isPresent() ? !isFinished.getAsBoolean() : !plan.ending().isOpen()) {
-        recorder.record(new Entry.Deviation(FaultPlan.PLAN_UNFINISHED));
+        recorder.record(
+            new Entry.Deviation(
+                context.isStopped() ? FaultPlan.ENDED_EARLY : FaultPlan.PLAN_UNFINISHED));
       }
       heal();
     }

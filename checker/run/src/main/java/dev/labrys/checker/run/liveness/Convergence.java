@@ -209,7 +209,8 @@ final class Convergence {
     String terms = "terms grew from %d to %d".formatted(before, after);
     if (after - before <= TOLERATED_TERMS) {
       return new Violated(
-          LivenessFailure.NO_LEADER, "there is no leader in term %d".formatted(after));
+          LivenessFailure.NO_LEADER,
+          after < 0 ? "no node reports a term" : "there is no leader in term " + after);
     }
     return new Violated(
         LivenessFailure.ELECTION_LIVELOCK,
