@@ -99,7 +99,7 @@ final class CellRun {
                 .map(text -> cell.label().system() + ": " + text);
         streams.add(
             PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1)
-                .map(this::lengthenedIfNeeded)
+                .map(this::withTurnTime)
                 .iterator());
         scope = Scope.of(trials, Stream.concat(cell.caveats().stream(), skipped).toList());
       }
@@ -107,12 +107,16 @@ final class CellRun {
     return scope;
   }
 
+  private PlannedRun withTurnTime(PlannedRun run) {
+    Experiment experiment = run.experiment().get().toBuilder().time(turnTime()).build();
+    return new PlannedRun(run.id(), () -> experiment);
+  }
+
   /// Random faults can miss the leader in a short run, so runs after a vacuous one are longer.
-  private PlannedRun lengthenedIfNeeded(PlannedRun run) {
-    return campaign.tally().runs(RunOutcome.VACUOUS) == 0
-        ? run
-        : new PlannedRun(
-            run.id(), () -> run.experiment().get().toBuilder().time(time.multipliedBy(2)).build());
+  private Duration turnTime() {
+    boolean isTooShort =
+        !cell.mixes().contains(Cell.Mix.HUNT) && campaign.tally().runs(RunOutcome.VACUOUS) > 0;
+    return isTooShort ? time.multipliedBy(2) : time;
   }
 
   Cell cell() {
@@ -129,7 +133,7 @@ final class CellRun {
     return !streams.isEmpty()
         && !campaign.isAborted()
         && !cell.goal().isFoundIn(campaign.tally())
-        && (trials.isSimulated() || deadline.remaining().compareTo(time) > 0);
+        && (trials.isSimulated() || deadline.remaining().compareTo(turnTime()) > 0);
   }
 
   /// Performs a turn, whose number is counted from 0.
@@ -194,6 +198,6 @@ final class CellRun {
   }
 
   private Deadline forFinding(Deadline deadline) {
-    return deadline.within(time.multipliedBy(TURNS_PER_FINDING));
+    return deadline.within(turnTime().multipliedBy(TURNS_PER_FINDING));
   }
 }
