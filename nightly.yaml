@@ -31,6 +31,6 @@ faults:
   - hunt
 nodes: [3]
 known:
-  - {finding: incomplete-event, issue: docs/findings/etcd-missing-prev-kv.md}
+  - {finding: incomplete-event, version: 3.7.5, issue: docs/findings/etcd-missing-prev-kv.md}
   # A hunt may still combine leases with pauses.
   - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd-early-expiry.md}

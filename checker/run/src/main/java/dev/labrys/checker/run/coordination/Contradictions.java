@@ -58,6 +58,10 @@ final class Contradictions {
     add(Violation.Kind.LOST_WRITE, read, write);
   }
 
+  boolean isEmptyExceptFor(Violation.Kind kind) {
+    return earliest.values().stream().allMatch(result -> result.proven().kind() == kind);
+  }
+
   boolean isEmpty() {
     return earliest.isEmpty();
   }

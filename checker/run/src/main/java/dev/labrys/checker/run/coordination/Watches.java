@@ -62,7 +62,7 @@ public final class Watches {
     if (found.isEmpty()) {
       watches.checkContents();
     }
-    if (found.isEmpty()) {
+    if (found.isEmptyExceptFor(Violation.Kind.INCOMPLETE_EVENT)) {
       for (WatchStream stream : watches.checkStreams()) {
         Optional<Interval> silence =
             stream.overdue().filter(interval -> isUnexplained(interval, record.events()));

@@ -100,8 +100,8 @@ final class AdminFailures {
             .allMatch(period -> isPartlyRemoved(period, attempt));
   }
 
-  /// A node may stop responding because of a removal that is never confirmed. That is part of the
-  /// failure of the membership change, and must not excuse it.
+  /// A node may stop responding because of a change that never completes. That is part of the
+  /// failure, and must not excuse it.
   private boolean isPartlyRemoved(NodePeriod period, Timed<Entry.AdminRequest> attempt) {
     return attempt.entry().operation() == Entry.AdminOperation.MEMBERSHIP_CHANGE
         && period.condition() == NodePeriod.Condition.UNRESPONSIVE

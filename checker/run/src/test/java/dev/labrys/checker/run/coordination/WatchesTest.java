@@ -127,6 +127,14 @@ final class WatchesTest {
   }
 
   @Test
+  void incompleteEventDoesNotHideAMissedOne() {
+    store.open(4).events("-b@4").readAt(3, 4, "a=2@3 b=3@3").open(4).progress(4);
+
+    assertThat(store.findings())
+        .containsExactlyInAnyOrder("incomplete event", "missed event: bookmarkable watch");
+  }
+
+  @Test
   void previousValueMayHaveBeenCompacted() {
     store.readAt(3, 4, "a=2@3 b=3@3").open(4).events("-b@4").readAt(4, 4, "a=2@3");
 
