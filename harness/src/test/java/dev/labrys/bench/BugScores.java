@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 /// The results of the benchmark of real bugs, as a table and a plot.
 ///
-/// @param results those of each case, one for each seed
+/// @param results those of each case, one for each seed that was hunted
 /// @param seconds the time limit
 record BugScores(SequencedMap<BugCase, List<BugResult>> results, int seconds) {
   private static final int WIDTH = 560;
@@ -29,7 +29,8 @@ record BugScores(SequencedMap<BugCase, List<BugResult>> results, int seconds) {
 
             ![The share of the cases that were reached and detected, over CPU time](plot.svg)
 
-            A dash is a miss. Old releases have no probes, so only a log line can show that their bugs were reached.
+            A dash is a miss. Once most seeds have missed a case, the others are skipped. Old releases have no probes, so only a log
+            line can show that their bugs were reached.
 
             | Case | Found by | Reached after | Detected after | Median |
             |---|---|--:|--:|--:|

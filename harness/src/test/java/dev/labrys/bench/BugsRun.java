@@ -1,5 +1,7 @@
 package dev.labrys.bench;
 
+import java.util.Optional;
+import java.util.HashSet;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import java.io.IOException;
@@ -70,13 +72,20 @@ final class BugsRun implements Callable<Integer> {
                 Collectors.groupingBy(BugCase::cluster, LinkedHashMap::new, Collectors.toList()))
             .values();
     SequencedMap<BugCase, List<BugResult>> results = new LinkedHashMap<>();
+    cases.forEach(each -> results.put(each, new ArrayList<>()));
+    Set<BugCase> missed = new HashSet<>();
     for (long seed = 1; seed <= seeds; seed++) {
       for (List<BugCase> group : groups) {
-        measure(group, seed, log);
+        measure(group.stream().filter(each -> !missed.contains(each)).toList(), seed, log);
       }
       Map<String, BugResult> done = read(log, seed);
-      cases.forEach(
-          each -> results.computeIfAbsent(each, _ -> new ArrayList<>()).add(done.get(each.id())));
+      results.forEach((each, hunts) -> {
+        Optional.ofNullable(done.get(each.id())).ifPresent(hunts::add);
+        // Further seeds can't change the median, and misses take most of the time.
+        if (2 * hunts.stream().filter(hunt -> hunt.detected() > seconds).count() > seeds) {
+          missed.add(each);
+        }
+      });
     }
     BugScores scores = new BugScores(results, seconds);
     Files.writeString(folder.resolve("results.md"), scores.table());
