@@ -17,7 +17,13 @@ import picocli.CommandLine.Spec;
     header = "Run the Labrys benchmarks.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {CheckerRun.class, CorpusRun.class, MutantsRun.class, BugsRun.class},
+    subcommands = {
+      CheckerRun.class,
+      CorpusRun.class,
+      MutantsRun.class,
+      BugsRun.class,
+      LibraryMutantsRun.class
+    },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0: all verdicts were correct",

@@ -118,7 +118,7 @@ final class BugHunt implements Observer {
   }
 
   /// Returns the CPU time of this process and its descendants, including those that have exited.
-  private static double cpuSeconds() throws IOException {
+  static double cpuSeconds() throws IOException {
     long ticks = ticks(ProcessHandle.current());
     for (ProcessHandle descendant : ProcessHandle.current().descendants().toList()) {
       try {

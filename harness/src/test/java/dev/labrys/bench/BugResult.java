@@ -1,6 +1,11 @@
 package dev.labrys.bench;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// The outcome of one hunt for one case. Times are CPU seconds.
 ///
@@ -11,6 +16,15 @@ import java.util.Locale;
 record BugResult(String id, long seed, double reached, double detected, long runs, double spent) {
   static final double NEVER = Double.POSITIVE_INFINITY;
   static final String HEADER = "case\tseed\treached\tdetected\truns\tspent\n";
+
+  /// Returns the finished results for a seed, by their case.
+  static Map<String, BugResult> read(Path log, long seed, int seconds) throws IOException {
+    return Files.readAllLines(log).stream()
+        .skip(1)
+        .map(BugResult::parse)
+        .filter(result -> result.seed() == seed && result.covers(seconds))
+        .collect(Collectors.toMap(BugResult::id, result -> result, (_, later) -> later));
+  }
 
   static BugResult parse(String line) {
     String[] fields = line.split("\t", -1);

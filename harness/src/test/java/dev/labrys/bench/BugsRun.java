@@ -1,7 +1,5 @@
 package dev.labrys.bench;
 
-import java.util.Optional;
-import java.util.HashSet;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import java.io.IOException;
@@ -11,10 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -78,7 +78,7 @@ final class BugsRun implements Callable<Integer> {
       for (List<BugCase> group : groups) {
         measure(group.stream().filter(each -> !missed.contains(each)).toList(), seed, log);
       }
-      Map<String, BugResult> done = read(log, seed);
+      Map<String, BugResult> done = BugResult.read(log, seed, seconds);
       results.forEach((each, hunts) -> {
         Optional.ofNullable(done.get(each.id())).ifPresent(hunts::add);
         // Further seeds can't change the median, and misses take most of the time.
@@ -112,7 +112,7 @@ final class BugsRun implements Callable<Integer> {
   }
 
   private void measure(List<BugCase> group, long seed, Path log) throws IOException {
-    Set<String> done = read(log, seed).keySet();
+    Set<String> done = BugResult.read(log, seed, seconds).keySet();
     List<BugCase> pending = group.stream().filter(each -> !done.contains(each.id())).toList();
     if (pending.isEmpty()) {
       return;
@@ -125,14 +125,5 @@ final class BugsRun implements Callable<Integer> {
         Files.writeString(log, result.line(), StandardOpenOption.APPEND);
       }
     }
-  }
-
-  /// Returns the finished results for a seed, by their case.
-  private Map<String, BugResult> read(Path log, long seed) throws IOException {
-    return Files.readAllLines(log).stream()
-        .skip(1)
-        .map(BugResult::parse)
-        .filter(result -> result.seed() == seed && result.covers(seconds))
-        .collect(Collectors.toMap(BugResult::id, result -> result, (_, later) -> later));
   }
 }

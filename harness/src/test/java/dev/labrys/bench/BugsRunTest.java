@@ -69,6 +69,21 @@ final class BugsRunTest {
   }
 
   @Test
+  void skipsSeedThatCannotChangeTheMedian() throws IOException {
+    String id = "etcd-raft/async-term";
+    Files.writeString(
+        folder.resolve("results.tsv"),
+        BugResult.HEADER
+            + new BugResult(id, 1, 1, BugResult.NEVER, 900, 180).line()
+            + new BugResult(id, 2, 1, BugResult.NEVER, 900, 180).line());
+
+    bench(id);
+
+    assertThat(err.toString()).isEmpty();
+    assertThat(out.toString()).contains("all cases: 0 of 1", "| –, – | – |");
+  }
+
+  @Test
   @Tag("full")
   void repeatsShorterMissAndDetectsTheBug() throws IOException {
     Path log = folder.resolve("results.tsv");

@@ -27,13 +27,23 @@ final class GoCodeTest {
 
   @Test
   void everyFileIsFormatted() throws Exception {
-    assertThat(run(ROOT, "gofmt", "-d", "target-cluster", "harness/src", "docs", "examples"))
+    assertThat(
+            run(
+                ROOT,
+                "gofmt",
+                "-d",
+                "target-cluster",
+                "harness/src",
+                "harness/bench",
+                "docs",
+                "examples"))
         .isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "../harness/bench/mutate",
         "simulator/goroutines/tool",
         "simulator/sdk/conformance/go",
         "simulator/sdk/go",

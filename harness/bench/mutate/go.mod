@@ -1,0 +1,7 @@
+module mutate
+
+go 1.26
+
+require labrys.invalid/labrys/labrys-go v0.1.0
+
+replace labrys.invalid/labrys/labrys-go => ../../../target-cluster/simulator/sdk/go
