@@ -10,3 +10,4 @@ upstream:
     ZOOKEEPER-2872: https://github.com/apache/zookeeper/pull/333
 symptoms:
   - {finding: diverged-replica, version: 3.9.3, faults: [power-loss]}
+  - {finding: diverged-replica, version: 3.9.3, faults: [crash]}

@@ -49,10 +49,12 @@ final class DocumentationTest {
     Path directory = Files.createTempDirectory(temporary, "document");
     Path histories =
         Files.createSymbolicLink(directory.resolve("histories"), ROOT.resolve("histories"));
+    Path docs = Files.createSymbolicLink(directory.resolve("docs"), ROOT.resolve("docs"));
     try {
       run(document, new DocumentShell(directory));
     } finally {
       Files.delete(histories);
+      Files.delete(docs);
     }
   }
 
