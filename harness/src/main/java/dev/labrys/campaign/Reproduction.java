@@ -41,11 +41,13 @@ public record Reproduction(
         Files.exists(folder.sourceLines())
             ? JsonFiles.read(folder.sourceLines(), SourceLines.class)
             : new SourceLines(Map.of());
+    List<String> harm =
+        story.isPresent() ? ClientHarm.notes(trials, experiment, folder, violation) : List.of();
     return new Reproduction(
         experiment,
         folder,
         story
-            .map(Story::withoutContext)
+            .map(each -> each.withoutContext().withNotes(harm))
             .orElseGet(() -> Story.of(violation).withNotes(List.of(NOT_REPEATED))),
         story.map(Story::violation).flatMap(lines::origin));
   }

@@ -1,6 +1,7 @@
 package dev.labrys.campaign;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.experiment.ProbeLog;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.BugSymptom;
@@ -57,6 +58,17 @@ public final class Triage {
           .filter(each ->
               each.nodes().equals(violation.nodes()) && each.timeNanos() == violation.timeNanos())
           .findFirst();
+    }
+
+    /// Returns the violations that fixes must remove. Another one that `control` has too, and that
+    /// affects nothing else, is attributed on its own.
+    private List<Violation> relevantTo(Violation violation, ProbedRun control) {
+      return violations.stream()
+          .filter(each ->
+              each.id().equals(violation.id())
+                  || !Continuation.isUnconditional(each.property())
+                  || control.counterpart(each).isEmpty())
+          .toList();
     }
 
     private boolean rulesOut(BugSymptom symptom, Violation violation) {
@@ -122,8 +134,9 @@ public final class Triage {
     List<BugSymptom> original = suspects(violation, control, fixes);
     Optional<BugFolder> cause = Optional.empty();
     ProbedRun run = control;
-    while (!run.violations().isEmpty()) {
-      Violation next = run.counterpart(violation).orElse(run.violations().getFirst());
+    while (!run.relevantTo(violation, control).isEmpty()) {
+      Violation next =
+          run.counterpart(violation).orElse(run.relevantTo(violation, control).getFirst());
       List<BugSymptom> suspects = suspects(next, run, fixes);
       if (suspects.isEmpty()) {
         if (!control.shows(next)) {

@@ -45,6 +45,7 @@ final class SimulatedRun {
   private final SimulatedSystem system;
   private final Optional<String> version;
   private Optional<Result> partial = Optional.empty();
+  private boolean endsAtViolation = true;
 
   /// Opens the recorder of a run.
   @FunctionalInterface
@@ -77,6 +78,12 @@ final class SimulatedRun {
     this.experiment = context.experiment();
     this.system = driver.simulated().orElseThrow();
     this.version = driver.version();
+  }
+
+  /// Lets the run continue past all crashes and violated invariants.
+  SimulatedRun ignoringViolations() {
+    endsAtViolation = false;
+    return this;
   }
 
   /// Performs the run.
@@ -163,6 +170,9 @@ final class SimulatedRun {
 
   /// Records that the run continues past a violation, and returns false if it can't.
   private boolean continuePast(Violation violation, RunRecorder recorder) {
+    if (!endsAtViolation) {
+      return true;
+    }
     boolean continues =
         Continuation.after(violation.property()).isPresent()
             && experiment.huntContext().known().match(violation, recorder.events()).isPresent();
@@ -176,6 +186,10 @@ final class SimulatedRun {
       throws IOException, InterruptedException {
     SimCluster cluster = new SimCluster(simulation);
     FaultPlan plan = FaultPlan.of(context, cluster);
+    PendingRequests requests = new PendingRequests();
+    if (simulation.features().contains(Feature.ALWAYS_REPLIES)) {
+      simulation.observe(requests);
+    }
     simulation.start();
     SimTimeline timeline = new SimTimeline(simulation);
     RunPhases phases =
@@ -198,6 +212,9 @@ final class SimulatedRun {
                 timeline,
                 operations,
                 listener));
+    simulation.runUntil(
+        requests::isEmpty, simulation.nowNanos() + experiment.nemesis().recovery().toNanos());
+    requests.oldest().ifPresent(recorder::record);
   }
 
   private SimClient client(Simulation simulation, int node, Client.Routing routing) {

@@ -4,13 +4,11 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
-import dev.labrys.record.node.Observer;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.system.file.Workspace;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 
 /// Runs nodes in the simulator: in its own process, in an adapter's, or on the simulated JVM.
@@ -48,17 +46,9 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
   @Override
   public Optional<Trial> inMemory(Experiment experiment, BooleanSupplier isCanceled)
       throws IOException {
-    Observer canceler =
-        new Observer() {
-          @Override
-          public void stepped(long nanos, int node) {
-            if (isCanceled.getAsBoolean()) {
-              throw new CancellationException("the run was stopped");
-            }
-          }
-        };
     return Optional.of(
-        Trial.observed(experiment, this, simulation -> simulation.observe(canceler)));
+        Trial.observed(
+            experiment, this, simulation -> simulation.observe(new Canceler(isCanceled))));
   }
 
   private SimulatedSystem system() {

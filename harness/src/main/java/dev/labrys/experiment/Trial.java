@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -140,6 +141,16 @@ public record Trial(
       }
       return partial.get();
     }
+  }
+
+  /// Performs a simulated run to its end, to show what its violations lead to.
+  public static Trial pastViolations(
+      Experiment experiment, Drivers drivers, BooleanSupplier isCanceled) throws IOException {
+    return of(
+        new SimulatedRun(new RunContext(experiment), drivers.of(experiment.cluster()))
+            .ignoringViolations()
+            .perform(
+                RunRecorder::inMemory, simulation -> simulation.observe(new Canceler(isCanceled))));
   }
 
   private static Trial of(SimulatedRun.Result run) {

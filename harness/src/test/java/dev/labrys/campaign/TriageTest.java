@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,5 +205,19 @@ final class TriageTest {
 
     assertThat(triage.attribute(original, RUN, EVENTS).cause()).isEmpty();
     assertThat(triage.warnings()).hasSize(warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Read Quorum, 3, true", "Read Quorum, 9, false", "Linearizable Reads, 3, false"})
+  void onlyUnchangedViolationWithoutEffectsMayRemain(
+      String property, int secondWithFix, boolean isCured) {
+    IntFunction<Violation> other =
+        second ->
+            new Violation(property, Violation.Kind.INVARIANT, List.of("n1"), second * SECOND, "");
+    probe("b", 1, 9);
+    replays.put(Set.of(), List.of(other.apply(3), READ));
+    replays.put(Set.of("b"), List.of(other.apply(secondWithFix)));
+
+    assertThat(attribute().cause().isPresent()).isEqualTo(isCured);
   }
 }

@@ -122,6 +122,11 @@ public sealed interface Entry {
   /// A simulation has continued past a violation of `property` that the user already knows.
   record Continued(String property) implements Entry {}
 
+  /// A running node that promises to answer every request has not answered this one.
+  ///
+  /// @param fromNanos the time at which it arrived
+  record Unanswered(String node, String request, long fromNanos) implements Entry {}
+
   /// A real node has exited without being asked to.
   record Exited(String node, UnexpectedExit exit) implements Entry {}
 

@@ -41,6 +41,10 @@ public final class OperationEffects {
     return isWrite(operation.function(), operation.input());
   }
 
+  public static boolean isRead(String function) {
+    return READS.contains(function);
+  }
+
   public static boolean isLocking(Operation operation) {
     return LOCKING.contains(operation.function());
   }

@@ -153,9 +153,14 @@ public final class RunEvents {
   /// Returns whether a fault outlasts the start of the quiet period, which explains why a node does
   /// not catch up.
   public boolean hasPermanentFault() {
+    return !permanentFaults().isEmpty();
+  }
+
+  public List<RecordedFault> permanentFaults() {
     long quietNanos = start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
     return faults().stream()
-        .anyMatch(fault -> !fault.isMissed() && fault.healedNanos() > quietNanos);
+        .filter(fault -> !fault.isMissed() && fault.healedNanos() > quietNanos)
+        .toList();
   }
 
   /// Returns the nodes whose files `fault` has changed.

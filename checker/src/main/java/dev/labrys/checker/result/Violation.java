@@ -27,6 +27,9 @@ public record Violation(
   /// The invariant that a node violates when it serves a read from outdated state.
   public static final String LINEARIZABLE_READS = "Linearizable Reads";
 
+  /// The invariant that a node violates when it serves a read that no majority has confirmed.
+  public static final String READ_QUORUM = "Read Quorum";
+
   public Violation {
     nodes = List.copyOf(nodes);
   }
@@ -88,7 +91,9 @@ public record Violation(
     /// Entries were not committed, or not applied by all nodes, within the recovery bound.
     STUCK_REPLICA("stuck replica"),
     /// An admin operation kept failing on a healthy cluster for longer than the recovery bound.
-    FAILED_ADMIN_OPERATION("failed admin operation");
+    FAILED_ADMIN_OPERATION("failed admin operation"),
+    /// A running node that promises to answer every request did not, on a healthy cluster.
+    UNANSWERED_REQUEST("unanswered request");
 
     private final String label;
 
@@ -104,6 +109,13 @@ public record Violation(
     /// Returns whether data or the state of a node was wrong, as opposed to a node failing.
     public boolean isSafety() {
       return compareTo(INCONSISTENT_HISTORY) <= 0;
+    }
+
+    /// Returns whether a client has seen the violation, and not only an observer of the nodes.
+    public boolean affectsClients() {
+      return isSafety()
+          ? this != INVARIANT && this != DIVERGED_REPLICA
+          : isLiveness() && this != STUCK_REPLICA;
     }
 
     /// Returns whether the cluster only failed to make progress.

@@ -113,7 +113,7 @@ final class Execution implements Observer {
           event.accept(invariants);
         }
       } catch (ViolationException e) {
-        invariants = Continuation.after(e.property()).isPresent() ? invariants : null;
+        invariants = Continuation.isPossible(e.property()) ? invariants : null;
         breach = lastActive().map(moment -> new Breach(e, moment)).orElse(null);
       } catch (AdapterException _) {
         invariants = null;

@@ -183,6 +183,28 @@ final class Slice {
     return last;
   }
 
+  /// Adds the arrival of a request, and the node's next changes, one of which may have dropped it.
+  void unanswered(int node, long arrivalNanos) {
+    List<Moment> since =
+        execution.moments().stream()
+            .filter(moment -> moment.node == node && moment.nanos >= arrivalNanos)
+            .toList();
+    since.stream()
+        .findFirst()
+        .ifPresent(arrival -> {
+          add(arrival, 0);
+          election(arrival.after.term(), arrival, 3);
+        });
+    since.stream()
+        .filter(moment ->
+            moment.changesRole()
+                || moment.changesMembers()
+                || moment.truncates()
+                || moment.restores())
+        .limit(4)
+        .forEach(moment -> add(moment, 1));
+  }
+
   /// Returns whether a node appended an entry when a request arrived.
   boolean isAppended(long id) {
     return execution.moments().stream()

@@ -119,7 +119,12 @@ public final class Stories {
                         .isPresent()
                     : execution.endNanos() == originNanos + violation.timeNanos());
     List<Operation> operations = operations();
-    if (violation.kind().isLiveness()) {
+    if (violation.kind() == Violation.Kind.UNANSWERED_REQUEST) {
+      Entry.Unanswered request = events.entries(Entry.Unanswered.class).getFirst();
+      slice.unanswered(
+          events.setup().nodes().indexOf(request.node()) + 1, originNanos + request.fromNanos());
+      addEnd();
+    } else if (violation.kind().isLiveness()) {
       long end = violation.timeNanos();
       long from = Math.max(0, end - report.availability().boundNanos() * 2 / 3);
       addCycle(from);
@@ -225,6 +230,7 @@ public final class Stories {
       case RESOURCE_EXHAUSTION -> "A node releases the resources that it no longer needs.";
       case NO_RECOVERY, FAILED_ADMIN_OPERATION ->
           "A cluster is available whenever a majority is running and connected (Raft paper, §2).";
+      case UNANSWERED_REQUEST -> "This system declares that a running node answers every request.";
       case STUCK_REPLICA ->
           "A leader retries until all followers have stored and applied all entries (Raft paper,"
               + " §5.3).";

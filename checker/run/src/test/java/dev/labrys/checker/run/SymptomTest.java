@@ -26,7 +26,7 @@ final class SymptomTest {
             apply-order linearizable-reads current-voters membership-overlap exactly-once
             livelock hang resource-exhaustion
             revision-conflict missed-event unordered-event incorrect-event incomplete-event
-            early-expiry late-expiry
+            early-expiry late-expiry read-quorum unanswered-request
             """
                 .split("\\s+"));
   }

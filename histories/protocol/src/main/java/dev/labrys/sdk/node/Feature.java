@@ -30,6 +30,10 @@ public enum Feature {
   TRANSFER,
   /// Handles [Input.Transfer] by stepping down, without choosing the successor.
   RESIGNS,
+  /// Confirms each [Event.Read] with a majority after it has arrived, and so uses no lease.
+  READ_INDEX,
+  /// Answers every client and admin request in the end, unless the node stops.
+  ALWAYS_REPLIES,
   /// Handles [Input.TakeSnapshot].
   SNAPSHOT,
   /// Detects corruption in files whose names start with `log`, `snapshot` or `vote`, and then

@@ -30,9 +30,20 @@ public enum Continuation {
     this.suspended = suspended;
   }
 
-  /// Returns how a run continues after a violation of `property`; empty if it can't.
+  /// Returns how a run continues after a violation of `property`, if that suspends a check.
   public static Optional<Continuation> after(String property) {
     return Stream.of(values()).filter(each -> each.property.equals(property)).findFirst();
+  }
+
+  /// Returns whether a violation of `property` affects no other check, so that runs always
+  /// continue.
+  public static boolean isUnconditional(String property) {
+    return property.equals(Violation.READ_QUORUM);
+  }
+
+  /// Returns whether invariants can still be checked after a violation of `property`.
+  public static boolean isPossible(String property) {
+    return isUnconditional(property) || after(property).isPresent();
   }
 
   /// Replaces the violations that may follow from one that the run has continued past by a note on

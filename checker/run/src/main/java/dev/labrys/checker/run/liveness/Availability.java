@@ -16,6 +16,7 @@ import java.util.function.BiPredicate;
 public final class Availability {
   static final long OUTAGE_NANOS = 500_000_000L;
 
+  private final String noun;
   private final List<Operation> all;
   private final long[] successes;
 
@@ -27,7 +28,9 @@ public final class Availability {
   /// The intervals with outstanding requests, ignoring gaps shorter than [#OUTAGE_NANOS].
   private final List<Interval> requestIntervals;
 
-  private Availability(List<Operation> all, List<Operation> served, List<Operation> requests) {
+  private Availability(
+      String noun, List<Operation> all, List<Operation> served, List<Operation> requests) {
+    this.noun = noun;
     this.all = all;
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
@@ -77,17 +80,31 @@ public final class Availability {
                     ? OperationEffects.changedState(operation)
                     : OperationEffects.isWrite(operation))
             .toList();
-    return counting(writes.isEmpty() ? all : writes, all);
+    return counting("write", writes.isEmpty() ? all : writes, all);
   }
 
   /// Returns the availability for requests of any kind, which shows an outage in which clients
   /// happened to send few writes.
   Availability forAllRequests() {
-    return counting(all, all);
+    return counting("request", all, all);
   }
 
-  private static Availability counting(List<Operation> counted, List<Operation> all) {
+  /// Returns the availability for reads, which may bypass the log and so fail on their own.
+  Availability forReads() {
+    List<Operation> reads =
+        all.stream().filter(operation -> OperationEffects.isRead(operation.function())).toList();
+    // If none has ever succeeded, the system may not implement them.
+    return counting("read", reads.stream().anyMatch(Operation::isOk) ? reads : List.of(), all);
+  }
+
+  /// Returns the name of the operations that are counted.
+  String noun() {
+    return noun;
+  }
+
+  private static Availability counting(String noun, List<Operation> counted, List<Operation> all) {
     return new Availability(
+        noun,
         all,
         counted.stream().filter(Operation::isOk).toList(),
         counted.stream().filter(operation -> !isPromptRejection(operation)).toList());

@@ -34,9 +34,10 @@ final class Convergence {
   /// @param fromNanos the time from which no fault was active
   /// @param electionNanos the maximum election timeout
   /// @param nanos how long the cluster must be observed before it can fail
-  /// @param mustRespond whether a node without a status is stuck; a real one may only lack CPU time
+  /// @param isSimulated whether nodes never lack CPU time, so that one that is silent or stalls is
+  ///   stuck
   record Requirement(
-      Set<String> nodes, long fromNanos, long electionNanos, long nanos, boolean mustRespond) {}
+      Set<String> nodes, long fromNanos, long electionNanos, long nanos, boolean isSimulated) {}
 
   /// Checks a cluster from its snapshots, which are in chronological order.
   static LivenessVerdict judge(Requirement requirement, List<ClusterSnapshot> snapshots) {
@@ -50,7 +51,9 @@ final class Convergence {
 
   private LivenessVerdict judge() {
     Optional<Leader> last = lastLeader();
-    if (last.isPresent() && hasApplied(initialLastIndex(last.get()))) {
+    if (last.isPresent()
+        && hasApplied(initialLastIndex(last.get()))
+        && !hasStalledReplica(last.get())) {
       return new Satisfied();
     }
     long start = continuousSince();
@@ -88,6 +91,26 @@ final class Convergence {
       before = snapshot.nanos();
     }
     return start;
+  }
+
+  /// Returns whether a node that had caught up has since lagged behind `leader` without any
+  /// progress for the whole bound.
+  private boolean hasStalledReplica(Leader leader) {
+    long from = snapshots.getLast().nanos() - requirement.nanos();
+    if (!requirement.isSimulated() || from < requirement.fromNanos()) {
+      return false;
+    }
+    ClusterSnapshot first = since(from).getFirst();
+    long target = applied(first.of(leader.node()));
+    return requirement.nodes().stream()
+        .anyMatch(node -> {
+          long applied = applied(latest(node));
+          return applied >= 0 && applied < target && applied == applied(first.of(node));
+        });
+  }
+
+  private static long applied(Optional<NodeStatus> status) {
+    return status.map(known -> known.log().applied()).orElse(-1L);
   }
 
   /// Returns the last log index of `leader` when it was first observed as the leader.
@@ -149,7 +172,7 @@ final class Convergence {
 
   private Optional<Violated> diagnoseUnresponsiveNode() {
     return requirement.nodes().stream()
-        .filter(node -> requirement.mustRespond() && latest(node).isEmpty())
+        .filter(node -> requirement.isSimulated() && latest(node).isEmpty())
         .findFirst()
         .map(node ->
             new Violated(

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunEvents;
@@ -10,9 +11,10 @@ import java.util.List;
 /// Checks that a cluster makes progress whenever nothing prevents it. It has one recovery bound of
 /// [stall-free time][HostStalls] for each of these:
 ///
-/// - to serve writes again ([Recovery]);
+/// - to serve writes and reads again ([Recovery]);
 /// - to bring all running nodes up to date ([Replication]);
-/// - to complete an admin operation ([AdminFailures]).
+/// - to complete an admin operation ([AdminFailures]);
+/// - to answer each request, if it promises to ([UnansweredRequests]).
 ///
 /// [QuietPeriod] keeps a run going until its record decides this.
 public final class Liveness {
@@ -34,6 +36,10 @@ public final class Liveness {
         new Recovery(availability, events, stalls, replication, record.history().malformed())
             .check());
     replication.check(stalls).ifPresent(results::add);
+    // In a cluster that is stuck, a pending request is no further finding.
+    if (results.stream().allMatch(result -> result.status() == Status.VALID)) {
+      UnansweredRequests.check(events).ifPresent(results::add);
+    }
     return results;
   }
 }

@@ -32,6 +32,8 @@ public final class QuietPeriod {
   private long lastChange = UNSET;
   private long lastSuccess = UNSET;
   private int quietWrites;
+  private boolean hasReads;
+  private boolean hasQuietRead;
 
   /// @param plannedNanos the time at which the load is planned to end
   /// @param minNanos the minimum length of the quiet period
@@ -57,6 +59,10 @@ public final class QuietPeriod {
     successesByModel.merge(model, outcome instanceof Outcome.Ok ? 1 : 0, Integer::sum);
     if (outcome instanceof Outcome.Ok(Value output)) {
       lastSuccess = Math.max(lastSuccess, nanos);
+      if (OperationEffects.isRead(function)) {
+        hasReads = true;
+        hasQuietRead |= hasStarted();
+      }
       if (OperationEffects.isWrite(function, input)
           && OperationEffects.isChange(function, output)) {
         lastChange = Math.max(lastChange, nanos);
@@ -69,12 +75,13 @@ public final class QuietPeriod {
     return startNanos != UNSET;
   }
 
-  /// Returns whether writes succeed again, enough operations have succeeded for a verdict, and all
-  /// nodes have caught up.
+  /// Returns whether writes and reads succeed again, enough operations have succeeded for a
+  /// verdict, and all nodes have caught up.
   ///
   /// @param polledNanos a time since which every node has been polled
   public synchronized boolean hasRecovered(long polledNanos) {
     return quietWrites >= MIN_QUIET_WRITES
+        && (hasQuietRead || !hasReads)
         && successesByModel.values().stream().allMatch(count -> count >= MIN_SUCCESSES)
         && replication.hasConverged(polledNanos);
   }
@@ -99,7 +106,7 @@ public final class QuietPeriod {
     if (nanos - servedUntilNanos() > boundNanos) {
       return !stalls.hadEnoughTime(servedUntilNanos(), nanos);
     }
-    return !events.hasPermanentFault()
+    return replication.isRequired()
         && switch (replication.verdict().orElse(null)) {
           case LivenessVerdict.Undecided _ -> true;
           case LivenessVerdict.Violated why ->

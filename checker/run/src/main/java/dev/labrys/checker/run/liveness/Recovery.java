@@ -41,7 +41,7 @@ record Recovery(
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
     Optional<CheckResult> outage =
-        Stream.of(service, service.forAllRequests())
+        Stream.of(service, service.forAllRequests(), service.forReads())
             .flatMap(requests -> checkOutages(requests, quietStart, end).stream())
             .min(
                 Comparator.comparingLong(
@@ -100,8 +100,9 @@ record Recovery(
           CHECKER,
           Status.INCONCLUSIVE,
           "fault not healed",
-          "no write succeeded for %s, but %s could not be healed: %s"
+          "no %s succeeded for %s, but %s could not be healed: %s"
               .formatted(
+                  requests.noun(),
                   Timed.seconds(outages.getFirst().nanos()),
                   unhealed.get().fault(),
                   unhealed.get().reason()),
@@ -110,8 +111,8 @@ record Recovery(
     if (confirmedOutage.filter(this::isExplainedByReplies).isPresent()) {
       return inconclusive(
           "malformed replies",
-          "no write is known to have succeeded for %s, but some replies were malformed"
-              .formatted(Timed.seconds(confirmedOutage.get().nanos())));
+          "no %s is known to have succeeded for %s, but some replies were malformed"
+              .formatted(requests.noun(), Timed.seconds(confirmedOutage.get().nanos())));
     }
     if (confirmedOutage.isPresent()) {
       return new CheckResult.Violated(
@@ -156,7 +157,7 @@ record Recovery(
 
   private String describe(Interval outage, Availability requests, long quietStart) {
     long firstRequest = requests.nextRequestTime(quietStart);
-    String kind = requests.equals(service) ? "write" : "request";
+    String kind = requests.noun();
     String nanos = Timed.seconds(outage.nanos());
     if (outage.fromNanos() > firstRequest) {
       return "service resumed, but then no %s succeeded for %s, starting at %s"

@@ -54,6 +54,9 @@ final class Replication {
   /// The last time that a node's status changed.
   private long lastChangeNanos;
 
+  /// Whether a permanent fault is being healed, so that a node may just have returned.
+  private boolean isOver;
+
   private record Stall(long fromNanos, long toNanos, String evidence) {}
 
   Replication(RunEvents events) {
@@ -62,7 +65,7 @@ final class Replication {
   }
 
   void accept(Timed<?> timed) {
-    if (timed.entry() instanceof Entry.Polled polled) {
+    if (timed.entry() instanceof Entry.Polled polled && !isOver) {
       onPoll(timed.nanos(), polled);
     } else if (timed.entry() instanceof Entry.FaultChanged change) {
       onFault(timed.nanos(), change);
@@ -90,6 +93,7 @@ final class Replication {
     if (change.phase() == FaultPhase.BEGINS) {
       change.fault().ifPresent(fault -> activeFaults.put(change.id(), fault));
     } else if (change.phase() == FaultPhase.HEALING) {
+      isOver |= quietStartNanos != UNSET && isRequired();
       // Clients reconnect immediately, whereas a node takes time to start.
       activeFaults.computeIfPresent(
           change.id(), (_, fault) -> cutsOffClients(fault) ? null : fault);
@@ -163,11 +167,18 @@ final class Replication {
         && (states.isEmpty() || verdict().orElse(null) instanceof LivenessVerdict.Satisfied);
   }
 
+  /// Returns whether running nodes must catch up in the quiet period. A node that stays down does
+  /// not keep the others from it.
+  boolean isRequired() {
+    return events.permanentFaults().stream()
+        .allMatch(fault -> fault.has(FaultEffect.STOPS_PROCESS) && !fault.isFailed());
+  }
+
   /// Returns the violation, if a node did not catch up although it had enough time.
   Optional<CheckResult> check(HostStalls stalls) {
     long endNanos = events.start(Entry.Phase.FINAL_READS).orElse(0);
     List<Stall> all = new ArrayList<>(idleStalls);
-    if (!events.hasPermanentFault()
+    if (isRequired()
         && verdict().orElse(null) instanceof LivenessVerdict.Violated why
         && why.isReplicationFailure()) {
       all.addFirst(new Stall(quietStartNanos, endNanos, why.describe()));

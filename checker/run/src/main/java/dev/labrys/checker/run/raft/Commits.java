@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /// Checks which entries are committed, applied and read.
 final class Commits {
@@ -21,6 +22,10 @@ final class Commits {
 
   /// The last committed index at the time of each pending request.
   private final Map<Long, Long> requests = new HashMap<>();
+
+  /// The last state in which each sole voter has committed entries before they were durable. That
+  /// takes effect with their sync, and is safe unless it acts on them earlier.
+  private final Map<NodeView, Event.State> unsyncedCommits = new HashMap<>();
 
   private boolean isCommitUnknown;
 
@@ -77,13 +82,53 @@ final class Commits {
       requireAgreement(
           node, node.log.at(Math.min(index, committed.lastIndex())), "considers committed");
     }
-    if (index > committed.lastIndex()) {
+    if (index > committed.lastIndex() && isUnsyncedOnSoleVoter(node, index)) {
+      unsyncedCommits.put(node, node.state);
+      durable(node);
+    } else if (index > committed.lastIndex()) {
       // Some libraries bootstrap a cluster with entries that count as committed.
       boolean hasCounted = node.isLeader() && before.role() == Event.Role.LEADER;
       if (features.contains(Feature.UNORDERED) ? hasCounted : elections.hasHadLeader()) {
         requireCommittable(node, index);
       }
       committed.advance(node.log, index, node.state.term());
+    }
+  }
+
+  private boolean isUnsyncedOnSoleVoter(NodeView node, long index) {
+    return features.contains(Feature.DURABLE)
+        && node.isLeader()
+        && index > node.durableIndex
+        && node.isQuorum(voter -> voter == node.number());
+  }
+
+  void durable(NodeView node) {
+    Event.State decision = unsyncedCommits.get(node);
+    if (decision != null) {
+      long index = Math.min(decision.commitIndex(), node.durableIndex);
+      if (index > committed.lastIndex()) {
+        committed.advance(node.log, index, decision.term());
+      }
+    }
+  }
+
+  void starting(NodeView node) {
+    unsyncedCommits.remove(node);
+  }
+
+  /// Rejects the use of an entry that is committed only in the memory of a sole voter.
+  private void requireSynced(NodeView node, long index, String verb) {
+    // Without a global order, another node's report of its sync may be yet to come.
+    for (NodeView leader : features.contains(Feature.UNORDERED) ? List.of(node) : nodes) {
+      Event.State decision = unsyncedCommits.get(leader);
+      if (decision != null && index > committed.lastIndex() && index <= decision.commitIndex()) {
+        throw Invariant.COMMITMENT
+            .violated(
+                "%s %s entry %d, which the sole voter %s had committed but not yet stored"
+                    .formatted(node, verb, index, leader),
+                Stream.of(leader, node).distinct().toArray(NodeView[]::new))
+            .about(index);
+      }
     }
   }
 
@@ -113,6 +158,7 @@ final class Commits {
   private void requireCommittable(NodeView node, long index) {
     long term = node.state.term();
     if (!node.equals(elections.leader(term))) {
+      requireSynced(node, index, "considers committed");
       throw Invariant.COMMITMENT
           .violated(
               "%s committed entry %d in term %d, which it does not lead; no leader has committed more than %d"
@@ -171,6 +217,7 @@ final class Commits {
   }
 
   private void requireCommitted(NodeView node, long index, String verb) {
+    requireSynced(node, index, verb);
     if (features.contains(Feature.STATE)
         && !features.contains(Feature.UNORDERED)
         && !isCommitUnknown

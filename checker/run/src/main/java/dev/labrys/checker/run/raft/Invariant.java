@@ -81,6 +81,12 @@ public enum Invariant {
       "commit index",
       "apply",
       "read"),
+  READ_QUORUM(
+      Violation.READ_QUORUM,
+      "§8",
+      "A read is served only after a majority has confirmed the leader since it arrived",
+      "state",
+      "read with read-index"),
   CURRENT_VOTERS(
       "Current Voters",
       "§6",

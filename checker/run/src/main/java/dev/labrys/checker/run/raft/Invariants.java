@@ -26,6 +26,7 @@ public final class Invariants implements Observer {
   private final Logs logs;
   private final Commits commits;
   private final Configurations configurations;
+  private final ReadQuorums reads;
 
   /// The protocol's names of the events that some node has reported.
   private final Set<String> seen = new HashSet<>();
@@ -53,6 +54,7 @@ public final class Invariants implements Observer {
     this.logs = new Logs(features, elections, committed);
     this.configurations = new Configurations(features, members, names.size(), committed);
     this.commits = new Commits(features, nodes, elections, logs, committed);
+    this.reads = new ReadQuorums(nodes);
   }
 
   /// Returns sentences for the report that list the invariants that were checked, and the events
@@ -101,9 +103,11 @@ public final class Invariants implements Observer {
         configurations.initial = new Event.Members(start.members(), List.of());
       }
       logs.starting(node);
+      commits.starting(node);
       node.start(configurations.initial);
     } else if (input instanceof Input.Request request) {
       commits.requested(request.id());
+      reads.requested(request.id());
     }
     node.beginStep();
   }
@@ -111,6 +115,7 @@ public final class Invariants implements Observer {
   @Override
   public void received(long nanos, Envelope envelope) {
     Output.Send message = envelope.message();
+    reads.received(node(message.to()), envelope);
     elections.received(node(message.to()), envelope.from(), message.summary());
     logs.received(node(message.to()), envelope.from(), message.summary());
   }
@@ -118,10 +123,14 @@ public final class Invariants implements Observer {
   @Override
   public void output(long nanos, int number, Output output) {
     NodeView node = node(number);
+    if (output instanceof Output.Send) {
+      reads.sent();
+    }
     if (output instanceof Event event) {
       event(node, event);
     } else if (output instanceof Output.Reply reply) {
       commits.replied(reply.id());
+      reads.replied(reply.id());
     } else if (output instanceof Output.Send send
         && send.summary().kind() != Summary.Kind.OTHER
         && send.to() >= 1
@@ -135,7 +144,10 @@ public final class Invariants implements Observer {
   private void event(NodeView node, Event event) {
     switch (event) {
       case Event.State state -> state(node, state);
-      case Event.Members members -> node.setMembers(members);
+      case Event.Members members -> {
+        node.setMembers(members);
+        reads.changed(node);
+      }
       case Event.Entry entry -> {
         saw("entry", Feature.LOG);
         logs.append(node, entry);
@@ -153,7 +165,10 @@ public final class Invariants implements Observer {
         commits.snapshot(node, new Position(index, term));
         logs.compact(node, new Position(index, term));
       }
-      case Event.Durable(long index, long term) -> logs.durable(node, new Position(index, term));
+      case Event.Durable(long index, long term) -> {
+        logs.durable(node, new Position(index, term));
+        commits.durable(node);
+      }
       case Event.Apply apply -> {
         saw("apply", Feature.APPLY);
         commits.apply(node, apply);
@@ -163,6 +178,12 @@ public final class Invariants implements Observer {
       case Event.Read(long request) -> {
         seen.add("read");
         commits.read(node, request);
+        if (features.contains(Feature.READ_INDEX)
+            && features.contains(Feature.STATE)
+            && !features.contains(Feature.UNORDERED)) {
+          seen.add("read with read-index");
+          reads.read(node, request);
+        }
       }
       case Event.Execute execution -> {
         seen.add("execute");
@@ -192,6 +213,7 @@ public final class Invariants implements Observer {
     }
     elections.state(node, state);
     node.state = state;
+    reads.changed(node);
     if (!node.isRecovering) {
       configurations.state(node, before);
     }
@@ -224,6 +246,7 @@ public final class Invariants implements Observer {
   @Override
   public void crashed(long nanos, int number) {
     node(number).isUp = false;
+    reads.changed(node(number));
   }
 
   /// Reports a restart of a node whose recovery can't be observed.

@@ -347,6 +347,10 @@ final class Logs {
 
   private void requireKept(NodeView node, Obligations nodeObligations) {
     String verb = node.isRecovering ? "restarted without" : "removed";
+    if (node.isRecovering && node.log.last().term() > node.state.term()) {
+      // It stored a later leader's entries, but crashed before it stored that term.
+      nodeObligations.acknowledged = Position.ZERO;
+    }
     if (node.state.term() == nodeObligations.acknowledgedInTerm
         && !node.log.covers(nodeObligations.acknowledged)) {
       throw Invariant.LOG_DURABILITY

@@ -124,8 +124,10 @@ public final class RaftCheck implements Observer {
       if (violated.add(e.property())) {
         CheckResult result = judge(e, nanos - events.origin().monotonicNanos(), source);
         results.add(result);
-        isOver = result.status() != Status.INVALID || Continuation.after(e.property()).isEmpty();
-        if (result.status() == Status.INVALID && stopsRun.test(result)) {
+        isOver = result.status() != Status.INVALID || !Continuation.isPossible(e.property());
+        if (result.status() == Status.INVALID
+            && !Continuation.isUnconditional(e.property())
+            && stopsRun.test(result)) {
           throw e;
         }
       }

@@ -252,4 +252,17 @@ final class RecoveryTest {
 
     assertThat(result(Status.INCONCLUSIVE).isAnomaly()).isEqualTo(isAnomaly);
   }
+
+  @Test
+  void reportsReadsThatFailWhileWritesSucceed() {
+    run.serveUntil(1);
+    startQuietPeriod();
+    for (int round = 0; round < 70; round++) {
+      run.clients().invoke(2, "read", Value.nil(), Value.nil());
+      run.after(0.1).clients().fail(2);
+      run.write();
+    }
+
+    assertThat(verdict(Status.INVALID)).contains("no read succeeded");
+  }
 }

@@ -12,6 +12,7 @@ import dev.labrys.record.Setup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,5 +165,51 @@ final class ReplicationTest {
         .singleElement()
         .asString()
         .contains("no write succeeded", diagnosis);
+  }
+
+  @Test
+  void reportsLagWhileAnotherNodeStaysDown() {
+    RunScript five = RunScript.simulated(true);
+    five.inject("n3", FaultEffect.STOPS_PROCESS);
+    five.phase(Entry.Phase.QUIET);
+
+    assertThat(pollSimulated(five, _ -> 3))
+        .singleElement()
+        .asString()
+        .contains("n2 has only applied up to entry 3");
+  }
+
+  @Test
+  void ignoresNodeThatReturnsAfterQuietPeriod() {
+    long fault = run.inject("n2", FaultEffect.STOPS_PROCESS);
+    run.phase(Entry.Phase.QUIET);
+    for (int i = 0; i < 60; i++) {
+      run.after(0.1).status("n1", status(true, 1, 9, 9));
+    }
+    run.heal(fault);
+    pollLaggingFollower(0.2);
+
+    assertThat(reasons("replicas")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 1", "20, 0"})
+  void reportsFollowerThatStopsAfterCatchingUpButNotOneThatIsSlow(
+      int pollsPerEntry, int violations) {
+    RunScript five = RunScript.simulated(true);
+    five.phase(Entry.Phase.QUIET);
+
+    assertThat(pollSimulated(five, poll -> 9 + poll / pollsPerEntry)).hasSize(violations);
+  }
+
+  /// Polls a leader that keeps applying entries from 9 on, and a follower, for six seconds.
+  private static List<String> pollSimulated(RunScript run, IntUnaryOperator followerApplied) {
+    for (int poll = 0; poll < 60; poll++) {
+      run.after(0.1).status("n1", status(true, 1, 9L + poll, 9L + poll));
+      run.status("n2", status(false, 1, 9L + poll, followerApplied.applyAsInt(poll)));
+    }
+    run.phase(Entry.Phase.FINAL_READS);
+    run.finish();
+    return run.results("replicas").stream().map(CheckResult::reason).toList();
   }
 }

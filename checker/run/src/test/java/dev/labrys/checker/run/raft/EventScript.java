@@ -6,6 +6,7 @@ import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 final class EventScript {
   private final Invariants invariants;
   private final Set<Integer> running = new HashSet<>();
+  private final List<Envelope> sent = new ArrayList<>();
 
   EventScript() {
     this(EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED)));
@@ -81,7 +83,21 @@ final class EventScript {
                       node,
                       new Summary(
                           Summary.Kind.SNAPSHOT_REQUEST, args[1], args[2], args[3], false))));
-      default -> invariants.output(0, node, output(name, args));
+      // SENDER, whose last message arrives
+      case "receive" ->
+          invariants.received(
+              0,
+              sent.reversed().stream()
+                  .filter(each -> each.from() == args[0])
+                  .findFirst()
+                  .orElseThrow());
+      default -> {
+        Output output = output(name, args);
+        if (output instanceof Output.Send message) {
+          sent.add(new Envelope(sent.size() + 1L, node, message));
+        }
+        invariants.output(0, node, output);
+      }
     }
   }
 

@@ -38,6 +38,10 @@ final class InvariantsTest {
   /// n1, whose vote is not observable, votes for n3 after it has requested votes itself.
   private static final String GAVE_UP = "1: candidate 1 -1 0; request-vote 2 1; grant 3 1\n";
 
+  /// n1, the sole voter, has committed entry 1 before its sync.
+  private static final String COMMITTED_IN_MEMORY =
+      "1: voters 1\n1: leader 1 1 0; entry 1 1 7; leader 1 1 1\n";
+
   /// A script whose last line violates an invariant.
   ///
   /// @param evidence a part of the expected evidence
@@ -162,14 +166,79 @@ final class InvariantsTest {
         new Violation(Invariant.EXACTLY_ONCE, "already executed", "1: execute 4 1; execute 4 2"));
   }
 
+  static List<Violation> readAndSyncViolations() {
+    String requested = ELECTED + "1: request 5\n";
+    return List.of(
+        new Violation(Invariant.READ_QUORUM, "only [n1] confirmed n1", requested + "1: read 5"),
+        new Violation(
+            Invariant.READ_QUORUM,
+            "only [n1]",
+            ELECTED + "2: ack 1 1 0\n1: request 5; receive 2; read 5"),
+        new Violation(Invariant.READ_QUORUM, "only [n1]", requested + "2: ack 1 1 0\n1: read 5"),
+        new Violation(
+            Invariant.READ_QUORUM,
+            "only [n1]",
+            requested + "2: follower 2 0 0; ack 1 2 0\n1: receive 2; read 5"),
+        new Violation(
+            Invariant.READ_QUORUM,
+            "not a majority of the voters [2, 3]",
+            ELECTED
+                + "1: voters 2 3; heartbeat 2 1; request 5\n2: ack 1 1 0\n1: receive 2; read 5"),
+        new Violation(
+            Invariant.READ_QUORUM,
+            "no node has led",
+            ELECTED + "1: crash\n2: ack 1 1 0; request 5; read 5"),
+        new Violation(
+            Invariant.COMMITMENT,
+            "applied entry 1, which the sole voter",
+            COMMITTED_IN_MEMORY + "1: apply 1 7"),
+        new Violation(
+            Invariant.COMMITMENT,
+            "not yet stored",
+            COMMITTED_IN_MEMORY + "2: entry 1 1 7; follower 1 0 1"),
+        new Violation(
+            Invariant.LOG_DURABILITY,
+            "restarted without",
+            COMMITTED_IN_MEMORY + "1: durable 1 1; crash\n1: follower 1 1 0"),
+        new Violation(
+            Invariant.LOG_DURABILITY,
+            "in the same term",
+            REPLICATED + "2: crash\n2: follower 1 1 0"));
+  }
+
+  static List<Named<String>> legalReadsAndSyncs() {
+    String confirmed = ELECTED + "1: request 5\n2: ack 1 1 0\n";
+    return List.of(
+        Named.of(
+            "a read that the previous voters confirm",
+            confirmed + "1: voters 1 3\n1: receive 2; read 5"),
+        Named.of(
+            "a confirmed read after a step-down",
+            confirmed + "1: receive 2; follower 2 0 0\n1: read 5"),
+        Named.of("a read on a sole voter", "1: voters 1\n1: leader 1 1 0\n1: request 5; read 5"),
+        Named.of(
+            "a commit in memory that is applied after its sync",
+            COMMITTED_IN_MEMORY + "1: durable 1 1; apply 1 7"),
+        Named.of(
+            "a commit in memory that is lost",
+            COMMITTED_IN_MEMORY
+                + "1: crash\n1: voters 1; follower 1 1 0\n1: leader 2 1 0; entry 1 2 8"),
+        Named.of(
+            "a crash between the writes of a later leader's entries and of its term",
+            REPLICATED
+                + "1: follower 2 3 0; grant 3 2\n3: leader 2 3 0; entry 1 2 8\n"
+                + "2: entry 1 2 8; follower 2 0 0; crash\n2: entry 1 2 8; follower 1 1 0"));
+  }
+
   static List<Named<String>> legalReplication() {
     return List.of(
         Named.of(
             "a commit with a majority, applied and read",
-            COMMITTED + "1: request 5; apply 1 7; read 5"),
+            COMMITTED + "1: request 5\n2: ack 1 1 0\n1: receive 2; apply 1 7; read 5"),
         Named.of(
             "a read that arrived before the commit",
-            REPLICATED + "3: request 5\n1: leader 1 1 1\n3: read 5"),
+            REPLICATED
+                + "3: request 5; follower 1 0 0; ack 1 1 0\n1: receive 3; leader 1 1 1\n3: read 5"),
         Named.of(
             "a deposed leader that has not noticed", REPLACED + "1: entry 2 1 6; heartbeat 2 1"),
         Named.of(
@@ -246,7 +315,12 @@ final class InvariantsTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"clusterViolations", "membershipViolations", "nodeAndClientViolations"})
+  @MethodSource({
+    "clusterViolations",
+    "membershipViolations",
+    "nodeAndClientViolations",
+    "readAndSyncViolations"
+  })
   void detectsViolationInStepThatCausesIt(Violation violation) {
     int lastLine = violation.script().lastIndexOf('\n') + 1;
     EventScript events = new EventScript();
@@ -367,14 +441,18 @@ final class InvariantsTest {
   @Test
   void everyInvariantHasAViolation() {
     assertThat(
-            Stream.of(clusterViolations(), membershipViolations(), nodeAndClientViolations())
+            Stream.of(
+                    clusterViolations(),
+                    membershipViolations(),
+                    nodeAndClientViolations(),
+                    readAndSyncViolations())
                 .flatMap(List::stream))
         .extracting(Violation::invariant)
         .contains(Invariant.values());
   }
 
   @ParameterizedTest
-  @MethodSource({"legalReplication", "legalRecoveryAndElections"})
+  @MethodSource({"legalReplication", "legalRecoveryAndElections", "legalReadsAndSyncs"})
   void legalBehaviorIsNotFlagged(String script) {
     assertThatCode(() -> new EventScript().play(script)).doesNotThrowAnyException();
   }
@@ -400,6 +478,14 @@ final class InvariantsTest {
                         + "1: leader 1 1 0\n"
                         + "1: entry 1 1 8\n"
                         + "1: candidate 2 1 0"))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void allowsLeaseReadsUnlessReadIndexIsDeclared() {
+    Set<Feature> features = EnumSet.complementOf(EnumSet.of(Feature.READ_INDEX, Feature.UNORDERED));
+
+    assertThatCode(() -> new EventScript(features).play(ELECTED + "1: request 5; read 5"))
         .doesNotThrowAnyException();
   }
 }

@@ -21,6 +21,8 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
                   Feature.CONFIG_AT_APPLY,
                   Feature.FLEXIBLE,
                   Feature.RESIGNS,
+                  Feature.READ_INDEX,
+                  Feature.ALWAYS_REPLIES,
                   Feature.UNORDERED,
                   Feature.LEARNERS,
                   Feature.CAMPAIGN,

@@ -1,0 +1,29 @@
+package dev.labrys.checker.run.liveness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class UnansweredRequestsTest {
+  @ParameterizedTest
+  @CsvSource({"1, 2, 1", "1, 6, 0", "6, 2, 0", "5, 5, 1"})
+  void reportsRequestThatWasPendingForWholeBoundWithoutFaults(
+      int arrivalSecond, int healingSecond, int violations) {
+    RunScript run = RunScript.simulated(true);
+    long fault = run.inject("n2", FaultEffect.PAUSES_PROCESS);
+    run.at(healingSecond).heal(fault);
+    run.phase(Entry.Phase.QUIET);
+    run.serveUntil(10);
+    run.audit();
+    run.record(new Entry.Unanswered("n2", "put a 1", arrivalSecond * RunScript.SECOND));
+    run.finish();
+
+    assertThat(run.results("requests"))
+        .hasSize(violations)
+        .allMatch(result -> result.reason().contains("n2 received 'put a 1'"));
+  }
+}

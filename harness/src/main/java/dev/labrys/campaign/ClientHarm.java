@@ -1,0 +1,63 @@
+package dev.labrys.campaign;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.record.Entry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/// Tells whether clients are harmed in a run whose violation only the nodes show. A simulation ends
+/// at such a violation, so it is repeated to its end.
+final class ClientHarm {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String UNKNOWN =
+      "Whether clients would be harmed in this run is unknown: it could not be checked to its end.";
+
+  private ClientHarm() {}
+
+  /// Returns the notes for the story of a violation; none if clients have seen it themselves.
+  static List<String> notes(
+      Trials trials, Experiment experiment, RunFolder folder, Violation violation)
+      throws IOException {
+    if (violation.kind().affectsClients()) {
+      return List.of();
+    }
+    boolean hasEndedRun =
+        violation.kind() == Violation.Kind.INVARIANT || violation.kind() == Violation.Kind.CRASH;
+    if (!hasEndedRun || !trials.isSimulated() || !trials.isDeterministic()) {
+      return List.of(describe(Trial.of(folder), "In this run"));
+    }
+    long endNanos = System.nanoTime() + TIMEOUT.toNanos();
+    try {
+      Trial whole =
+          Trial.pastViolations(
+              experiment, trials.drivers(), () -> System.nanoTime() - endNanos > 0);
+      return List.of(describe(whole, "When this run continues to its end"));
+    } catch (CancellationException _) {
+      return List.of(UNKNOWN);
+    }
+  }
+
+  private static String describe(Trial trial, String scope) {
+    List<String> harm =
+        trial.violations().stream()
+            .filter(violation -> violation.kind().affectsClients())
+            .map(Violation::title)
+            .distinct()
+            .toList();
+    if (!harm.isEmpty()) {
+      return "%s, clients are harmed: %s.".formatted(scope, String.join(", ", harm));
+    }
+    boolean isChecked =
+        !trial.record().events().entries(Entry.Audited.class).isEmpty()
+            && trial.checkResults().stream()
+                .noneMatch(result ->
+                    result.status() == Status.INCONCLUSIVE || result.status() == Status.UNKNOWN);
+    return isChecked ? scope + ", clients see no violation." : UNKNOWN;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.labrys.experiment;
+
+import dev.labrys.cluster.NodeId;
+import dev.labrys.record.Entry;
+import dev.labrys.record.node.Observer;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Tracks the client and admin requests that running nodes have not answered.
+final class PendingRequests implements Observer {
+  private final Map<Long, Entry.Unanswered> pending = new LinkedHashMap<>();
+
+  boolean isEmpty() {
+    return pending.isEmpty();
+  }
+
+  Optional<Entry.Unanswered> oldest() {
+    return pending.values().stream().findFirst();
+  }
+
+  @Override
+  public void input(long nanos, int node, Input input) {
+    switch (input) {
+      case Input.Request(long id, byte[] data) ->
+          add(nanos, node, id, new String(data, StandardCharsets.US_ASCII));
+      case Input.SetMembers(long id, List<Integer> voters, _) ->
+          add(nanos, node, id, "members " + voters);
+      case Input.Transfer(long id, int target) -> add(nanos, node, id, "transfer " + target);
+      case Input.TakeSnapshot(long id) -> add(nanos, node, id, "snapshot");
+      case Input.Campaign(long id) -> add(nanos, node, id, "campaign");
+      case Input.Start _,
+          Input.Stop _,
+          Input.Message _,
+          Input.Timer _,
+          Input.Synced _,
+          Input.Closed _ -> {}
+    }
+  }
+
+  private void add(long nanos, int node, long id, String request) {
+    pending.put(id, new Entry.Unanswered(NodeId.numbered(node).name(), request, nanos));
+  }
+
+  @Override
+  public void output(long nanos, int node, Output output) {
+    if (output instanceof Output.Reply reply) {
+      pending.remove(reply.id());
+    }
+  }
+
+  @Override
+  public void crashed(long nanos, int node) {
+    pending.values().removeIf(request -> request.node().equals(NodeId.numbered(node).name()));
+  }
+}
