@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 /// How runs differ between kinds of clusters.
 ///
 /// Simulated runs are cheap, so they are short and many. Real clusters are slow to start and to
-/// recover, so their runs have several phases, and more often end with a permanent fault.
+/// recover, so their runs have several phases.
 enum Profile {
-  SIMULATED(1.7, 0, 50, 0, 85),
+  SIMULATED(1.7, 0, 50, 35, 85),
   /// Simulated servers. Like real ones, they are mostly observed through their clients.
   SERVERS(1.7, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.
@@ -41,17 +41,17 @@ enum Profile {
   /// The percentage of random endings with a partial partition, if the system tolerates that.
   final int partialPartitionPercent;
 
-  /// The percentage of the other random endings whose leader is killed and stays down.
-  final int lostLeaderPercent;
+  /// The percentage of the other random endings in which a minority is killed and stays down.
+  final int lostMinorityPercent;
 
   /// The percentage of runs that end on recovery. The others can show a later outage.
   final int earlyEndPercent;
 
-  Profile(double warmUp, int slowNetwork, int partialPartition, int lostLeader, int earlyEnd) {
+  Profile(double warmUp, int slowNetwork, int partialPartition, int lostMinority, int earlyEnd) {
     this.warmUp = warmUp;
     this.slowNetworkPercent = slowNetwork;
     this.partialPartitionPercent = partialPartition;
-    this.lostLeaderPercent = lostLeader;
+    this.lostMinorityPercent = lostMinority;
     this.earlyEndPercent = earlyEnd;
   }
 

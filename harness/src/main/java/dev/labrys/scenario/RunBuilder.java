@@ -7,6 +7,7 @@ import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultOption.DIRECTION;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.MINORITY;
+import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.scenario.Steps.batch;
 
@@ -16,6 +17,7 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,13 +106,9 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   /// Returns a run that may end with a permanent fault. Healing everything could hide that the
   /// other nodes can't elect a leader by themselves.
   Experiment withRandomEnding(List<Step> steps, double end) {
-    Plan lostLeader =
-        new Plan(
-            steps,
-            new Plan.Ending(
-                draw.nanos(end), List.of(KILL.on(LEADER)), Plan.Ending.UNTIL_RECOVERED));
     // During a membership change, a minority of all nodes could be a majority of the members.
-    if (cluster.nodes() <= 2 || lostLeader.faults().stream().anyMatch(Fault::changesMembers)) {
+    if (cluster.nodes() <= 2
+        || lost(steps, end, LEADER).faults().stream().anyMatch(Fault::changesMembers)) {
       return healed(steps, end);
     }
     if (cluster.tolerances().contains(Tolerance.PARTIAL_PARTITIONS)
@@ -118,9 +116,21 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
         && !cluster.possible(PARTIAL_PARTITIONS).isEmpty()) {
       return partitioned(steps, end);
     }
-    return draw.chance(cluster.profile().lostLeaderPercent) && cluster.allows(KILL.on(LEADER))
-        ? build(lostLeader)
-        : healed(steps, end);
+    if (!draw.chance(cluster.profile().lostMinorityPercent) || !cluster.allows(KILL.on(LEADER))) {
+      return healed(steps, end);
+    }
+    // Other runs are too few to spend any on an ending that may need no election.
+    Target minority =
+        cluster.profile() == Profile.SIMULATED
+            ? draw.any(LEADER, MINORITY_WITH_LEADER, MINORITY)
+            : LEADER;
+    return build(lost(steps, end, minority));
+  }
+
+  private Plan lost(List<Step> steps, double end, Target minority) {
+    return new Plan(
+        steps,
+        new Plan.Ending(draw.nanos(end), List.of(KILL.on(minority)), Plan.Ending.UNTIL_RECOVERED));
   }
 
   /// Returns a run of `plan`, followed by time to recover.
@@ -151,6 +161,13 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   private long recoveryNanos(Plan plan) {
     // A client may time out on each permanently failed node in turn.
     int failedNodes = plan.ending().permanent().isEmpty() ? 0 : (cluster.nodes() - 1) / 2;
-    return timing.recoveryNanos() + failedNodes * timing.timeoutNanos();
+    // A bare majority may have only one eligible candidate, which must happen to time out first. In
+    // thousands of runs, that sometimes takes many rounds.
+    boolean mayBeBare =
+        failedNodes > 0
+            && cluster.profile() == Profile.SIMULATED
+            && plan.ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED;
+    return timing.recoveryNanos()
+        + failedNodes * (timing.timeoutNanos() + (mayBeBare ? draw.nanos(10) : 0));
   }
 }
