@@ -40,6 +40,12 @@ settings:
   # Repeat an unanswered ReadIndex with the same context.
   retry-reads: "false"
   snapshot-entries: 1000
+  # The entries before a snapshot that stay in memory.
+  trailing-entries: 0
+  # Without this, each entry of a Ready is a write of its own, and the hard state is the last.
+  atomic-writes: "true"
+  # One proposal in four is padded with up to this many bytes.
+  max-padding: 0
   # Whether a leader sends entries while it writes them.
   parallel-write: "true"
   follower-reads: "true"
@@ -62,6 +68,9 @@ vary:
   streams: ["true", "false", "false"]
   retry-reads: ["true", "false"]
   snapshot-entries: [2, 5, 50, 1000]
+  trailing-entries: [0, 0, 3]
+  atomic-writes: ["true", "false"]
+  max-padding: [0, 300]
   parallel-write: ["true", "false"]
   follower-reads: ["true", "false"]
   conf-change: [single, joint, auto-leave]

@@ -7,6 +7,7 @@ import (
 	"log"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"go.etcd.io/raft/v3"
@@ -64,13 +65,14 @@ type read struct {
 
 func main() {
 	raft.SetLogger(quietLogger{&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}})
-	labrys.Serve("state log apply durable messages members learners config-at-apply campaign transfer snapshot", start)
+	labrys.Serve("state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index", start)
 }
 
 func start(env *labrys.Env) labrys.Node {
 	n := &node{env: env, settings: readSettings(env), proposals: map[uint64]func(string){}, reads: map[uint64]*read{}}
 	n.streamTo = map[uint64]uint64{}
 	n.storage = openStorage(env, n.snapshot)
+	n.storage.splitsWrites, n.storage.trailingEntries = !n.atomicWrites, n.trailingEntries
 	snapshot, err := n.storage.MemoryStorage.Snapshot()
 	check(err)
 	n.reportSnapshot(snapshot)
@@ -139,6 +141,9 @@ func (n *node) OnRequest(id uint64, command string) {
 
 // propose appends a command, which may be empty, and calls done with its result when it is applied.
 func (n *node) propose(id uint64, command string, done func(result string)) {
+	if n.maxPadding > 0 && n.env.Rand.Intn(4) == 0 {
+		command += strings.Repeat(" ", n.env.Rand.Intn(int(n.maxPadding)))
+	}
 	if err := n.raw.Propose(append(encodeID(id), command...)); err != nil {
 		n.env.Fail(id, err.Error())
 	} else {

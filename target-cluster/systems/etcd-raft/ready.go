@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/binary"
 	"slices"
+	"strings"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -141,7 +142,7 @@ func (n *node) apply(entries []Entry) {
 			n.applyConfChange(entry)
 		} else if len(entry.Data) > 0 {
 			id, result := binary.BigEndian.Uint64(entry.Data), ""
-			if command := string(entry.Data[8:]); command != "" {
+			if command := strings.TrimRight(string(entry.Data[8:]), " "); command != "" {
 				result = n.store.Apply(command)
 			}
 			if done, ok := n.proposals[id]; ok {

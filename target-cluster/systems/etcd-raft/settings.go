@@ -18,8 +18,8 @@ const blockingWrites, overlappingWrites, asyncWrites = "blocking", "overlapping"
 type settings struct {
 	writeMode, confChange                                             string
 	parallelWrite, followerReads, retryReads, streams, sendBeforeSync bool
-	busyTicks                                                         bool
-	snapshotEntries                                                   uint64
+	busyTicks, atomicWrites                                           bool
+	snapshotEntries, trailingEntries, maxPadding                      uint64
 	applyDelay                                                        time.Duration
 }
 
@@ -34,6 +34,9 @@ func readSettings(env *labrys.Env) settings {
 		streams:         boolSetting(env, "streams"),
 		sendBeforeSync:  boolSetting(env, "send-before-sync"),
 		snapshotEntries: numberSetting(env, "snapshot-entries"),
+		trailingEntries: settingAtLeast(env, "trailing-entries", 0),
+		maxPadding:      settingAtLeast(env, "max-padding", 0),
+		atomicWrites:    boolSetting(env, "atomic-writes"),
 		applyDelay:      time.Duration(numberSetting(env, "apply-delay-ms")) * time.Millisecond,
 	}
 }
@@ -74,10 +77,12 @@ func boolSetting(env *labrys.Env, name string) bool {
 	return value
 }
 
-func numberSetting(env *labrys.Env, name string) uint64 {
+func numberSetting(env *labrys.Env, name string) uint64 { return settingAtLeast(env, name, 1) }
+
+func settingAtLeast(env *labrys.Env, name string, least uint64) uint64 {
 	value, err := strconv.ParseUint(env.Settings[name], 10, 31)
-	if err != nil || value == 0 {
-		log.Fatalf("the setting %s must be a positive number, not %q", name, env.Settings[name])
+	if err != nil || value < least {
+		log.Fatalf("the setting %s must be a number from %d on, not %q", name, least, env.Settings[name])
 	}
 	return value
 }

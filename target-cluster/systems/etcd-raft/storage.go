@@ -14,13 +14,16 @@ const logFile = "log"
 
 // storage is a MemoryStorage with a write-ahead log. Each record of the log holds a snapshot, which
 // may be empty, the hard state and any number of entries, so a Ready is saved completely or not at
-// all. A snapshot starts a new log.
+// all, unless writes are split. A snapshot starts a new log.
 type storage struct {
 	*raft.MemoryStorage
 	env         *labrys.Env
 	durableTerm uint64
 	hardState   HardState
 	current     func() Snapshot
+
+	splitsWrites    bool
+	trailingEntries uint64
 }
 
 // openStorage recovers a node's log. The function current returns a snapshot of its state machine.
@@ -66,12 +69,17 @@ func (s *storage) update(snapshot Snapshot, hardState HardState, entries []Entry
 
 // save writes a Ready, and returns whether the library requires a sync.
 func (s *storage) save(ready raft.Ready) bool {
+	previous := s.hardState
 	s.update(ready.Snapshot, ready.HardState, ready.Entries)
 	hasSnapshot := !raft.IsEmptySnap(ready.Snapshot)
 	if hasSnapshot {
 		s.env.Replace(logFile, encodeRecord(ready.Snapshot, s.hardState, ready.Entries))
 	} else if len(ready.Entries) > 0 || !raft.IsEmptyHardState(ready.HardState) {
-		s.env.Append(logFile, encodeRecord(held(&pb.Snapshot{}), s.hardState, ready.Entries))
+		entries := ready.Entries
+		for ; s.splitsWrites && len(entries) > 0; entries = entries[1:] {
+			s.env.Append(logFile, encodeRecord(held(&pb.Snapshot{}), previous, entries[:1]))
+		}
+		s.env.Append(logFile, encodeRecord(held(&pb.Snapshot{}), s.hardState, entries))
 	}
 	return ready.MustSync || hasSnapshot
 }
@@ -88,14 +96,17 @@ func (s *storage) synced() {
 func (s *storage) compact(snapshot Snapshot) {
 	_, err := s.CreateSnapshot(get(snapshot.Metadata.Index), pointer(snapshot.Metadata.ConfState), snapshot.Data)
 	check(err)
-	check(s.Compact(get(snapshot.Metadata.Index)))
+	index := get(snapshot.Metadata.Index)
+	if err := s.Compact(index - min(index, s.trailingEntries)); err != raft.ErrCompacted {
+		check(err)
+	}
 	s.env.Replace(logFile, encodeRecord(snapshot, s.hardState, s.entries()))
 }
 
 func (s *storage) snapshotIndex() uint64 {
-	first, err := s.FirstIndex()
+	snapshot, err := s.MemoryStorage.Snapshot()
 	check(err)
-	return first - 1
+	return get(snapshot.Metadata.Index)
 }
 
 func (s *storage) lastIndex() uint64 {

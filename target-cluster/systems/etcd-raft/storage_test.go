@@ -64,3 +64,13 @@ func TestInstalledSnapshotKeepsTheVoteAndIsSynced(t *testing.T) {
 		t.Error("the snapshot would not be synced")
 	}
 }
+
+func TestSplitWritesStoreTheEntriesBeforeTheTerm(t *testing.T) {
+	s, recorder := openLog(nil)
+	s.splitsWrites = true
+	saveEntries(s, 2, 2, 5)
+	saveEntries(s, 3, 3, 4)
+	data := recorder.File(logFile)
+	expectLog(t, data[:len(data)-1], "term 2, vote 2, snapshot 1: 2 3 3")
+	expectLog(t, data, "term 3, vote 2, snapshot 1: 2 3 3")
+}

@@ -20,7 +20,7 @@ election-timeout: 1s
 status: true
 workload: cas-register
 # Each node is a process, so large clusters are slow.
-cluster-sizes: [3, 3, 3, 4, 4, 5]
+cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5]
 settings:
   library: 1.7.3
   pre-vote: "true"
@@ -38,7 +38,10 @@ settings:
   failed-calls: timed-out
   # Whether the sync of new entries blocks the node, or only its goroutine.
   append-blocks: goroutine
+  # Without this, the steps of a membership change follow no Barrier, and don't wait for each other.
+  serial-changes: "true"
 vary:
+  serial-changes: ["true", "false"]
   failed-calls: [timed-out, refused, refused]
   append-blocks: [node, goroutine, goroutine]
   goroutine-delays: [none, short, long]

@@ -37,7 +37,7 @@ type node struct {
 }
 
 func main() {
-	goroutines.Serve("state log apply messages members learners config-at-append transfer snapshot", start)
+	goroutines.Serve("state log apply messages members learners config-at-append transfer snapshot read-index always-replies", start)
 }
 
 func start(p *goroutines.Process) goroutines.Service {
@@ -112,6 +112,9 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 		return
 	}
 	defer n.changingMembers.Unlock()
+	if n.Settings["serial-changes"] == "false" {
+		n.submitChanges(voters, learners)
+	}
 	err := n.raft.Barrier(enqueueTimeout).Error()
 	for err == nil {
 		current, nonvoters := n.latestVoters(), n.latestServers(raft.Nonvoter)
@@ -129,6 +132,28 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 		}
 	}
 	n.reply(id, err, noResult)
+}
+
+// submitChanges requests all changes of voters at once, which the library must perform one at a time.
+// The caller repeats those that fail.
+func (n *node) submitChanges(voters, learners []uint64) {
+	var futures []raft.Future
+	current := n.latestVoters()
+	for _, id := range voters {
+		if !contains(current, id) {
+			futures = append(futures, n.raft.AddVoter(serverID(id), address(id), 0, enqueueTimeout))
+		}
+	}
+	for _, id := range current {
+		if contains(learners, id) {
+			futures = append(futures, n.raft.DemoteVoter(serverID(id), 0, enqueueTimeout))
+		} else if !contains(voters, id) {
+			futures = append(futures, n.raft.RemoveServer(serverID(id), 0, enqueueTimeout))
+		}
+	}
+	for _, future := range futures {
+		_ = future.Error()
+	}
 }
 
 func (n *node) OnTransfer(id, target uint64) {

@@ -26,6 +26,7 @@ settings:
   max-message-size: 1048576
   max-inflight: 256
   max-committed-size: 1048576
+  max-uncommitted-size: 1048576
   # Send on ordered connections, and report peers as unreachable.
   streams: "false"
   # Use advance_append_async, and keep running during a sync.
@@ -35,6 +36,10 @@ settings:
   # Apply committed entries up to this much later.
   apply-delay-ms: 0
   snapshot-entries: 1000
+  # Sometimes answer that a snapshot is temporarily unavailable.
+  slow-snapshots: "false"
+  # One proposal in four is padded with up to this many bytes.
+  max-padding: 0
   follower-reads: "true"
   # Repeat an unanswered read_index with the same context.
   retry-reads: "false"
@@ -52,6 +57,9 @@ vary:
   max-message-size: [0, 128, 1048576]
   max-inflight: [1, 4, 256]
   max-committed-size: [1, 1048576]
+  max-uncommitted-size: [256, 1048576]
+  max-padding: [0, 300]
+  slow-snapshots: ["true", "false"]
   streams: ["true", "false"]
   async-writes: ["true", "false"]
   batch-ms: [0, 2, 20]

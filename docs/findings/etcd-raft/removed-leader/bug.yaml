@@ -10,3 +10,4 @@ upstream:
     "PR 536": https://github.com/etcd-io/raft/pull/536
 symptoms:
   - {finding: linearizable-reads, within: 500ms}
+  - {finding: read-quorum, within: 500ms}

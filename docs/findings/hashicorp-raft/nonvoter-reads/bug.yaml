@@ -9,3 +9,4 @@ upstream:
     "#725": https://github.com/hashicorp/raft/issues/725
 symptoms:
   - {finding: linearizable-reads, set: {reads: verify-leader}, within: 1s}
+  - {finding: read-quorum, set: {reads: verify-leader}, within: 1s}

@@ -7,3 +7,4 @@ upstream:
   searched: 2026-12-29
 symptoms:
   - {finding: linearizable-reads, set: {reads: verify-leader}, within: 1s}
+  - {finding: read-quorum, set: {reads: verify-leader}, within: 1s}

@@ -10,3 +10,4 @@ symptoms:
   # A slow disk or state machine delays the read.
   - {finding: linearizable-reads, within: 400ms}
   - {finding: linearizable-reads, set: {follower-reads: "true"}, within: 100ms, node: any}
+  - {finding: read-quorum, within: 400ms}

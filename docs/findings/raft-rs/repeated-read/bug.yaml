@@ -9,3 +9,4 @@ symptoms:
   - {finding: linearizable-reads, within: 100ms}
   - {finding: linearizable-reads, set: {apply-delay-ms: 200}, within: 400ms}
   - {finding: linearizable-reads, set: {follower-reads: "true"}, within: 100ms, node: any}
+  - {finding: read-quorum, within: 400ms}

@@ -69,7 +69,7 @@ fn main() -> std::io::Result<()> {
 }
 
 impl Service for Node {
-    const FEATURES: &str = "state log apply durable messages members learners campaign snapshot";
+    const FEATURES: &str = "state log apply durable messages members learners campaign snapshot read-index always-replies";
 
     async fn start(context: Arc<Context>) -> Node {
         let shared = Arc::new(Shared {

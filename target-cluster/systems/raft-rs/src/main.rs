@@ -62,7 +62,7 @@ fn main() -> std::io::Result<()> {
 }
 
 impl labrys::Node for Node {
-    const FEATURES: &str = "state log apply durable messages members learners config-at-apply campaign transfer snapshot";
+    const FEATURES: &str = "state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index";
 
     fn start(env: Arc<Env>) -> Node {
         let log = Log::open(env.clone());
@@ -83,6 +83,7 @@ impl labrys::Node for Node {
         };
         node.env
             .set_timer(TICK_TIMER, Duration::from_nanos(node.env.random(TICK.as_nanos() as u64)));
+        report::voters(&node.env, &node.raw.raft);
         node.observe();
         node.process();
         node
@@ -183,7 +184,10 @@ impl Node {
         }
     }
 
-    fn propose(&mut self, id: u64, command: String, proposal: Proposal) {
+    fn propose(&mut self, id: u64, mut command: String, proposal: Proposal) {
+        if self.settings.max_padding > 0 && self.env.random(4) == 0 {
+            command += &" ".repeat(self.env.random(self.settings.max_padding) as usize);
+        }
         match self.raw.propose(encode_id(id), command.into()) {
             Ok(()) => drop(self.proposals.insert(id, proposal)),
             Err(error) => self.env.reply(id, Reply::Fail(error.to_string())),

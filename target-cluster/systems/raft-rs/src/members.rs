@@ -50,7 +50,7 @@ impl Node {
             Ok(config) => config,
             Err(error) => return self.env.crash(&format!("apply_conf_change failed: {error}")),
         };
-        report::voters(&self.env, &config);
+        report::voters(&self.env, &self.raw.raft);
         self.raw.mut_store().applied.set_conf_state(config);
         self.observe(); // A smaller quorum may commit more entries.
         if self.settings.removed_leader.is_zero() {

@@ -123,7 +123,7 @@ impl Node {
         if entry.entry_type != EntryType::EntryNormal {
             return self.apply_conf_change(entry);
         }
-        let command = String::from_utf8_lossy(&entry.data);
+        let command = String::from_utf8_lossy(entry.data.trim_ascii_end());
         let result = if command.is_empty() { String::new() } else { log.store.apply(&command) };
         self.env.report(Event::Digest { index, hash: log.store.digest() });
         match decode_id(&entry.context).and_then(|id| self.proposals.remove_entry(&id)) {

@@ -28,7 +28,6 @@ impl Reporter {
         reporter.snapshot(log.base);
         reporter.entries(&log.entries);
         env.report(Event::Restore(log.base.index));
-        voters(&env, log.applied.get_conf_state());
         reporter
     }
 
@@ -38,7 +37,7 @@ impl Reporter {
             && last.index > self.snapshot
         {
             self.snapshot(Position { index: last.index, term: last.term });
-            voters(&self.env, last.get_conf_state());
+            voters(&self.env, raft);
         }
         self.entries(raft.raft_log.unstable_entries());
         let end = raft.raft_log.last_index() + 1;
@@ -86,7 +85,9 @@ impl Reporter {
     }
 }
 
-pub fn voters(env: &Env, config: &ConfState) {
+/// Reports the voters that the library counts, which may not be those that it was given.
+pub fn voters(env: &Env, raft: &Raft<Log>) {
+    let config = raft.prs().conf().to_conf_state();
     env.report(Event::Voters { voters: &config.voters, outgoing: &config.voters_outgoing });
 }
 

@@ -21,6 +21,11 @@ pub fn config(env: &Env) -> Config {
         max_size_per_msg: env.setting("max-message-size"),
         max_inflight_msgs: env.setting("max-inflight"),
         max_committed_size_per_ready: env.setting("max-committed-size"),
+        // The library rejects a limit below that of a message.
+        max_uncommitted_size: u64::max(
+            env.setting("max-uncommitted-size"),
+            env.setting("max-message-size"),
+        ),
         ..Config::default()
     }
 }
@@ -32,6 +37,7 @@ pub struct Settings {
     pub batch: Duration,
     pub apply_delay: Duration,
     pub snapshot_entries: u64,
+    pub max_padding: u64,
     pub follower_reads: bool,
     pub retry_reads: bool,
     /// `None` changes one node at a time, without joint consensus.
@@ -53,6 +59,7 @@ impl Settings {
             batch: Duration::from_millis(env.setting("batch-ms")),
             apply_delay: Duration::from_millis(env.setting("apply-delay-ms")),
             snapshot_entries: env.setting("snapshot-entries"),
+            max_padding: env.setting("max-padding"),
             follower_reads: env.setting("follower-reads"),
             retry_reads: env.setting("retry-reads"),
             transition: env.choice("conf-change", &transitions),

@@ -143,6 +143,9 @@ impl Storage for Log {
 
     /// Returns a fresh snapshot, because a follower rejects one from before it became a member.
     fn snapshot(&self, _request_index: u64, _to: u64) -> raft::Result<Snapshot> {
+        if self.env.setting("slow-snapshots") && self.env.random(4) == 0 {
+            return Err(StorageError::SnapshotTemporarilyUnavailable.into());
+        }
         Ok(self.current_snapshot())
     }
 }
