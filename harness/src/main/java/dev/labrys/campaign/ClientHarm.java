@@ -9,14 +9,13 @@ import dev.labrys.record.Entry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CancellationException;
 
 /// Tells whether clients are harmed in a run whose violation only the nodes show. A simulation ends
 /// at such a violation, so it is repeated to its end.
 final class ClientHarm {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String UNKNOWN =
-      "Whether clients would be harmed in this run is unknown: it could not be checked to its end.";
+      "Whether clients would be harmed in this run is unknown: some checks have no verdict.";
 
   private ClientHarm() {}
 
@@ -24,7 +23,8 @@ final class ClientHarm {
   static List<String> notes(
       Trials trials, Experiment experiment, RunFolder folder, Violation violation)
       throws IOException {
-    if (violation.kind().affectsClients()) {
+    // Whether a diverged replica harms clients depends on whether they read it locally.
+    if (violation.kind().affectsClients() || violation.kind() == Violation.Kind.DIVERGED_REPLICA) {
       return List.of();
     }
     boolean hasEndedRun =
@@ -37,8 +37,14 @@ final class ClientHarm {
       Trial whole =
           Trial.pastViolations(
               experiment, trials.drivers(), () -> System.nanoTime() - endNanos > 0);
-      return List.of(describe(whole, "When this run continues to its end"));
-    } catch (CancellationException _) {
+      boolean hasCrashes = !whole.record().events().entries(Entry.Panicked.class).isEmpty();
+      return List.of(
+          describe(
+              whole,
+              "When this run continues to its end"
+                  + (hasCrashes ? ", with no supervisor for crashed nodes" : "")));
+    } catch (IOException | RuntimeException _) {
+      // The finding stands even if a broken cluster can't finish its run.
       return List.of(UNKNOWN);
     }
   }
@@ -56,8 +62,8 @@ final class ClientHarm {
     boolean isChecked =
         !trial.record().events().entries(Entry.Audited.class).isEmpty()
             && trial.checkResults().stream()
-                .noneMatch(result ->
-                    result.status() == Status.INCONCLUSIVE || result.status() == Status.UNKNOWN);
+                .allMatch(
+                    result -> result.status() == Status.VALID || result.status() == Status.INVALID);
     return isChecked ? scope + ", clients see no violation." : UNKNOWN;
   }
 }

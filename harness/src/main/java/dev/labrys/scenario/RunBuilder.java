@@ -162,7 +162,9 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
     // A client may time out on each permanently failed node in turn.
     int failedNodes = plan.ending().permanent().isEmpty() ? 0 : (cluster.nodes() - 1) / 2;
     // A bare majority may have only one eligible candidate, which must happen to time out first. In
-    // thousands of runs, that sometimes takes many rounds.
+    // thousands of runs, that sometimes takes many rounds. Systems that tolerate partial
+    // partitions,
+    // and so get the other endings, keep ineligible nodes from disrupting it.
     boolean mayBeBare =
         failedNodes > 0
             && cluster.profile() == Profile.SIMULATED

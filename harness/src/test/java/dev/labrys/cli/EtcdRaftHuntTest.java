@@ -89,7 +89,7 @@ final class EtcdRaftHuntTest {
         hunt("--set library=./raft --ignore reported --runs 200 --fail-fast --no-shrink");
 
     assertThat(hunt.exitCode()).as(hunt.toString()).isOne();
-    assertThat(hunt.out()).contains("new: Linearizable Reads in");
+    assertThat(hunt.out()).contains("new: Read Quorum in");
     assertThat(hunt.err()).doesNotContain("can't be recognized");
   }
 

@@ -150,12 +150,15 @@ public final class RunEvents {
     return List.copyOf(faults.values());
   }
 
-  /// Returns whether a fault outlasts the start of the quiet period, which explains why a node does
-  /// not catch up.
-  public boolean hasPermanentFault() {
-    return !permanentFaults().isEmpty();
+  /// Returns whether a permanent fault explains why `node` does not catch up. Another node that
+  /// stays down does not.
+  public boolean hasPermanentFault(String node) {
+    return permanentFaults().stream()
+        .anyMatch(fault ->
+            fault.targets(node) || fault.isFailed() || !fault.has(FaultEffect.STOPS_PROCESS));
   }
 
+  /// Returns the faults that outlast the start of the quiet period.
   public List<RecordedFault> permanentFaults() {
     long quietNanos = start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
     return faults().stream()

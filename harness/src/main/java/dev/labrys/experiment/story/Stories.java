@@ -2,6 +2,7 @@ package dev.labrys.experiment.story;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Operation;
@@ -144,7 +145,15 @@ public final class Stories {
       }
       addFailedWrites(operations);
     } else if (last.isPresent()) {
-      addBreach(last.get());
+      // If the run has continued, further steps may have the same time.
+      addBreach(
+          execution
+              .breach()
+              .filter(each ->
+                  each.violation().property().equals(violation.property())
+                      && Continuation.isPossible(violation.property()))
+              .map(Execution.Breach::moment)
+              .orElse(last.get()));
     } else {
       addEnd();
     }

@@ -133,7 +133,7 @@ public final class Replicas {
         .filter(step ->
             step.entry().step() != AuditStep.TRANSFER && !isDown(node) && hadEnoughTime(step))
         // A follower that has missed the quiet period may need new writes to catch up.
-        .filter(step -> step.entry().step() == AuditStep.LEADER || !events.hasPermanentFault())
+        .filter(step -> step.entry().step() == AuditStep.LEADER || !events.hasPermanentFault(node))
         .map(step ->
             judge(
                 new Violation(
@@ -209,7 +209,7 @@ public final class Replicas {
     long applied = maxApplied(poll -> poll.entry().node().equals(node));
     long startNanos = events.start(Entry.Phase.REPLICA_AUDIT).orElseThrow();
     return applied < 0
-        ? events.hasPermanentFault() || isDown(node)
+        ? events.hasPermanentFault(node) || isDown(node)
         : applied < maxApplied(poll -> poll.nanos() <= startNanos);
   }
 

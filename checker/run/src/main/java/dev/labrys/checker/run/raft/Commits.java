@@ -107,6 +107,7 @@ final class Commits {
     if (decision != null) {
       long index = Math.min(decision.commitIndex(), node.durableIndex);
       if (index > committed.lastIndex()) {
+        requireInLaterLeaders(node, node.log.at(index), decision.term());
         committed.advance(node.log, index, decision.term());
       }
     }
@@ -195,6 +196,10 @@ final class Commits {
               node)
           .about(index);
     }
+    requireInLaterLeaders(node, entry, term);
+  }
+
+  private void requireInLaterLeaders(NodeView node, Position entry, long term) {
     for (NodeView other : nodes) {
       if (other.isLeader() && other.state.term() > term && !other.log.covers(entry)) {
         throw Invariant.LEADER_COMPLETENESS
@@ -203,7 +208,7 @@ final class Commits {
                     .formatted(other, other.state.term(), entry, node, term),
                 other,
                 node)
-            .about(index);
+            .about(entry.index());
       }
     }
   }

@@ -124,10 +124,11 @@ public final class RaftCheck implements Observer {
       if (violated.add(e.property())) {
         CheckResult result = judge(e, nanos - events.origin().monotonicNanos(), source);
         results.add(result);
+        if (Continuation.isUnconditional(e.property())) {
+          return;
+        }
         isOver = result.status() != Status.INVALID || !Continuation.isPossible(e.property());
-        if (result.status() == Status.INVALID
-            && !Continuation.isUnconditional(e.property())
-            && stopsRun.test(result)) {
+        if (result.status() == Status.INVALID && stopsRun.test(result)) {
           throw e;
         }
       }
@@ -169,7 +170,12 @@ public final class RaftCheck implements Observer {
             : excuses.forViolation(nodes.getFirst(), nanos);
     return excuse
         .map(fault ->
-            Excuses.result(fault, violation.describe() + "; no invariants were checked after that"))
+            Excuses.result(
+                fault,
+                violation.describe()
+                    + (Continuation.isUnconditional(e.property())
+                        ? "; it was not checked after that"
+                        : "; no invariants were checked after that")))
         .orElseGet(() -> new CheckResult.Violated("invariant", violation));
   }
 }

@@ -193,6 +193,10 @@ final class InvariantsTest {
             "applied entry 1, which the sole voter",
             COMMITTED_IN_MEMORY + "1: apply 1 7"),
         new Violation(
+            Invariant.LEADER_COMPLETENESS,
+            "which n1 committed in term 1",
+            COMMITTED_IN_MEMORY + "2: follower 2 3 0; grant 3 2\n3: leader 2 3 0\n1: durable 1 1"),
+        new Violation(
             Invariant.COMMITMENT,
             "not yet stored",
             COMMITTED_IN_MEMORY + "2: entry 1 1 7; follower 1 0 1"),
