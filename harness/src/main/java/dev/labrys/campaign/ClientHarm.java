@@ -1,6 +1,6 @@
 package dev.labrys.campaign;
 
-import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -61,9 +61,16 @@ final class ClientHarm {
     }
     boolean isChecked =
         !trial.record().events().entries(Entry.Audited.class).isEmpty()
-            && trial.checkResults().stream()
-                .allMatch(
-                    result -> result.status() == Status.VALID || result.status() == Status.INVALID);
+            && trial.checkResults().stream().noneMatch(ClientHarm::mayHideHarm);
     return isChecked ? scope + ", clients see no violation." : UNKNOWN;
+  }
+
+  /// A shrunk run is often too small to be valid, although all that its clients saw was checked.
+  private static boolean mayHideHarm(CheckResult result) {
+    return switch (result.status()) {
+      case VALID, INVALID -> false;
+      case VACUOUS -> List.of("recovery", "audit").contains(result.checker());
+      case UNKNOWN, INCONCLUSIVE -> true;
+    };
   }
 }

@@ -10,6 +10,7 @@ import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,13 @@ public record Reproduction(
   public static Reproduction write(Trials trials, Experiment experiment, Violation violation)
       throws IOException {
     RunFolder folder = trials.folder(experiment);
-    List<Story> stories = trials.stories(folder);
+    List<Story> stories = new ArrayList<>();
+    for (Story each : trials.stories(folder)) {
+      stories.add(
+          each.violation().id().equals(violation.id())
+              ? each.withNotes(ClientHarm.notes(trials, experiment, folder, violation))
+              : each);
+    }
     Files.writeString(
         folder.path().resolve("story.txt"),
         stories.stream().map(StoryText::of).collect(Collectors.joining("\n")));
@@ -41,13 +48,11 @@ public record Reproduction(
         Files.exists(folder.sourceLines())
             ? JsonFiles.read(folder.sourceLines(), SourceLines.class)
             : new SourceLines(Map.of());
-    List<String> harm =
-        story.isPresent() ? ClientHarm.notes(trials, experiment, folder, violation) : List.of();
     return new Reproduction(
         experiment,
         folder,
         story
-            .map(each -> each.withoutContext().withNotes(harm))
+            .map(Story::withoutContext)
             .orElseGet(() -> Story.of(violation).withNotes(List.of(NOT_REPEATED))),
         story.map(Story::violation).flatMap(lines::origin));
   }

@@ -7,6 +7,7 @@ import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,18 @@ final class AuditCheckTest {
     run.phase(Entry.Phase.QUIET);
     long fault = run.inject("n1");
     run.after(isPermanent ? 5 : 0).heal(fault);
+    run.audit();
+    run.after(10).audited(AuditStep.PROBE, "n1", 10, 0, 1);
+
+    assertThat(verdict()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2, INVALID", "n1, INCONCLUSIVE"})
+  void nodeThatStaysDownExcusesOnlyItself(String stopped, Status status) {
+    run.phase(Entry.Phase.QUIET);
+    long fault = run.inject(stopped, FaultEffect.STOPS_PROCESS);
+    run.after(5).heal(fault);
     run.audit();
     run.after(10).audited(AuditStep.PROBE, "n1", 10, 0, 1);
 
