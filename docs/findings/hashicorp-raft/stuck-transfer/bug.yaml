@@ -9,3 +9,5 @@ upstream:
     "#696": https://github.com/hashicorp/raft/issues/696
 symptoms:
   - {finding: no-recovery, within: 10s}
+  # The audit transfers the leadership too.
+  - {finding: stuck-replica, within: 10s}
