@@ -8,3 +8,7 @@ grep -q google.golang.org/protobuf "$library/raftpb/raft.pb.go" && tags='' || ta
 # Go writes counters only if the main package has some too.
 [ "${2:-}" != true ] || GOFLAGS=-coverpkg=.,go.etcd.io/raft/v3/...
 go -C adapter build -tags="$tags" -trimpath -buildvcs=false -o ../node .
+# The shared library only makes hunts faster, and needs a C compiler.
+[ "${2:-}" = true ] ||
+  CGO_ENABLED=1 go -C adapter build -tags="shared,$tags" -trimpath -buildvcs=false -buildmode=c-shared -o ../node.so . ||
+  rm -f node.so

@@ -63,10 +63,11 @@ type read struct {
 	ticks   int
 }
 
-func main() {
-	raft.SetLogger(quietLogger{&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}})
-	labrys.Serve("state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index", start)
-}
+const features = "state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index"
+
+func init() { raft.SetLogger(quietLogger{&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}}) }
+
+func main() { labrys.Serve(features, start) }
 
 func start(env *labrys.Env) labrys.Node {
 	n := &node{env: env, settings: readSettings(env), proposals: map[uint64]func(string){}, reads: map[uint64]*read{}}

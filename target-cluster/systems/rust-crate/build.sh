@@ -65,3 +65,6 @@ fi
 unset CARGO_PROFILE_DEV_DEBUG
 cargo build --offline --message-format short --target-dir "$target"
 cp "$output/debug/node" node
+for shared in "$output/debug/libnode.so" "$output/debug/libnode.dylib"; do
+  [ ! -f "$shared" ] || cp "$shared" node.so
+done

@@ -62,6 +62,7 @@ mod env;
 mod input;
 mod output;
 mod replay;
+mod shared;
 mod stack;
 mod store;
 #[cfg(feature = "tokio")]
@@ -80,6 +81,8 @@ pub use env::Env;
 pub use input::Input;
 pub use output::{Event, Position, Reply, Role, Summary, Vote};
 pub use replay::replay;
+#[doc(hidden)]
+pub use shared::step_in_place;
 pub use store::{Store, hash, join_records, split_records};
 
 use input::Words;
@@ -128,6 +131,19 @@ fn is_failing() -> bool {
     std::thread::panicking() || IS_ABORTING.load(Relaxed)
 }
 
+/// Unlike `catch_unwind`, a hook sees the stack, and panics that an async runtime catches.
+fn report_panics() {
+    panic::set_hook(Box::new(|info| {
+        let message = format!("panic: {}", info.payload_as_str().unwrap_or_default());
+        let report = stack::describe(&message, info.location());
+        emit!("crash{}", Text(&report));
+    }));
+}
+
+/// The running nodes, by their numbers.
+#[doc(hidden)]
+pub type Nodes<N> = BTreeMap<u64, (Arc<Env>, N)>;
+
 /// The connection to Labrys.
 struct Host<N> {
     inputs: BufReader<File>,
@@ -145,12 +161,7 @@ impl<N: Node> Host<N> {
         let inputs = BufReader::new(File::open(path("LABRYS_INPUT")?)?);
         let mut outputs = File::options().write(true).open(path("LABRYS_OUTPUT")?)?;
         writeln!(outputs, "labrys 1{}", Text(N::FEATURES))?;
-        // Unlike catch_unwind, a hook sees the stack, and panics that an async runtime catches.
-        panic::set_hook(Box::new(|info| {
-            let message = format!("panic: {}", info.payload_as_str().unwrap_or_default());
-            let report = stack::describe(&message, info.location());
-            emit!("crash{}", Text(&report));
-        }));
+        report_panics();
         Ok(Host { inputs, outputs: OUTPUTS.get_or_init(|| outputs), node: PhantomData })
     }
 
@@ -158,8 +169,7 @@ impl<N: Node> Host<N> {
     fn serve_nodes(&mut self) -> io::Result<bool> {
         let (mut nodes, mut line) = (BTreeMap::new(), String::new());
         while self.inputs.read_line(&mut line)? > 0 {
-            let words = Words(line.trim_end_matches('\n'));
-            let _ = panic::catch_unwind(AssertUnwindSafe(|| Self::step(&mut nodes, words)));
+            Self::handle(&mut nodes, &line);
             emit!("done");
             output::flush(&mut self.outputs)?;
             if nodes.is_empty() {
@@ -170,7 +180,12 @@ impl<N: Node> Host<N> {
         Ok(false)
     }
 
-    fn step(nodes: &mut BTreeMap<u64, (Arc<Env>, N)>, mut words: Words) {
+    fn handle(nodes: &mut Nodes<N>, line: &str) {
+        let words = Words(line.trim_end_matches('\n'));
+        let _ = panic::catch_unwind(AssertUnwindSafe(|| Self::step(nodes, words)));
+    }
+
+    fn step(nodes: &mut Nodes<N>, mut words: Words) {
         let (id, now) = (words.number(), words.number());
         match words.word() {
             "start" => {

@@ -100,13 +100,15 @@ final class Batch {
   ///
   /// @param isSpare whether each run must wait for idle processors
   private void work(boolean isSpare) {
-    while (mayStart()) {
-      if (isSpare) {
-        awaitIdleProcessors();
+    try (Worker worker = trials.worker()) {
+      while (mayStart()) {
+        if (isSpare) {
+          awaitIdleProcessors();
+        }
+        Await.untilUninterruptibly(
+            MAX_OUTAGE_WAIT, () -> !mayStart() || !trials.isConfirmingOutage());
+        start().ifPresent(run -> finish(run, campaign.execute(run, worker, deadline)));
       }
-      Await.untilUninterruptibly(
-          MAX_OUTAGE_WAIT, () -> !mayStart() || !trials.isConfirmingOutage());
-      start().ifPresent(run -> finish(run, campaign.execute(run, deadline)));
     }
   }
 

@@ -117,13 +117,18 @@ public final class Campaign {
   }
 
   /// Performs one run. If the deadline cuts it short, only what it has proven counts.
-  Result execute(PlannedRun run, Deadline deadline) {
+  Result execute(PlannedRun run, Worker worker, Deadline deadline) {
     long start = System.nanoTime();
     try {
       Experiment experiment = run.experiment().get();
+      Optional<Worker.Reply> reply = worker.perform(run.id(), experiment).filter(this::isFamiliar);
+      if (reply.isPresent()) {
+        return new Result(reply.get().tally(), Optional.of(experiment));
+      }
       Trial trial = trials.perform(experiment, deadline, _ -> true);
       slowestRunNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
       Tally result = Tally.of(run.id(), experiment, trial, trials.triage());
+      worker.calibrate(run.id(), experiment, result);
       // A simulated run that is cut short throws instead.
       if (!trials.isSimulated()
           && deadline.isOver()
@@ -142,6 +147,16 @@ public final class Campaign {
     } catch (RuntimeException | Error e) {
       return failure(Tally.EMPTY.withProblem(run.id() + ": " + e), deadline);
     }
+  }
+
+  /// Returns whether a worker's run shows nothing for the first time. Otherwise it is repeated in
+  /// the way in which users will replay it.
+  private synchronized boolean isFamiliar(Worker.Reply reply) {
+    return reply.tally().findings().stream().map(Finding::key).allMatch(examples::containsKey)
+        && reply.tally().undecided().stream()
+            .map(Undecided::key)
+            .allMatch(undecidedExamples::containsKey)
+        && trials.warnings().containsAll(reply.warnings());
   }
 
   /// Stopping a real run can make it fail, and so can an interrupt, which reaches child processes

@@ -102,7 +102,7 @@ public final class SavedRuns {
   /// Adds the other runs of each finding to its folders, and saves an example of each reason for
   /// having no verdict. Vacuous runs are saved only if the campaign has no verdict either.
   public Tally finish(Goal goal) {
-    trials.triageWarnings().forEach(monitor::log);
+    trials.warnings().forEach(monitor::log);
     Tally tally = campaign.tally();
     for (Finding finding : tally.found()) {
       for (Reproduction run : runs(finding)) {

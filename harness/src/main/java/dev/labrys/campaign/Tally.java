@@ -61,7 +61,7 @@ public record Tally(
   }
 
   /// Returns the result of one run.
-  static Tally of(RunId run, Experiment experiment, Trial trial, Triage triage) {
+  public static Tally of(RunId run, Experiment experiment, Trial trial, Triage triage) {
     RunEvents events = trial.record().events();
     // A run counts once for a known bug, however many of its symptoms it shows.
     Map<Finding.Key, Finding> distinct = new LinkedHashMap<>();

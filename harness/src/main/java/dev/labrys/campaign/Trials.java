@@ -17,12 +17,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +47,7 @@ public final class Trials {
   /// The folders to which results refer, which are never deleted.
   private final Set<RunFolder> published = ConcurrentHashMap.newKeySet();
 
+  private final Set<String> workerWarnings = new ConcurrentSkipListSet<>();
   private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final PatchedReplayer replayer;
   private final Triage triage;
@@ -198,9 +201,16 @@ public final class Trials {
     return triage;
   }
 
-  /// Returns what has kept violations from being attributed to known bugs.
-  List<String> triageWarnings() {
-    return Stream.concat(replayer.warnings().stream(), triage.warnings().stream()).toList();
+  /// Returns a worker, which the caller must close.
+  public Worker worker() {
+    return new Worker(drivers, workerWarnings::add);
+  }
+
+  /// Returns what has slowed the runs, or kept violations from being attributed to known bugs.
+  List<String> warnings() {
+    return Stream.of(workerWarnings, replayer.warnings(), triage.warnings())
+        .flatMap(Collection::stream)
+        .toList();
   }
 
   int parallel() {

@@ -3,16 +3,27 @@ package dev.labrys.experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.system.file.Workspace;
 import java.nio.file.Path;
+import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
 /// share. A command opens one, and closes it after its last run. Thread-safe.
 public final class Drivers implements AutoCloseable {
-  private final Workspace workspace = new Workspace();
+  private final Workspace workspace;
   private final Path registry;
 
   /// @param registry the directory in which processes are registered for cleanup
   public Drivers(Path registry) {
+    this(registry, new Workspace());
+  }
+
+  public Drivers(Path registry, Workspace workspace) {
     this.registry = registry;
+    this.workspace = workspace;
+  }
+
+  /// See [Workspace#builds].
+  public Map<String, String> builds() {
+    return workspace.builds();
   }
 
   /// Returns the driver of a cluster, without building or starting anything.

@@ -262,9 +262,14 @@ final class SwarmTest {
 
   @Test
   void drawnPlansSurviveARoundTripThroughText() {
-    Swarm swarm = swarm("labrys-raft");
+    Swarm simulated =
+        new Swarm(
+            new ClusterPlan("etcd-raft", Deployment.SIMULATION, 3, Settings.NONE),
+            OptionalInt.empty(),
+            Capabilities.all());
 
-    for (Experiment run : runs(swarm)) {
+    for (Experiment run :
+        Stream.concat(runs(swarm("labrys-raft")).stream(), runs(simulated, 300)).toList()) {
       Plan drawn = run.nemesis().plan();
       assertThat(Plan.parse(drawn.text())).isEqualTo(drawn);
     }

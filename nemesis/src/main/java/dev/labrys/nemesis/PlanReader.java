@@ -32,7 +32,12 @@ final class PlanReader {
   private static final int MAX_WEIGHT = 1_000;
   private static final int MAX_CHOICES = 1_000;
   private static final Set<Target.Role> MINORITIES =
-      EnumSet.of(Target.Role.ONE, Target.Role.MINORITY, Target.Role.LEADER);
+      EnumSet.of(
+          Target.Role.ONE,
+          Target.Role.MINORITY,
+          Target.Role.LEADER,
+          Target.Role.MINORITY_WITH_LEADER,
+          Target.Role.MINORITY_WITHOUT_LEADER);
 
   private final Duration election;
   private int count;

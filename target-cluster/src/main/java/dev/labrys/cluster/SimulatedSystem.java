@@ -32,6 +32,13 @@ public interface SimulatedSystem {
   /// @throws IOException if the adapter can't be built or started
   Nodes open() throws IOException;
 
+  /// Returns the environment variables of the adapter, if it is also built as a shared library.
+  ///
+  /// @throws IOException if the adapter can't be built
+  default Optional<Map<String, String>> sharedLibraryEnvironment() throws IOException {
+    return Optional.empty();
+  }
+
   /// Stops the processes that are kept between runs, if any, so that the next run starts a new one.
   ///
   /// @throws IOException if the adapter can't be built

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The child processes of one command. Each hosts one run at a time, and is then reused.
 ///
 /// This class is thread-safe. Children never outlive the JVM, even if the pool is not closed.
-public final class ChildPool implements AutoCloseable {
+public final class ChildPool implements Adapter {
   /// A step normally takes microseconds, so that even an overloaded machine stays far below this.
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
 
@@ -35,7 +35,8 @@ public final class ChildPool implements AutoCloseable {
     this.stepTimeout = stepTimeout;
   }
 
-  /// Returns the features that the program declares. The first call starts a child.
+  /// The first call starts a child.
+  @Override
   public synchronized Set<Feature> features() throws IOException {
     if (features == null) {
       Child child = acquire();
@@ -45,7 +46,7 @@ public final class ChildPool implements AutoCloseable {
     return features;
   }
 
-  /// Returns the nodes for one run.
+  @Override
   public Nodes open() throws IOException {
     return new ChildNodes(this, acquire());
   }
@@ -70,14 +71,13 @@ public final class ChildPool implements AutoCloseable {
     return Child.start(command, environment, stepTimeout);
   }
 
-  /// Lets the idle children exit by themselves, which is when coverage tools write their counters.
+  @Override
   public void disconnect() {
     for (Child child = idle.poll(); child != null; child = idle.poll()) {
       child.disconnect();
     }
   }
 
-  /// Kills the idle children. A later run starts a new one.
   @Override
   public void close() {
     for (Child child = idle.poll(); child != null; child = idle.poll()) {

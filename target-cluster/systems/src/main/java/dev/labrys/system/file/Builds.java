@@ -47,7 +47,28 @@ final class Builds implements AutoCloseable {
   private final Map<String, String> revisions = new ConcurrentHashMap<>();
   private final Deque<Closeable> resources = new ConcurrentLinkedDeque<>();
 
+  private final Map<String, String> folders;
+  private final boolean areBorrowed;
+
   private record Key(Path file, Preparation preparation, Settings settings, boolean isPatched) {}
+
+  Builds() {
+    this(new ConcurrentHashMap<>(), false);
+  }
+
+  /// @param areBorrowed whether another process performs all builds, and adds them to `folders`
+  Builds(Map<String, String> folders, boolean areBorrowed) {
+    this.folders = folders;
+    this.areBorrowed = areBorrowed;
+  }
+
+  Map<String, String> folders() {
+    return Map.copyOf(folders);
+  }
+
+  boolean areBorrowed() {
+    return areBorrowed;
+  }
 
   /// Returns the values of the settings and of the cluster-wide placeholders. The first call builds
   /// the system.
@@ -69,6 +90,9 @@ final class Builds implements AutoCloseable {
   }
 
   private static List<String> withFolders(String setting, Map<String, List<String>> values) {
+    if (!setting.contains("{")) {
+      return List.of(setting);
+    }
     Map<String, List<String>> folders = new HashMap<>(values);
     folders.keySet().retainAll(Set.of("here", "base"));
     return List.of(Template.fillText(setting, folders));
@@ -152,8 +176,14 @@ final class Builds implements AutoCloseable {
       Path findings = ReadyMadeSystems.findingsOf(system.base().orElse(system.file()));
       values.put(PATCHES, List.of(bundled(cache).resolve(findings).toString()));
     }
+    String id = List.of(system.file(), new TreeMap<>(settings), isPatched).toString();
     Path folder;
-    if (ReadyMadeSystems.contains(system.file())
+    if (areBorrowed) {
+      folder =
+          Path.of(
+              Optional.ofNullable(folders.get(id))
+                  .orElseThrow(() -> new IOException("it is not built yet")));
+    } else if (ReadyMadeSystems.contains(system.file())
         && (system.library().isPresent()
             ? Library.isRelease(settings)
             : system.operator().program().isPresent())
@@ -168,6 +198,7 @@ final class Builds implements AutoCloseable {
       resources.push(deleteLater(folder));
       run(system, values, folder, cache);
     }
+    folders.put(id, folder.toString());
     values.put("build", List.of(folder.toString()));
     addBuiltClassPath(folder.resolve("classpath.txt"), values);
     return values;

@@ -6,12 +6,15 @@ import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Nodes;
+import dev.labrys.sim.protocol.Adapter;
 import dev.labrys.sim.protocol.ChildPool;
+import dev.labrys.sim.protocol.SharedLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,10 +23,16 @@ import java.util.function.Consumer;
 ///
 /// A hunt performs thousands of runs, so child processes are shared by all runs of a [Workspace].
 record DescribedSimulation(
-    Recipe file, Settings values, Builds builds, Memo<Command, ChildPool> pools)
+    Recipe file, Settings values, Builds builds, Memo<Command, Adapter> adapters)
     implements SimulatedSystem {
 
-  record Command(List<String> words, Map<String, String> environment) {}
+  record Command(List<String> words, Map<String, String> environment) {
+    /// Returns the library that stands in for the program. It can't take arguments.
+    Optional<Path> sharedLibrary() {
+      return Optional.of(Path.of(words.getFirst() + ".so"))
+          .filter(file -> words.size() == 1 && file.isAbsolute() && Files.isRegularFile(file));
+    }
+  }
 
   /// Keeps a panic in the adapter from being reported as a bug in its library.
   private record LibraryNodes(Nodes nodes, AdapterFunctions adapter) implements Nodes {
@@ -48,7 +57,7 @@ record DescribedSimulation(
 
   @Override
   public Set<Feature> features() throws IOException {
-    return pool().features();
+    return adapter().features();
   }
 
   @Override
@@ -74,7 +83,7 @@ record DescribedSimulation(
 
   @Override
   public Nodes open() throws IOException {
-    Nodes nodes = pool().open();
+    Nodes nodes = adapter().open();
     return file.adapterFunctions()
         .<Nodes>map(functions -> new LibraryNodes(nodes, functions))
         .orElse(nodes);
@@ -83,9 +92,9 @@ record DescribedSimulation(
   @Override
   public void stopIdleProcesses() throws IOException {
     if (values.isTrue(COVERAGE_SETTING)) {
-      pool().disconnect();
+      adapter().disconnect();
     } else {
-      pool().close();
+      adapter().close();
     }
   }
 
@@ -103,12 +112,29 @@ record DescribedSimulation(
         .writeReport(builds.get(file, values), folder);
   }
 
-  private ChildPool pool() throws IOException {
+  @Override
+  public Optional<Map<String, String>> sharedLibraryEnvironment() throws IOException {
+    Command command = command();
+    return command
+        .sharedLibrary()
+        .filter(_ -> !values.isTrue(COVERAGE_SETTING))
+        .map(_ -> command.environment());
+  }
 
+  private Adapter adapter() throws IOException {
+    Command command = command();
+    return adapters.get(
+        command,
+        () ->
+            builds.areBorrowed()
+                ? new SharedLibrary(command.sharedLibrary().orElseThrow())
+                : new ChildPool(command.words(), command.environment()));
+  }
+
+  private Command command() throws IOException {
     Map<String, List<String>> placeholders = builds.get(file, values);
     Map<String, String> environment = new TreeMap<>();
     file.environment().forEach((name, value) -> environment.put(name, value.text(placeholders)));
-    List<String> words = file.simulate().orElseThrow().fill(placeholders);
-    return pools.get(new Command(words, environment), () -> new ChildPool(words, environment));
+    return new Command(file.simulate().orElseThrow().fill(placeholders), environment);
   }
 }

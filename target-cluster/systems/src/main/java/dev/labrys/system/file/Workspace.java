@@ -10,7 +10,7 @@ import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.sim.jvm.JavaCommand;
-import dev.labrys.sim.protocol.ChildPool;
+import dev.labrys.sim.protocol.Adapter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,11 +24,32 @@ import java.util.stream.Stream;
 /// Methods throw [InvalidInputException] if the settings are invalid, and
 /// [dev.labrys.cluster.SystemMissingException] if the system is not installed.
 public final class Workspace implements AutoCloseable {
-  private final Builds builds = new Builds();
-  private final Memo<DescribedSimulation.Command, ChildPool> adapters = new Memo<>();
+  private final Builds builds;
+  private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
   private final Memo<SimulatedServers.Key, SimulatedServers.Hosts> hosts = new Memo<>();
   // Expanding a class path opens every jar.
   private final Memo<List<String>, JavaCommand> javaCommands = new Memo<>();
+
+  public Workspace() {
+    this(new Builds());
+  }
+
+  private Workspace(Builds builds) {
+    this.builds = builds;
+  }
+
+  /// Returns a workspace that builds nothing, and loads adapters into this process. They can hang
+  /// or abort it.
+  ///
+  /// @param builds the [builds][#builds()] of another workspace, to which the caller may add
+  public static Workspace loading(Map<String, String> builds) {
+    return new Workspace(new Builds(builds, true));
+  }
+
+  /// Returns the folder of each finished build, by an opaque key.
+  public Map<String, String> builds() {
+    return builds.folders();
+  }
 
   /// Returns the program of a real cluster. Does not build or start it.
   public Program program(SystemUnderTest system, SystemSettings chosen) {
@@ -147,7 +168,7 @@ public final class Workspace implements AutoCloseable {
   /// have ended.
   @Override
   public void close() {
-    adapters.values().forEach(ChildPool::close);
+    adapters.values().forEach(Adapter::close);
     hosts.values().forEach(host -> host.pool().close());
     builds.close();
   }

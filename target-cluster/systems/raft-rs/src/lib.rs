@@ -1,0 +1,223 @@
+//! A key/value store on the `RawNode` of raft-rs, for the simulator.
+
+mod members;
+mod ready;
+mod report;
+mod settings;
+mod storage;
+mod transport;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+use std::time::Duration;
+
+use labrys::{Env, Input, Reply, Store};
+use protobuf::Message as _;
+use raft::prelude::*;
+use raft::{INVALID_ID, StateRole};
+
+use ready::Write;
+use report::Reporter;
+use settings::{ELECTION_TICKS, Settings, TICK};
+use storage::Log;
+use transport::Connections;
+
+/// The library drops some reads silently, so a node forgets them after this time.
+const READ_TIMEOUT: Duration = Duration::from_secs(1);
+
+const TICK_TIMER: u32 = 0;
+const READY_TIMER: u32 = 1;
+const APPLY_TIMER: u32 = 2;
+const STEP_DOWN_TIMER: u32 = 3;
+
+pub struct Node {
+    env: Arc<Env>,
+    raw: RawNode<Log>,
+    settings: Settings,
+    reporter: Reporter,
+    connections: Connections,
+    /// The seeded replacement for the library's election timeout.
+    election_ticks: usize,
+    scheduled: BTreeSet<u32>,
+    writes: VecDeque<Write>,
+    unapplied: VecDeque<Entry>,
+    proposals: BTreeMap<u64, Proposal>,
+    reads: BTreeMap<u64, Read>,
+}
+
+/// A request that waits for its entry to be applied.
+enum Proposal {
+    Command,
+    Members(ConfState),
+}
+
+struct Read {
+    command: String,
+    arrived: Duration,
+    index: Option<u64>,
+}
+
+labrys::export!(Node);
+
+impl labrys::Node for Node {
+    const FEATURES: &str = "state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index";
+
+    fn start(env: Arc<Env>) -> Node {
+        let log = Log::open(env.clone());
+        let config = Config { applied: log.applied.index, ..settings::config(&env) };
+        let logger = slog::Logger::root(slog::Discard, slog::o!());
+        let mut node = Node {
+            reporter: Reporter::new(env.clone(), &log),
+            raw: RawNode::new(&config, log, &logger).expect("valid settings"),
+            settings: Settings::new(&env),
+            env,
+            election_ticks: ELECTION_TICKS,
+            connections: Connections::default(),
+            scheduled: BTreeSet::new(),
+            writes: VecDeque::new(),
+            unapplied: VecDeque::new(),
+            proposals: BTreeMap::new(),
+            reads: BTreeMap::new(),
+        };
+        node.env
+            .set_timer(TICK_TIMER, Duration::from_nanos(node.env.random(TICK.as_nanos() as u64)));
+        report::voters(&node.env, &node.raw.raft);
+        node.observe();
+        node.process();
+        node
+    }
+
+    fn handle(&mut self, input: Input) {
+        let is_batch_due = self.settings.batch.is_zero() || input == Input::Timer(READY_TIMER);
+        self.dispatch(input);
+        self.observe();
+        if is_batch_due {
+            self.process();
+        } else if self.raw.has_ready() {
+            self.schedule(READY_TIMER, self.settings.batch);
+        }
+    }
+}
+
+impl Node {
+    fn dispatch(&mut self, input: Input) {
+        match input {
+            Input::Timer(timer) => self.expire(timer),
+            Input::Synced(number) => self.complete_writes(number),
+            Input::Message { data, .. } => {
+                match self.raw.step(Message::parse_from_bytes(&data).unwrap()) {
+                    Ok(()) | Err(raft::Error::StepPeerNotFound) => {}
+                    Err(error) => self.env.crash(&format!("step failed: {error}")),
+                }
+            }
+            Input::Closed { connection, is_complete } => self.on_closed(connection, is_complete),
+            Input::Campaign { id } => {
+                // The library leaves it to the application to check that the node may lead.
+                let has_started = self.raw.raft.promotable() && self.raw.campaign().is_ok();
+                self.env.reply(
+                    id,
+                    if has_started {
+                        Reply::Ok(String::new())
+                    } else {
+                        Reply::Fail("not a voter".into())
+                    },
+                );
+            }
+            Input::Snapshot { id } => {
+                self.compact();
+                self.env.reply(id, Reply::Ok(String::new()));
+            }
+            Input::Request { id, command } if Store::is_read(&command) && self.can_read() => {
+                self.reads.insert(id, Read { command, arrived: self.env.now(), index: None });
+                self.raw.read_index(encode_id(id));
+            }
+            // A forwarded proposal could be duplicated, and this store has no client sessions.
+            Input::Request { id, .. } | Input::Members { id, .. } if !self.is_leader() => {
+                self.env.reply(id, Reply::Redirect(self.leader()))
+            }
+            Input::Request { id, command } => self.propose(id, command, Proposal::Command),
+            Input::Members { id, voters, learners } => {
+                self.change_members(id, (voters, learners).into())
+            }
+            Input::Transfer { id, target } => {
+                self.raw.transfer_leader(target);
+                self.env.reply(id, Reply::Ok(String::new()));
+            }
+            _ => unreachable!("{input:?}"),
+        }
+    }
+
+    /// Starts a timer with a random delay, unless it is running.
+    fn schedule(&mut self, timer: u32, max_delay: Duration) {
+        if self.scheduled.insert(timer) {
+            // Most delays are far shorter. Otherwise, a node could not keep up with its clients.
+            let nanos = 1 + (self.env.random(max_delay.as_nanos() as u64) >> self.env.random(6));
+            self.env.set_timer(timer, Duration::from_nanos(nanos));
+        }
+    }
+
+    fn expire(&mut self, timer: u32) {
+        self.scheduled.remove(&timer);
+        match timer {
+            TICK_TIMER => self.tick(),
+            APPLY_TIMER => self.apply(),
+            STEP_DOWN_TIMER => self.step_down_if_removed(),
+            _ => {}
+        }
+    }
+
+    fn tick(&mut self) {
+        self.env.set_timer(TICK_TIMER, TICK);
+        // The library draws its timeout from thread_rng, but reads it only in a tick.
+        self.raw.raft.set_randomized_election_timeout(self.election_ticks);
+        self.raw.tick();
+
+        let now = self.env.now();
+        self.reads.retain(|_, read| now - read.arrived < READ_TIMEOUT);
+        for (id, read) in &self.reads {
+            let is_due = (now - read.arrived).as_millis() / TICK.as_millis() % 4 == 2;
+            if self.settings.retry_reads && read.index.is_none() && is_due {
+                self.raw.read_index(encode_id(*id));
+            }
+        }
+    }
+
+    fn propose(&mut self, id: u64, mut command: String, proposal: Proposal) {
+        if self.settings.max_padding > 0 && self.env.random(4) == 0 {
+            command += &" ".repeat(self.env.random(self.settings.max_padding) as usize);
+        }
+        match self.raw.propose(encode_id(id), command.into()) {
+            Ok(()) => drop(self.proposals.insert(id, proposal)),
+            Err(error) => self.env.reply(id, Reply::Fail(error.to_string())),
+        }
+    }
+
+    /// Must follow every call that may change the library's state.
+    fn observe(&mut self) {
+        // Like the library, draw a timeout for each new term and role, except for a pre-vote.
+        if self.reporter.observe(&self.raw.raft) && self.raw.raft.state != StateRole::PreCandidate {
+            self.election_ticks = ELECTION_TICKS + self.env.random(ELECTION_TICKS as u64) as usize;
+        }
+    }
+
+    fn is_leader(&self) -> bool {
+        self.raw.raft.state == StateRole::Leader
+    }
+
+    fn leader(&self) -> Option<u64> {
+        Some(self.raw.raft.leader_id).filter(|id| *id != INVALID_ID)
+    }
+
+    fn can_read(&self) -> bool {
+        self.is_leader() || self.settings.follower_reads && self.leader().is_some()
+    }
+}
+
+fn encode_id(id: u64) -> Vec<u8> {
+    id.to_be_bytes().into()
+}
+
+/// Returns the request in the context of an entry or a read, if it has one.
+fn decode_id(context: &[u8]) -> Option<u64> {
+    context.try_into().ok().map(u64::from_be_bytes)
+}
