@@ -19,9 +19,9 @@ status: true
 workload: cas-register
 settings:
   library: 3.7.0
-  pre-vote: "true"
+  pre-vote: {default: "true", type: per-node}
   check-quorum: "true"
-  max-message-size: 1048576
+  max-message-size: {default: 1048576, type: per-node}
   max-inflight: 256
   max-inflight-bytes: 1048576
   max-committed-size: 1048576
@@ -32,14 +32,14 @@ settings:
   # async, with AsyncStorageWrites.
   writes: blocking
   # With async, the longest time until committed entries are applied.
-  apply-delay-ms: 1
+  apply-delay-ms: {default: 1, type: per-node}
   # Sometimes take no Ready until the next tick, so that one covers many inputs.
   busy-ticks: "false"
   # Send on ordered connections, report peers as unreachable, and forward proposals.
   streams: "false"
   # Repeat an unanswered ReadIndex with the same context.
   retry-reads: "false"
-  snapshot-entries: 1000
+  snapshot-entries: {default: 1000, type: per-node}
   # The entries before a snapshot that stay in memory.
   trailing-entries: 0
   # Without this, each entry of a Ready is a write of its own, and the hard state is the last.
@@ -54,9 +54,9 @@ settings:
   # A planted bug in the adapter: every node sends its messages before it syncs its log.
   send-before-sync: "false"
 vary:
-  pre-vote: ["true", "false"]
+  pre-vote: ["true", "false", "true", true/false]
   check-quorum: ["true", "false"]
-  max-message-size: [1, 128, 1048576]
+  max-message-size: [1, 128, 1048576, 1/1048576]
   max-inflight: [1, 4, 256]
   max-inflight-bytes: [128, 1048576]
   max-committed-size: [1, 128, 1048576]
@@ -64,10 +64,10 @@ vary:
   step-down-on-removal: ["true", "false"]
   writes: [blocking, overlapping, async, async]
   busy-ticks: ["true", "true", "false"]
-  apply-delay-ms: [1, 100, 400]
+  apply-delay-ms: [1, 100, 400, 1/400/1]
   streams: ["true", "false", "false"]
   retry-reads: ["true", "false"]
-  snapshot-entries: [2, 5, 50, 1000]
+  snapshot-entries: [2, 5, 50, 1000, 2/1000/5]
   trailing-entries: [0, 0, 3]
   atomic-writes: ["true", "false"]
   max-padding: [0, 300]

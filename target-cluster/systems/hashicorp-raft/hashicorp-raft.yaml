@@ -23,7 +23,7 @@ workload: cas-register
 cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5]
 settings:
   library: 1.7.3
-  pre-vote: "true"
+  pre-vote: {default: "true", type: per-node}
   goroutine-delays: short
   # Whether heartbeats bypass the main loop, as they do with NetworkTransport.
   heartbeat-fast-path: "true"
@@ -31,8 +31,8 @@ settings:
   # log appends reads to the log. verify-leader uses a Barrier in each term, and VerifyLeader for each read.
   reads: log
   max-append-entries: 64
-  snapshot-threshold: 8192
-  trailing-logs: 10240
+  snapshot-threshold: {default: 8192, type: per-node}
+  trailing-logs: {default: 10240, type: per-node}
   transfer-attempts: 1
   # Whether a call whose request is lost has timed-out, or is refused early.
   failed-calls: timed-out
@@ -40,7 +40,13 @@ settings:
   append-blocks: goroutine
   # Without this, the steps of a membership change follow no Barrier, and don't wait for each other.
   serial-changes: "true"
+  batch-apply: "false"
+  monotonic-log: "false"
+  # The number of writes that may fail between two starts of a node.
+  storage-errors: 0
 vary:
+  monotonic-log: ["true", "false", "false"]
+  batch-apply: ["true", "false"]
   serial-changes: ["true", "false"]
   failed-calls: [timed-out, refused, refused]
   append-blocks: [node, goroutine, goroutine]
@@ -50,10 +56,10 @@ vary:
   # A known bug shows in most runs with verify-leader, and a pass needs half of all runs to be valid.
   reads: [log, log, verify-leader]
   max-append-entries: [8, 64]
-  snapshot-threshold: [4, 12, 12, 8192]
-  trailing-logs: [0, 0, 4, 10240]
+  snapshot-threshold: [4, 12, 12, 8192, 4/8192/12]
+  trailing-logs: [0, 0, 4, 10240, 0/10240/4]
   transfer-attempts: [1, 3]
-  pre-vote: ["true", "true", "false"]
+  pre-vote: ["true", "true", "false", true/false]
 tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]

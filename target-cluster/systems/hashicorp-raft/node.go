@@ -51,6 +51,8 @@ func start(p *goroutines.Process) goroutines.Service {
 	config.CommitTimeout, config.SnapshotInterval = 200*time.Millisecond, time.Second
 	config.MaxAppendEntries = int(parseNumber(p.Settings["max-append-entries"]))
 	config.SnapshotThreshold = parseNumber(p.Settings["snapshot-threshold"])
+	config.BatchApplyCh = p.Settings["batch-apply"] == "true"
+	n.errorsLeft = parseNumber(p.Settings["storage-errors"])
 	config.TrailingLogs = parseNumber(p.Settings["trailing-logs"])
 	if reads := p.Settings["reads"]; reads != "log" && reads != "verify-leader" {
 		panic(fmt.Sprintf("the setting reads must be log or verify-leader, not %q", reads))
@@ -134,7 +136,7 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 	n.reply(id, err, noResult)
 }
 
-// submitChanges requests all changes of voters at once, which the library must perform one at a time.
+// submitChanges requests all additions or all removals at once, which the library must perform one at a time.
 // The caller repeats those that fail.
 func (n *node) submitChanges(voters, learners []uint64) {
 	var futures []raft.Future
@@ -143,6 +145,10 @@ func (n *node) submitChanges(voters, learners []uint64) {
 		if !contains(current, id) {
 			futures = append(futures, n.raft.AddVoter(serverID(id), address(id), 0, enqueueTimeout))
 		}
+	}
+	if len(futures) > 0 {
+		// If an addition failed, a removal could leave fewer voters than any request has asked for.
+		current = nil
 	}
 	for _, id := range current {
 		if contains(learners, id) {

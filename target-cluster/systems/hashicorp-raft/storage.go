@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"sort"
@@ -23,6 +24,9 @@ type disk struct {
 	// The snapshot with the highest index is first.
 	snapshots   []*snapshot
 	isRecovered bool
+	errorsLeft  uint64
+	// Whether the last write removed entries.
+	hasDeleted bool
 }
 
 // write is a record in the journal.
@@ -104,6 +108,11 @@ func (d *disk) perform(w write) {
 func (n *node) save(w write) error {
 	n.Lock()
 	defer n.Unlock()
+	if n.fails(w) {
+		n.errorsLeft--
+		return errors.New("injected write error")
+	}
+	n.hasDeleted = w.DeleteTo > 0
 	if n.isRecovered {
 		n.report()
 		n.reportWrite(w)
@@ -116,6 +125,18 @@ func (n *node) save(w write) error {
 		n.Fsync()
 	}
 	return nil
+}
+
+// fails draws whether a write fails, without any effect. Rare writes fail more often. The library
+// panics on purpose if it can't store its term.
+func (n *node) fails(w write) bool {
+	if n.errorsLeft == 0 || n.raft == nil || w.Key == "CurrentTerm" {
+		return false
+	}
+	if len(w.Entries) > 0 && w.Entries[0].Type == raft.LogCommand && !n.hasDeleted {
+		return n.Rand.Intn(200) == 0
+	}
+	return n.Rand.Intn(8) == 0
 }
 
 // reportWrite reports the changes after the latest snapshot. The library keeps some entries before it.
@@ -178,6 +199,9 @@ func (n *node) StoreLogs(entries []*raft.Log) error { return n.save(write{Entrie
 func (n *node) DeleteRange(from, to uint64) error {
 	return n.save(write{DeleteFrom: from, DeleteTo: to})
 }
+
+// IsMonotonic returns whether the library must leave no gap in the log, as for raft-wal.
+func (n *node) IsMonotonic() bool { return n.Settings["monotonic-log"] == "true" }
 
 func (d *disk) GetLog(index uint64, entry *raft.Log) error {
 	if d.entries[index] == nil {

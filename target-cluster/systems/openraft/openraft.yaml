@@ -20,7 +20,13 @@ workload: cas-register
 settings:
   library: 0.9.26
   # The longest delay of a task in a call to the storage or the network.
-  jitter-ms: 1
+  jitter-ms: {default: 1, type: per-node}
+  # The longest time for a snapshot, or for a read of the log by a replication task.
+  stall-ms: 0
+  # Whether a sync covers one file, or the whole disk.
+  sync-covers: disk
+  # Whether requests and calls reach the library before initialize has returned.
+  serve-early: "false"
   # index uses ensure_linearizable, and log writes an entry for each read.
   reads: index
   # What is durable: each snapshot, or the state machine after each apply.
@@ -28,21 +34,24 @@ settings:
   # What the optional save_committed does: synced, unsynced or never.
   save-committed: synced
   # Fields of the library's Config.
-  max-payload-entries: 300
-  snapshot-entries: 5000
+  max-payload-entries: {default: 300, type: per-node}
+  snapshot-entries: {default: 5000, type: per-node}
   snapshot-chunk-size: 3145728
-  trailing-entries: 1000
+  trailing-entries: {default: 1000, type: per-node}
   # A planted bug in the adapter: it reports appended entries as flushed without a sync.
   skip-sync: "false"
 vary:
-  jitter-ms: [0, 1, 100]
+  stall-ms: [0, 30, 150]
+  sync-covers: [file, file, disk]
+  serve-early: ["true", "false"]
+  jitter-ms: [0, 1, 100, 0/100/1]
   reads: [index, index, log]
   persist: [snapshot, machine]
   save-committed: [synced, unsynced, never]
-  max-payload-entries: [1, 4, 300]
-  snapshot-entries: [5, 50, 5000]
+  max-payload-entries: [1, 4, 300, 1/300]
+  snapshot-entries: [5, 50, 5000, 3/5000/5]
   snapshot-chunk-size: [64, 3145728]
-  trailing-entries: [0, 4, 1000]
+  trailing-entries: [0, 4, 1000, 0/1000/0]
 tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
 verify:
   - expect: valid

@@ -19,11 +19,11 @@ workload: cas-register
 settings:
   library: 0.7.0
   # Fields of the library's Config.
-  pre-vote: "true"
+  pre-vote: {default: "true", type: per-node}
   check-quorum: "true"
   batch-append: "false"
   skip-bcast-commit: "false"
-  max-message-size: 1048576
+  max-message-size: {default: 1048576, type: per-node}
   max-inflight: 256
   max-committed-size: 1048576
   max-uncommitted-size: 1048576
@@ -34,10 +34,14 @@ settings:
   # Collect inputs for up to this long before taking a Ready.
   batch-ms: 0
   # Apply committed entries up to this much later.
-  apply-delay-ms: 0
-  snapshot-entries: 1000
+  apply-delay-ms: {default: 0, type: per-node}
+  snapshot-entries: {default: 1000, type: per-node}
   # Sometimes answer that a snapshot is temporarily unavailable.
   slow-snapshots: "false"
+  # The same for entries, until the next tick.
+  async-fetch: "false"
+  # A follower that is told to take a snapshot may also ask for the leader's.
+  request-snapshots: "false"
   # One proposal in four is padded with up to this many bytes.
   max-padding: 0
   follower-reads: "true"
@@ -50,21 +54,22 @@ settings:
   # A planted bug in the adapter: every node sends its messages before it syncs its log.
   send-before-sync: "false"
 vary:
-  pre-vote: ["true", "false"]
+  pre-vote: ["true", "false", "true", true/false]
   check-quorum: ["true", "false"]
   batch-append: ["true", "false"]
   skip-bcast-commit: ["true", "false", "false"]
-  max-message-size: [0, 128, 1048576]
+  max-message-size: [0, 128, 1048576, 0/1048576]
   max-inflight: [1, 4, 256]
   max-committed-size: [1, 1048576]
   max-uncommitted-size: [256, 1048576]
   max-padding: [0, 300]
   slow-snapshots: ["true", "false"]
+  async-fetch: ["true", "false"]
   streams: ["true", "false"]
   async-writes: ["true", "false"]
   batch-ms: [0, 2, 20]
-  apply-delay-ms: [0, 0, 10, 200]
-  snapshot-entries: [5, 50, 1000]
+  apply-delay-ms: [0, 0, 10, 200, 0/200/0]
+  snapshot-entries: [5, 50, 1000, 2/1000/5]
   follower-reads: ["true", "false"]
   retry-reads: ["true", "false"]
   conf-change: [single, joint, auto-leave]

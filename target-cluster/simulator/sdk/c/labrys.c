@@ -237,6 +237,13 @@ void labrys_sync(uint64_t sync) { fprintf(out, "sync %" PRIu64 "\n", sync); }
 
 void labrys_fsync(void) { fputs("fsync\n", out); }
 
+void labrys_sync_file(uint64_t sync, const char *file)
+{
+    fprintf(out, "sync %" PRIu64 " %s\n", sync, file);
+}
+
+void labrys_fsync_file(const char *file) { fprintf(out, "fsync %s\n", file); }
+
 void labrys_print(const char *format, ...)
 {
     va_list values;

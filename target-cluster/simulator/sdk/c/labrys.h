@@ -102,6 +102,9 @@ void labrys_delete(const char *file);
 void labrys_sync(uint64_t sync);
 /* Syncs all earlier writes. Later outputs and inputs wait for it. */
 void labrys_fsync(void);
+/* These cover only one file, as on a real disk. */
+void labrys_sync_file(uint64_t sync, const char *file);
+void labrys_fsync_file(const char *file);
 
 /* Adds a line to the trace. */
 LABRYS_PRINTF void labrys_print(const char *format, ...);

@@ -78,6 +78,8 @@ static void outputs(void)
     labrys_append("log", bytes("hi"));
     labrys_delete("log");
     labrys_fsync();
+    labrys_sync_file(1, "log");
+    labrys_fsync_file("log");
 }
 
 static void events(uint64_t id)

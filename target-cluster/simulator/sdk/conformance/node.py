@@ -55,6 +55,8 @@ class ConformanceNode(labrys.Node):
             self.append("log", b"hi")
             self.delete("log")
             self.fsync()
+            self.sync_file(1, "log")
+            self.fsync_file("log")
         elif command == "crash":
             raise RuntimeError("on purpose")
         elif command == "abort":

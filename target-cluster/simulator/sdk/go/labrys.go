@@ -140,6 +140,12 @@ func (e *Env) Sync(id uint64) { e.out.Begin("sync").Number(id) }
 // Fsync syncs all earlier writes. Later outputs and inputs wait until they are durable.
 func (e *Env) Fsync() { e.out.Begin("fsync") }
 
+// SyncFile is like Sync, but covers only one file, as on a real disk.
+func (e *Env) SyncFile(id uint64, file string) { e.out.Begin("sync").Number(id).Text(file) }
+
+// FsyncFile is like Fsync, but covers only one file.
+func (e *Env) FsyncFile(file string) { e.out.Begin("fsync").Text(file) }
+
 // Print adds a line to the trace.
 func (e *Env) Print(text string) { e.out.Begin("print").Text(text) }
 

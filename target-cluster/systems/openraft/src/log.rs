@@ -79,6 +79,8 @@ pub struct Log {
     contents: Arc<Mutex<Contents>>,
     save_committed: Saving,
     skips_sync: bool,
+    /// Whether a replication task has this handle.
+    is_reader: bool,
 }
 
 impl Log {
@@ -97,8 +99,13 @@ impl Log {
             contents: Arc::new(Mutex::new(contents)),
             save_committed: shared.context.choice("save-committed", &modes),
             skips_sync: shared.context.setting("skip-sync"),
+            is_reader: false,
             shared,
         }
+    }
+
+    pub fn last(&self) -> Option<LogId> {
+        self.contents().last()
     }
 
     pub fn has_appended(&self, request: u64) -> bool {
@@ -121,6 +128,9 @@ impl RaftLogReader<Types> for Log {
         range: R,
     ) -> StorageResult<Vec<Entry>> {
         self.shared.jitter().await;
+        if self.is_reader {
+            self.shared.stall(16).await;
+        }
         Ok(self.contents().entries.range(range).map(|(_, entry)| entry.clone()).collect())
     }
 }
@@ -134,13 +144,13 @@ impl RaftLogStorage<Types> for Log {
     }
 
     async fn get_log_reader(&mut self) -> Log {
-        self.clone()
+        Log { is_reader: true, ..self.clone() }
     }
 
     async fn save_vote(&mut self, vote: &Vote) -> StorageResult<()> {
         self.shared.reporter().vote(*vote);
         self.write(Record::Vote(*vote));
-        self.shared.context.sync().await;
+        self.shared.sync(FILE).await;
         Ok(())
     }
 
@@ -154,7 +164,7 @@ impl RaftLogStorage<Types> for Log {
             self.write(Record::Committed(committed));
         }
         if self.save_committed == Saving::Synced {
-            self.shared.context.sync().await;
+            self.shared.sync(FILE).await;
         }
         Ok(())
     }
@@ -174,7 +184,7 @@ impl RaftLogStorage<Types> for Log {
         let (log, last) = (self.clone(), self.contents().last());
         tokio::spawn(async move {
             if !log.skips_sync {
-                log.shared.context.sync().await;
+                log.shared.sync(FILE).await;
                 log.shared.context.report(Event::Durable(position(last)));
             }
             callback.log_io_completed(Ok(()));
@@ -185,7 +195,7 @@ impl RaftLogStorage<Types> for Log {
     async fn truncate(&mut self, first: LogId) -> StorageResult<()> {
         self.shared.reporter().truncate(first);
         self.write(Record::Truncate(first.index));
-        self.shared.context.sync().await;
+        self.shared.sync(FILE).await;
         Ok(())
     }
 
@@ -194,7 +204,7 @@ impl RaftLogStorage<Types> for Log {
         self.shared.reporter().snapshot(position(last));
         self.contents().update(Record::Purge(last));
         self.shared.context.replace(FILE, &self.contents().compacted());
-        self.shared.context.sync().await;
+        self.shared.sync(FILE).await;
         Ok(())
     }
 }

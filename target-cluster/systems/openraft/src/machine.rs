@@ -103,7 +103,7 @@ impl Machine {
 
     async fn persist(&self, data: &[u8]) {
         self.shared.context.replace(FILE, data);
-        self.shared.context.sync().await;
+        self.shared.sync(FILE).await;
     }
 }
 
@@ -115,6 +115,7 @@ pub struct Builder {
 impl RaftSnapshotBuilder<Types> for Builder {
     async fn build_snapshot(&mut self) -> StorageResult<Snapshot<Types>> {
         self.machine.shared.jitter().await;
+        self.machine.shared.stall(4).await;
         if self.machine.offer(&self.snapshot) && !self.machine.is_durable {
             self.machine.persist(self.snapshot.snapshot.get_ref()).await;
         }
@@ -157,6 +158,7 @@ impl RaftStateMachine<Types> for Machine {
         data: Box<Cursor<Vec<u8>>>,
     ) -> StorageResult<()> {
         self.shared.jitter().await;
+        self.shared.stall(2).await;
         let (state, last) = (State::decode(data.get_ref()), position(meta.last_log_id));
         self.shared.reporter().restore(last, &state.members);
         self.shared.context.report(Event::Digest { index: last.index, hash: state.store.digest() });

@@ -8,6 +8,7 @@ mod report;
 use std::collections::BTreeSet;
 use std::error::Error;
 use std::io::Cursor;
+use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -43,6 +44,10 @@ struct Shared {
     context: Arc<Context>,
     reporter: Mutex<Reporter>,
     max_jitter: Duration,
+    max_stall_millis: u64,
+    syncs_one_file: bool,
+    /// The number of snapshot requests in progress.
+    installations: AtomicU32,
 }
 
 impl Shared {
@@ -53,10 +58,26 @@ impl Shared {
     async fn jitter(&self) {
         self.context.jitter(self.max_jitter).await
     }
+
+    /// Delays one call in `odds` of a task other than the library's core.
+    async fn stall(&self, odds: u64) {
+        if self.max_stall_millis > 0 && self.context.random(odds) == 0 {
+            let millis = self.context.random(self.max_stall_millis);
+            tokio::time::sleep(Duration::from_millis(millis)).await;
+        }
+    }
+
+    async fn sync(&self, file: &str) {
+        if self.syncs_one_file {
+            self.context.sync_file(file).await
+        } else {
+            self.context.sync().await
+        }
+    }
 }
 
 struct Node {
-    context: Arc<Context>,
+    shared: Arc<Shared>,
     raft: Raft<Types>,
     log: Log,
     machine: Machine,
@@ -75,6 +96,9 @@ impl Service for Node {
         let shared = Arc::new(Shared {
             reporter: Mutex::new(Reporter::new(context.clone())),
             max_jitter: Duration::from_millis(context.setting("jitter-ms")),
+            max_stall_millis: context.setting("stall-ms"),
+            syncs_one_file: context.choice("sync-covers", &[("file", true), ("disk", false)]),
+            installations: AtomicU32::new(0),
             context: context.clone(),
         });
         let (log, machine) = (Log::open(shared.clone()), Machine::open(shared.clone()));
@@ -90,16 +114,27 @@ impl Service for Node {
                 std::future::pending().await
             }
         };
-        tokio::spawn(watch(raft.clone(), shared));
+        tokio::spawn(watch(raft.clone(), shared.clone(), log.clone()));
         // All nodes may initialize with the same voters. This fails if the node has any state,
         // or is not one of them.
-        let _ = raft.initialize(BTreeSet::from_iter(context.voters.clone())).await;
+        let (handle, voters) = (raft.clone(), BTreeSet::from_iter(context.voters.clone()));
+        let initialize = async move { drop(handle.initialize(voters).await) };
+        if context.setting("serve-early") {
+            tokio::spawn(initialize);
+        } else {
+            initialize.await;
+        }
         let uses_read_index = context.choice("reads", &[("index", true), ("log", false)]);
-        Node { context, raft, log, machine, uses_read_index, changing_members: Default::default() }
+        Node { shared, raft, log, machine, uses_read_index, changing_members: Default::default() }
     }
 
     async fn call(&self, _: u64, data: &[u8]) -> Option<Message> {
-        Some(decode::<Request>(data).handle(&self.raft).await)
+        let request = decode::<Request>(data);
+        let snapshots = u32::from(matches!(request, Request::Snapshot(_)));
+        self.shared.installations.fetch_add(snapshots, Relaxed);
+        let response = request.handle(&self.raft).await;
+        self.shared.installations.fetch_sub(snapshots, Relaxed);
+        Some(response)
     }
 
     async fn request(&self, request: Input) -> Reply {
@@ -135,7 +170,7 @@ impl Node {
         if let Err(error) = self.raft.ensure_linearizable().await {
             return refuse(error);
         }
-        self.context.report(Event::Read(id));
+        self.shared.context.report(Event::Read(id));
         Reply::Ok(self.machine.read(command))
     }
 
@@ -184,8 +219,9 @@ fn config(context: &Context) -> Config {
     config.validate().expect("valid settings")
 }
 
-/// Reports what only the metrics show: a fatal error, and a leader that has left the cluster.
-async fn watch(raft: Raft<Types>, shared: Arc<Shared>) {
+/// Reports what only the metrics show: a fatal error, a leader that has left the cluster, and
+/// voters other than those in the log.
+async fn watch(raft: Raft<Types>, shared: Arc<Shared>, log: Log) {
     let mut receiver = raft.metrics();
     while receiver.changed().await.is_ok() {
         let metrics = receiver.borrow();
@@ -193,6 +229,12 @@ async fn watch(raft: Raft<Types>, shared: Arc<Shared>) {
             shared.context.crash(&format!("the library has stopped: {error}"));
         } else if metrics.state == ServerState::Learner {
             shared.reporter().step_down(metrics.vote);
+        }
+        // The metrics may be behind the log, or ahead of it during an installation.
+        if shared.installations.load(Relaxed) == 0
+            && metrics.last_log_index == log.last().map(|last| last.index)
+        {
+            shared.reporter().check_voters(metrics.vote, &metrics.membership_config);
         }
     }
 }

@@ -105,6 +105,21 @@ impl Reporter {
         }
     }
 
+    /// Compares the voters that the library uses with the last configuration that it has stored.
+    pub fn check_voters(&self, vote: Vote, members: &Members) {
+        let used = members.membership().get_joint_config();
+        if let Some((index, stored)) = self.configs.last_key_value()
+            && vote == self.vote
+            && used != stored
+        {
+            let evidence = &format!(
+                "n{} counts the voters {used:?}, but has stored {stored:?} as of entry {index}",
+                self.context.id
+            );
+            self.context.report(Event::Violation { property: "Current Voters", evidence });
+        }
+    }
+
     fn voters(&self) {
         if let Some(latest) = self.configs.values().next_back() {
             let [voters, outgoing] = lists(latest);

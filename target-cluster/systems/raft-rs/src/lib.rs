@@ -125,6 +125,10 @@ impl Node {
             }
             Input::Snapshot { id } => {
                 self.compact();
+                if self.env.setting("request-snapshots") && self.env.random(2) == 0 {
+                    // The library drops the request unless this node follows a leader.
+                    let _ = self.raw.request_snapshot();
+                }
                 self.env.reply(id, Reply::Ok(String::new()));
             }
             Input::Request { id, command } if Store::is_read(&command) && self.can_read() => {
@@ -171,6 +175,9 @@ impl Node {
         // The library draws its timeout from thread_rng, but reads it only in a tick.
         self.raw.raft.set_randomized_election_timeout(self.election_ticks);
         self.raw.tick();
+        for context in self.raw.store().fetches.take() {
+            self.raw.on_entries_fetched(context);
+        }
 
         let now = self.env.now();
         self.reads.retain(|_, read| now - read.arrived < READ_TIMEOUT);

@@ -3,6 +3,7 @@
 //! Each record of the log file holds a snapshot, which may be empty, the hard state and any number
 //! of entries, so a `Ready` is saved completely or not at all. A snapshot starts a new file.
 
+use std::cell::RefCell;
 use std::sync::Arc;
 
 use labrys::{Env, Position, Store, join_records, split_records};
@@ -22,13 +23,17 @@ pub struct Log {
     /// The entry before `entries`.
     pub base: Position,
     pub entries: Vec<Entry>,
+    fetches_async: bool,
+    /// The reads of entries that the library has to repeat.
+    pub fetches: RefCell<Vec<GetEntriesContext>>,
 }
 
 impl Log {
     /// Recovers the log. The state machine is left at the snapshot.
     pub fn open(env: Arc<Env>) -> Log {
         // The initial voters start from the same snapshot. Others start empty.
-        let mut log = Log { env: env.clone(), ..Log::default() };
+        let fetches_async = env.setting("async-fetch");
+        let mut log = Log { env: env.clone(), fetches_async, ..Log::default() };
         if env.voters.contains(&env.id) {
             (log.applied.index, log.applied.term, log.hard_state.term) = (1, 1, 1);
             log.applied.mut_conf_state().set_voters(env.voters.clone());
@@ -113,8 +118,12 @@ impl Storage for Log {
         low: u64,
         high: u64,
         max_size: impl Into<Option<u64>>,
-        _: GetEntriesContext,
+        context: GetEntriesContext,
     ) -> raft::Result<Vec<Entry>> {
+        if self.fetches_async && context.can_async() && self.env.random(8) == 0 {
+            self.fetches.borrow_mut().push(context);
+            return Err(StorageError::LogTemporarilyUnavailable.into());
+        }
         let start = low.checked_sub(self.base.index + 1).ok_or(StorageError::Compacted)?;
         let range = start as usize..(start + high - low) as usize;
         let (limit, mut size) = (max_size.into().unwrap_or(u64::MAX), 0);
@@ -142,8 +151,10 @@ impl Storage for Log {
     }
 
     /// Returns a fresh snapshot, because a follower rejects one from before it became a member.
-    fn snapshot(&self, _request_index: u64, _to: u64) -> raft::Result<Snapshot> {
-        if self.env.setting("slow-snapshots") && self.env.random(4) == 0 {
+    fn snapshot(&self, request_index: u64, _to: u64) -> raft::Result<Snapshot> {
+        if self.applied.index < request_index
+            || self.env.setting("slow-snapshots") && self.env.random(4) == 0
+        {
             return Err(StorageError::SnapshotTemporarilyUnavailable.into());
         }
         Ok(self.current_snapshot())

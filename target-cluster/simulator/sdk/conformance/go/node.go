@@ -102,6 +102,8 @@ func (n *node) outputs() {
 	n.Append("log", []byte("hi"))
 	n.Delete("log")
 	n.Fsync()
+	n.SyncFile(1, "log")
+	n.FsyncFile("log")
 }
 
 func (n *node) events(id uint64) {

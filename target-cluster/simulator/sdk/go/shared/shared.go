@@ -18,7 +18,8 @@ var host *labrys.Host
 
 // Export takes the arguments of [labrys.Serve].
 func Export(features string, start func(*labrys.Env) labrys.Node) {
-	runtime.GOMAXPROCS(1)
+	// With a single processor, the runtime would keep taking it away from the caller.
+	runtime.GOMAXPROCS(2)
 	debug.SetGCPercent(800)
 	host = labrys.NewHost(features, start)
 }

@@ -98,6 +98,8 @@ fn outputs(env: &Env) {
     env.append("log", b"hi");
     env.delete("log");
     env.fsync();
+    env.sync_file(1, "log");
+    env.fsync_file("log");
 }
 
 fn summaries(env: &Env) {

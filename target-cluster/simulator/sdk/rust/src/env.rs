@@ -140,6 +140,16 @@ impl Env {
         emit!("fsync");
     }
 
+    /// Like [`Env::sync`], but covers only one file, as on a real disk.
+    pub fn sync_file(&self, id: u64, file: &str) {
+        emit!("sync {id} {file}");
+    }
+
+    /// Like [`Env::fsync`], but covers only one file.
+    pub fn fsync_file(&self, file: &str) {
+        emit!("fsync {file}");
+    }
+
     /// Returns the [records](crate::join_records) that a file held at the start. An incomplete
     /// record at its end is removed, so that the node can append again.
     pub fn recover_records(&self, file: &str) -> Vec<&[u8]> {

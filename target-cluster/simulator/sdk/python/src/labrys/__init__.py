@@ -117,6 +117,14 @@ class Node:
         """Delays all later outputs and inputs until the earlier writes are durable."""
         self.emit("fsync")
 
+    def sync_file(self, sync, file):
+        """Like sync(), but covers only one file, as on a real disk."""
+        self.emit("sync", sync, file)
+
+    def fsync_file(self, file):
+        """Like fsync(), but covers only one file."""
+        self.emit("fsync", file)
+
     def print(self, text):
         """Adds a line to the trace."""
         self.emit("print", text)

@@ -65,6 +65,11 @@ impl Context {
         self.wait(|id| self.env.sync(id)).await;
     }
 
+    /// Like [`Context::sync`], but covers only one file, as on a real disk.
+    pub async fn sync_file(&self, file: &str) {
+        self.wait(|id| self.env.sync_file(id, file)).await;
+    }
+
     /// Sometimes lets other tasks overtake this one, and rarely for up to `max`. Call it wherever
     /// real I/O would wait, because a single thread always runs its tasks in the same order.
     pub async fn jitter(&self, max: Duration) {

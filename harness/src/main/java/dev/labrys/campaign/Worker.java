@@ -41,10 +41,15 @@ public final class Worker implements AutoCloseable {
           "-Xss8m",
           "-XX:+UseSerialGC",
           "-XX:ActiveProcessorCount=1",
-          // The profile is flat, so aggressive inlining costs more compiler time than it saves.
+          // The profile is flat, so most optimization costs more compiler time than it saves.
           "-XX:FreqInlineSize=60",
           "-XX:InlineSmallCode=600",
           "-XX:MaxInlineLevel=6",
+          "-XX:TypeProfileLevel=0",
+          "-XX:Tier4InvocationThreshold=60000",
+          "-XX:Tier4MinInvocationThreshold=20000",
+          "-XX:Tier4CompileThreshold=150000",
+          "-XX:Tier4BackEdgeThreshold=400000",
           // A crash must leave no files.
           "-XX:+SuppressFatalErrorMessage",
           "-XX:-CreateCoredumpOnCrash",

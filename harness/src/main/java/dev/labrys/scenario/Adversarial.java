@@ -114,7 +114,9 @@ final class Adversarial {
                 Tactic.Kind.SHORT_TERMS,
                 Tactic.Kind.REQUESTS,
                 Tactic.Kind.PARTIAL_REPLICATION,
-                Tactic.Kind.SLOW_SNAPSHOTS));
+                Tactic.Kind.STALE_FOLLOWERS,
+                Tactic.Kind.SLOW_SNAPSHOTS,
+                Tactic.Kind.LATE_SNAPSHOTS));
     // Unlike a stall, a slow disk also delays the batch that has built up behind the first write.
     Fault disk =
         draw.anyOf(
@@ -158,7 +160,7 @@ final class Adversarial {
     return switch (tactic) {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
-      case HIDDEN_COMMITS -> draw.percentage(0, 0, 50);
+      case HIDDEN_COMMITS, STALE_FOLLOWERS, LATE_SNAPSHOTS -> draw.percentage(0, 0, 50);
       case LATE_FOLLOWERS -> draw.percentage(0, 0, 80);
       case HANDOVERS -> draw.percentage(0, 0, 30, 80);
       case STALE_LEADERS -> draw.percentage(0, 0, 20, 70);

@@ -29,6 +29,7 @@ import dev.labrys.record.FaultEffect;
 import dev.labrys.record.node.Situation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One to three faults hit the nodes of a step, the first of them before anything else happens.
 final class Bursts {
@@ -68,14 +69,17 @@ final class Bursts {
   static List<Step> inSituations(RunBuilder run, double end) {
     Draw draw = run.draw();
     List<Step> steps =
-        new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.REQUESTS, Tactic.Kind.SLOW_SNAPSHOTS));
+        new ArrayList<>(
+            Adversarial.tactics(
+                run, Tactic.Kind.REQUESTS, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_SNAPSHOTS));
     steps.add(run.steps().failover().until(draw.nanos(end), draw.range(1, 4)));
-    for (Situation situation : Situation.values()) {
-      if (draw.chance(percent(situation))) {
-        steps.add(repeated(run, Condition.of(situation), end));
-      }
-    }
+    situations(draw).forEach(each -> steps.add(repeated(run, Condition.of(each), end)));
     return steps;
+  }
+
+  /// Draws the situations to wait for.
+  static List<Situation> situations(Draw draw) {
+    return Stream.of(Situation.values()).filter(each -> draw.chance(percent(each))).toList();
   }
 
   /// Returns the percentage of runs that wait for a situation. The rarer it is, the more do.

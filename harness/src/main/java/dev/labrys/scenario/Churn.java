@@ -2,6 +2,8 @@ package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
+import static dev.labrys.nemesis.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
@@ -20,6 +22,7 @@ import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 
 /// Changes the requested membership again before the last change is complete.
 final class Churn {
@@ -39,6 +42,12 @@ final class Churn {
 
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
+    if (run.cluster().nodes() > 3
+        && run.cluster().profile() == Profile.SIMULATED
+        && run.cluster().allows(KILL.on(ONE))
+        && draw.chance(40)) {
+      return drawWithLostNode(run);
+    }
     double end = draw.any(12, 20);
     List<Step> steps = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
@@ -58,5 +67,29 @@ final class Churn {
     steps.addAll(adversary.isEmpty() ? Bursts.inSituations(run, end) : adversary);
     steps.addAll(run.steps().occasionalDelays(end));
     return run.intense(steps, run.cluster().profile().warmUp, end);
+  }
+
+  /// One node comes and goes while others miss the changes, until another is lost for good. Every
+  /// configuration has at least three voters, and so keeps a majority.
+  private static Experiment drawWithLostNode(RunBuilder run) {
+    Draw draw = run.draw();
+    double end = 10;
+    List<Target> nodes =
+        run.steps().shuffledNodes().stream()
+            .<Target>map(node -> new Target.Named(new TreeSet<>(List.of(node))))
+            .toList();
+    Fault change =
+        draw.anyOf(
+            run.cluster().possible(List.of(REMOVE.on(nodes.get(0)), DEMOTE.on(nodes.get(0)))));
+    List<Step> steps = new ArrayList<>();
+    for (Fault fault :
+        run.cluster().possible(List.of(change, ISOLATE.on(ONE), TRANSFER.on(nodes.get(1))))) {
+      steps.add(
+          Steps.briefly(fault, draw.range(0.5, 2.5)).until(draw.nanos(end), draw.range(0.2, 1)));
+    }
+    List<Step> plan = new ArrayList<>();
+    run.steps().singleFailover(run.cluster().profile().warmUp).ifPresent(plan::add);
+    plan.add(Steps.batch(steps));
+    return run.interrupted(plan, end, nodes.get(1), List.of(), 0);
   }
 }

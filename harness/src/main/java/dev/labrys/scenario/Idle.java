@@ -1,6 +1,7 @@
 package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
+import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.scenario.Steps.batch;
 import static dev.labrys.scenario.Steps.begin;
@@ -44,7 +45,19 @@ final class Idle {
     steps.add(begin(DISCONNECT).at(draw.nanos(start + draw.any(0, 0.2, 1))));
     steps.add(delay(draw.exactly(end)));
     run.steps().singleFailover(start).ifPresent(steps::add);
+    // A node that is behind may then need a snapshot that no entry follows.
+    if (run.cluster().allows(SNAPSHOT.on(ALL)) && draw.chance(50)) {
+      steps.add(
+          begin(SNAPSHOT.on(ALL))
+              .at(draw.nanos(start + 1))
+              .until(draw.nanos(HEALED), draw.range(0.3, 1)));
+    }
     return run.build(
-        new Plan(List.of(batch(steps)), new Plan.Ending(draw.nanos(end), List.of(), 0)));
+        new Plan(
+            List.of(batch(steps)),
+            new Plan.Ending(
+                draw.nanos(end),
+                List.of(),
+                run.cluster().profile().isSimulated() ? Plan.Ending.UNTIL_RECOVERED : 0)));
   }
 }

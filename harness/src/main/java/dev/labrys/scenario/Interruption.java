@@ -3,6 +3,7 @@ package dev.labrys.scenario;
 import static dev.labrys.nemesis.FaultKind.CAMPAIGN;
 import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
@@ -61,14 +62,31 @@ final class Interruption {
         draw.anyOf(OPERATIONS.stream().filter(each -> run.cluster().allows(each.start())).toList());
     List<Step> steps = new ArrayList<>(run.steps().occasionalDelays(end));
     Situation stage = draw.anyOf(operation.stages());
-    steps.add(interrupt(run, stage).when(Condition.of(stage)));
+    boolean isFinal =
+        draw.chance(35)
+            && !operation.start().changesMembers()
+            && run.cluster().profile() == Profile.SIMULATED
+            && run.cluster().allows(KILL.on(ACTOR));
+    if (!isFinal) {
+      steps.add(interrupt(run, stage).when(Condition.of(stage)));
+    }
     steps.add(run.steps().after(0.1, Steps.briefly(operation.start(), draw.exactly(1.5))));
     if (operation.stages().contains(SNAPSHOT_SENT) && run.cluster().allows(SNAPSHOT.on(ALL))) {
-      steps.addAll(Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS));
+      steps.addAll(
+          Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_SNAPSHOTS));
       steps.add(run.steps().after(1.2, Steps.begin(SNAPSHOT.on(ALL))));
     }
     // A run without a failover is vacuous.
     Step failover = run.steps().depose(ISOLATE.on(LEADER), Steps.delay(draw.upTo(0.2)));
+    if (isFinal) {
+      double settled = start + 2;
+      return run.interrupted(
+          List.of(failover.at(draw.nanos(start)), Steps.batch(steps).at(draw.nanos(settled))),
+          end + 1,
+          draw.any(ACTOR, PEER, PEER),
+          List.of(stage),
+          settled);
+    }
     return run.healed(List.of(failover.at(draw.nanos(start)), Steps.batch(steps)), end);
   }
 

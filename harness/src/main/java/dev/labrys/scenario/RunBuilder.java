@@ -5,19 +5,23 @@ import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultOption.DIRECTION;
+import static dev.labrys.nemesis.Target.Role.ACTOR;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.MINORITY;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.Target.Role.PEER;
 import static dev.labrys.scenario.Steps.batch;
 
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
+import dev.labrys.record.node.Situation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,12 +123,27 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
     if (!draw.chance(cluster.profile().lostMinorityPercent) || !cluster.allows(KILL.on(LEADER))) {
       return healed(steps, end);
     }
-    // Other runs are too few to spend any on an ending that may need no election.
-    Target minority =
-        cluster.profile() == Profile.SIMULATED
-            ? draw.any(LEADER, MINORITY_WITH_LEADER, MINORITY)
-            : LEADER;
-    return build(lost(steps, end, minority));
+    if (cluster.profile() != Profile.SIMULATED) {
+      // These runs are too few to spend any on an ending that may need no election.
+      return build(lost(steps, end, LEADER));
+    }
+    Target minority = draw.any(ACTOR, PEER, LEADER, MINORITY_WITH_LEADER, MINORITY);
+    return interrupted(steps, end, minority, Bursts.situations(draw), 0.6 * end);
+  }
+
+  /// Returns a run in which a minority is lost for good in the middle of an operation: at the first
+  /// of the situations after `from`, or else at `end`.
+  Experiment interrupted(
+      List<Step> steps, double end, Target minority, List<Situation> situations, double from) {
+    return build(
+        new Plan(
+            steps,
+            new Plan.Ending(
+                draw.nanos(end),
+                List.of(KILL.on(minority)),
+                Plan.Ending.UNTIL_RECOVERED,
+                situations.stream().map(Condition::of).toList(),
+                draw.nanos(from))));
   }
 
   private Plan lost(List<Step> steps, double end, Target minority) {
@@ -163,8 +182,7 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
     int failedNodes = plan.ending().permanent().isEmpty() ? 0 : (cluster.nodes() - 1) / 2;
     // A bare majority may have only one eligible candidate, which must happen to time out first. In
     // thousands of runs, that sometimes takes many rounds. Systems that tolerate partial
-    // partitions,
-    // and so get the other endings, keep ineligible nodes from disrupting it.
+    // partitions, and so get the other endings, keep ineligible nodes from disrupting it.
     boolean mayBeBare =
         failedNodes > 0
             && cluster.profile() == Profile.SIMULATED

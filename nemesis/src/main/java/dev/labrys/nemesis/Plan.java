@@ -234,7 +234,13 @@ public record Plan(List<Step> steps, Ending ending) {
   /// @param permanent the faults that are injected at the end, and that the cluster must tolerate
   /// @param quietNanos the minimum time for which the run continues afterward, or
   ///   [#UNTIL_RECOVERED]
-  public record Ending(long atNanos, List<Fault> permanent, long quietNanos) {
+  /// @param conditions the first of these that holds from `fromNanos` on ends the plan early
+  public record Ending(
+      long atNanos,
+      List<Fault> permanent,
+      long quietNanos,
+      List<Condition> conditions,
+      long fromNanos) {
     /// The quiet period of a run that may end as soon as the cluster has recovered.
     public static final long UNTIL_RECOVERED = -1;
 
@@ -246,6 +252,11 @@ public record Plan(List<Step> steps, Ending ending) {
 
     public Ending {
       permanent = List.copyOf(permanent);
+      conditions = List.copyOf(conditions);
+    }
+
+    public Ending(long atNanos, List<Fault> permanent, long quietNanos) {
+      this(atNanos, permanent, quietNanos, List.of(), 0);
     }
 
     /// Returns whether the plan has no end of its own, and lasts until the run heals all faults.

@@ -25,7 +25,7 @@ final class PlanReader {
   static final List<String> TASKS = List.of("fault", "wait", "steps", "together", "mix", "faults");
 
   /// The fields of the `end` section.
-  static final List<String> END = List.of("at", "permanent", "quiet");
+  static final List<String> END = List.of("at", "when", "from", "permanent", "quiet");
 
   static final String REST_OF_PLAN = "rest-of-plan";
 
@@ -36,6 +36,8 @@ final class PlanReader {
           Target.Role.ONE,
           Target.Role.MINORITY,
           Target.Role.LEADER,
+          Target.Role.ACTOR,
+          Target.Role.PEER,
           Target.Role.MINORITY_WITH_LEADER,
           Target.Role.MINORITY_WITHOUT_LEADER);
 
@@ -219,7 +221,19 @@ final class PlanReader {
       permanent.add(parse(item, "permanent", PlanReader::permanentFault));
     }
 
-    return new Plan.Ending(at, permanent, quiet);
+    List<Condition> conditions =
+        fields.optional("when", PlanReader::oneOrMore).orElse(List.of()).stream()
+            .map(item -> parse(item, "when", Condition::parse))
+            .toList();
+    if (!conditions.isEmpty() && at == Plan.NEVER) {
+      throw part.error("'when' may never hold; add the latest end, as in 'at: 60s'");
+    }
+    return new Plan.Ending(
+        at,
+        permanent,
+        quiet,
+        conditions,
+        optional(fields, "from", TimeRange::parseLength).orElse(0L));
   }
 
   private static long quietPeriod(String text) {

@@ -22,6 +22,10 @@ final class PlanRun {
   /// The minimum duration of a repetition, which keeps an empty step from looping forever.
   private static final long MIN_REPETITION = 1_000_000;
 
+  /// The targets of permanent faults if no situation has ended the plan.
+  private static final Map<Target, Target> FINAL_BINDINGS =
+      Map.of(Target.Role.ACTOR, Target.Role.LEADER, Target.Role.PEER, Target.Role.ONE);
+
   private final Plan plan;
   private final Seed seed;
   private final PlanEnvironment environment;
@@ -42,17 +46,17 @@ final class PlanRun {
       return others.isEmpty() ? this : new Node(path, step, others);
     }
 
-    Fault bind(Fault fault) {
-      return fault
-          .find(FaultOption.TARGET)
-          .filter(bindings::containsKey)
-          .map(role -> fault.with(FaultOption.TARGET, bindings.getOrDefault(role, role)))
-          .orElse(fault);
-    }
-
     List<Node> children() {
       return number(path + ".", Plan.parts(step.task()), bindings);
     }
+  }
+
+  private static Fault bind(Fault fault, Map<Target, Target> bindings) {
+    return fault
+        .find(FaultOption.TARGET)
+        .filter(bindings::containsKey)
+        .map(role -> fault.with(FaultOption.TARGET, bindings.getOrDefault(role, role)))
+        .orElse(fault);
   }
 
   private static List<Node> number(
@@ -73,6 +77,9 @@ final class PlanRun {
     if (end != Plan.NEVER && !plan.ending().isOpen()) {
       environment.at(end, this::end);
     }
+    for (Condition condition : plan.ending().conditions()) {
+      unlessOver(plan.ending().fromNanos(), () -> endWhen(environment.watch(condition)));
+    }
     sequence(
         number("", plan.steps(), Map.of()),
         0,
@@ -83,13 +90,30 @@ final class PlanRun {
         });
   }
 
-  /// Ends the plan: heals its faults, injects the permanent ones, and prevents further steps.
+  private void endWhen(PlanEnvironment.Watch watch) {
+    watch.await(
+        plan.ending().atNanos(),
+        isMet -> {
+          if (isMet) {
+            end(watch.bindings());
+          }
+        });
+  }
+
   private void end() {
+    end(Map.of());
+  }
+
+  /// Ends the plan: heals its faults, injects the permanent ones, and prevents further steps.
+  private void end(Map<Target, Target> bindings) {
     if (!isOver) {
       isOver = true;
       open.forEach(environment::end);
       open.clear();
-      plan.ending().permanent().forEach(environment::begin);
+      plan.ending()
+          .permanent()
+          .forEach(fault ->
+              environment.begin(bind(fault, bindings.isEmpty() ? FINAL_BINDINGS : bindings)));
       environment.over();
     }
   }
@@ -239,7 +263,7 @@ final class PlanRun {
           node.step(), "the plan reached its limit of %d faults".formatted(Plan.MAX_FAULTS));
       return -1;
     }
-    int number = environment.begin(node.bind(fault));
+    int number = environment.begin(bind(fault, node.bindings()));
     if (!fault.isEvent()) {
       open.add(number);
     }

@@ -24,6 +24,10 @@ final class PlanWriter {
     if (!ending.equals(Plan.Ending.DEFAULT)) {
       lines.add("end:");
       addTime(lines, "  at", ending.atNanos(), Plan.NEVER);
+      if (!ending.conditions().isEmpty()) {
+        lines.add("  when: " + ending.conditions());
+      }
+      addTime(lines, "  from", ending.fromNanos(), 0);
       if (ending.quietNanos() == Plan.Ending.UNTIL_RECOVERED) {
         lines.add("  quiet: " + Plan.Ending.UNTIL_RECOVERED_TEXT);
       } else {

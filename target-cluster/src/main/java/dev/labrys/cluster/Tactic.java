@@ -21,7 +21,10 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     LEADER_RESTARTS("restarts the leaders that it deposes"),
     CHOSEN_CANDIDATES("changes clock rates to choose the next candidate"),
     HANDOVERS("asks the leaders that it deposes to transfer leadership"),
-    REQUESTS("sends its own writes and reads");
+    REQUESTS("sends its own writes and reads"),
+    STALE_FOLLOWERS(
+        "hides later terms from a follower, which then gets what its deposed leader still sends"),
+    LATE_SNAPSHOTS("holds snapshots until their receivers have later entries");
 
     private final String action;
 

@@ -330,12 +330,30 @@ public final class Audit {
     if (term.isEmpty()) {
       return false;
     }
+    if (events.setup().isSimulated()) {
+      awaitCommit(node);
+    }
     ReadBack pass = readThrough(node, reads, retryBudget(1));
     boolean hasLed = ledTerm(node).equals(term);
     if (hasLed) {
       recorder.record(pass.toEntry(AuditStep.LEADER, node.name()));
     }
     return hasLed;
+  }
+
+  /// Gives a new leader time for its first commit. It may drop reads until then, and simulating
+  /// their timeouts would cost as much as the faults of the run.
+  private void awaitCommit(NodeId node) throws InterruptedException {
+    RetryBudget budget = retryBudget(0);
+    long endNanos = timeline.nowNanos() + events.setup().electionNanos() / 2;
+    while (timeline.nowNanos() < endNanos
+        && cluster
+            .status(node)
+            .map(NodeStatus::log)
+            .filter(log -> log.isKnown() && log.committed() < log.last())
+            .isPresent()) {
+      clock.advance(budget.backoffNanos());
+    }
   }
 
   private Optional<Long> ledTerm(NodeId node) {

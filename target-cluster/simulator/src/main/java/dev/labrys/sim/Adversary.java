@@ -10,6 +10,7 @@ import static dev.labrys.cluster.Tactic.Kind.LEADER_RESTARTS;
 import static dev.labrys.cluster.Tactic.Kind.PARTIAL_REPLICATION;
 import static dev.labrys.cluster.Tactic.Kind.REQUESTS;
 import static dev.labrys.cluster.Tactic.Kind.SHORT_TERMS;
+import static dev.labrys.cluster.Tactic.Kind.STALE_FOLLOWERS;
 import static dev.labrys.cluster.Tactic.Kind.STALE_LEADERS;
 import static dev.labrys.cluster.Tactic.Kind.VOTER_RESTARTS;
 
@@ -57,6 +58,10 @@ final class Adversary {
 
   /// The last term that each node may hear of, while later ones are hidden from it.
   private final Map<Integer, Long> horizons = new HashMap<>();
+
+  /// The term in which each node is left behind. It hears nothing until that leader has stepped
+  /// down.
+  private final Map<Integer, Reign> staleFollowers = new HashMap<>();
 
   private IntConsumer onRestart = _ -> {};
   private long writes;
@@ -149,6 +154,10 @@ final class Adversary {
   }
 
   private boolean isBlocked(int receiver, Summary message) {
+    Reign last = staleFollowers.get(receiver);
+    if (last != null && tactics.has(STALE_FOLLOWERS)) {
+      return message.term() != last.term || situations.state(last.leader).term() == last.term;
+    }
     if (message.term() > horizons.getOrDefault(receiver, Long.MAX_VALUE)) {
       return true;
     }
@@ -231,6 +240,9 @@ final class Adversary {
       } else {
         restart(reign.leader, LEADER_RESTARTS);
       }
+      if (horizons.isEmpty() && staleFollowers.isEmpty() && tactics.takes(STALE_FOLLOWERS)) {
+        leaveFollowerBehind(reign);
+      }
       if (handsOver) {
         handOver(reign.leader);
       }
@@ -238,11 +250,25 @@ final class Adversary {
     }
   }
 
+  private void leaveFollowerBehind(Reign reign) {
+    int follower =
+        others(
+                reign.leader,
+                Comparator.comparing(node -> situations.state(node).term() != reign.term))
+            .getFirst();
+    staleFollowers.put(follower, reign);
+    tactics.after(1.5, 3, staleFollowers::clear);
+  }
+
+  private boolean isStale(int node) {
+    return horizons.containsKey(node) || staleFollowers.containsKey(node);
+  }
+
   /// Starts the next election without waiting for a timeout, and so within the leader's lease.
   private void handOver(int leader) {
     if (simulation.features().contains(Feature.TRANSFER)) {
       others(leader, Comparator.comparing(node -> log(node).isBehind(log(leader)))).stream()
-          .filter(node -> !horizons.containsKey(node) && situations.state(leader).hasVoter(node))
+          .filter(node -> !isStale(node) && situations.state(leader).hasVoter(node))
           .findFirst()
           .ifPresent(target ->
               simulation.node(leader).call(id -> new Input.Transfer(id, target), _ -> {}));
@@ -278,7 +304,7 @@ final class Adversary {
         others(
             last.leader,
             Comparator.<Integer, Boolean>comparing(
-                    node -> horizons.containsKey(node) || situations.state(node).isLeader())
+                    node -> isStale(node) || situations.state(node).isLeader())
                 .thenComparing(node -> isPicky && !canWin(node))
                 .thenComparing(node -> isPicky && !hasOtherEntries(node, last.leader)));
     int rivals = tactics.has(HELD_VOTES) ? tactics.any(1, 2, 2) : 1;
@@ -307,7 +333,7 @@ final class Adversary {
 
   private void setSpeed(int node, double factor) {
     if (tactics.has(CHOSEN_CANDIDATES)) {
-      simulation.node(node).clock().setSpeed(horizons.containsKey(node) ? STALE_SPEED : factor);
+      simulation.node(node).clock().setSpeed(isStale(node) ? STALE_SPEED : factor);
     }
   }
 

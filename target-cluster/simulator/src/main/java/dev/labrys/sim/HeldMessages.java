@@ -2,6 +2,7 @@ package dev.labrys.sim;
 
 import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
 import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
+import static dev.labrys.cluster.Tactic.Kind.LATE_SNAPSHOTS;
 import static dev.labrys.cluster.Tactic.Kind.OLD_APPENDS;
 import static dev.labrys.cluster.Tactic.Kind.REPLAYS;
 import static dev.labrys.cluster.Tactic.Kind.SLOW_SNAPSHOTS;
@@ -29,7 +30,16 @@ final class HeldMessages {
   /// The last append request of each node, by its receiver.
   private final Map<Integer, Map<Integer, Runnable>> lastAppends = new HashMap<>();
 
-  private record Held(long number, int receiver, Tactic.Kind tactic, Runnable pass) {}
+  private record Held(long number, int receiver, long index, Tactic.Kind tactic, Runnable pass) {
+    Held(Envelope envelope, Tactic.Kind tactic, Runnable pass) {
+      this(
+          envelope.number(),
+          envelope.message().to(),
+          envelope.message().summary().index(),
+          tactic,
+          pass);
+    }
+  }
 
   HeldMessages(Tactics tactics) {
     this.tactics = tactics;
@@ -42,28 +52,29 @@ final class HeldMessages {
       // The receiver gets this request while it is still installing the snapshot.
       to(receiver, SLOW_SNAPSHOTS).forEach(this::release);
     }
+    if (message.kind() == Summary.Kind.APPEND_RESPONSE && message.isOk()) {
+      to(envelope.from(), LATE_SNAPSHOTS).stream()
+          .filter(snapshot -> snapshot.index() < message.index() && tactics.chance(50))
+          .forEach(this::release);
+    }
     boolean isVote =
         message.kind() == Summary.Kind.VOTE_REQUEST || message.kind() == Summary.Kind.VOTE_RESPONSE;
     if (isVote
         && !calmTerms.computeIfAbsent(message.term(), _ -> tactics.chance(25))
         && tactics.takes(HELD_VOTES)) {
-      holdVote(new Held(envelope.number(), receiver, HELD_VOTES, pass));
+      holdVote(new Held(envelope, HELD_VOTES, pass));
+    } else if (message.kind() == Summary.Kind.SNAPSHOT_REQUEST && tactics.takes(LATE_SNAPSHOTS)) {
+      hold(new Held(envelope, LATE_SNAPSHOTS, pass), 4, 8);
     } else if (message.kind() == Summary.Kind.SNAPSHOT_REQUEST && tactics.takes(SLOW_SNAPSHOTS)) {
-      hold(
-          new Held(envelope.number(), receiver, SLOW_SNAPSHOTS, tactics.chance(25) ? drop : pass),
-          0,
-          2);
+      hold(new Held(envelope, SLOW_SNAPSHOTS, tactics.chance(25) ? drop : pass), 0, 2);
     } else if (tactics.takes(HELD_REPLIES) && (!message.isRequest() || tactics.chance(25))) {
-      hold(
-          new Held(envelope.number(), receiver, HELD_REPLIES, pass),
-          0,
-          message.isRequest() ? 2 : 6);
+      hold(new Held(envelope, HELD_REPLIES, pass), 0, message.isRequest() ? 2 : 6);
     } else {
       pass.run();
       if (message.kind() == Summary.Kind.APPEND_REQUEST) {
         lastAppends.computeIfAbsent(envelope.from(), _ -> new TreeMap<>()).put(receiver, pass);
       } else if (!message.isRequest() && tactics.takes(REPLAYS)) {
-        Held copy = new Held(envelope.number(), receiver, REPLAYS, pass);
+        Held copy = new Held(envelope, REPLAYS, pass);
         held.add(copy);
         tactics.after(1, 4, () -> held.remove(copy));
       }

@@ -11,7 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// The files of one node. Writes reach the disk in order, when they are synced or after a delay.
+/// The files of one node. Writes reach the disk when they are synced, or else in order after a
+/// delay.
 public final class SimDisk {
   private static final long MIN_SYNC_NANOS = 50_000;
   private static final long MAX_SYNC_NANOS = 500_000;
@@ -24,7 +25,7 @@ public final class SimDisk {
   private final Simulation simulation;
   private final RandomGenerator random;
   private final Map<String, ByteArrayOutputStream> durable = new TreeMap<>();
-  private final ArrayDeque<Output.Write> cached = new ArrayDeque<>();
+  private final ArrayDeque<Cached> cached = new ArrayDeque<>();
   private final ArrayDeque<PendingSync> syncs = new ArrayDeque<>();
   private SortedMap<String, byte[]> atLastStart = new TreeMap<>();
   private NodeConditions.Disk condition = NodeConditions.Disk.HEALTHY;
@@ -32,13 +33,19 @@ public final class SimDisk {
   private long bytes;
   private boolean isWritebackScheduled;
 
-  /// The number of writes that have left the cache.
-  private long flushed;
+  private long writes;
+
+  /// A write that is not durable, and the number of those before it.
+  private record Cached(long number, Output.Write write) {}
 
   /// A sync in progress.
   ///
   /// @param writes the number of writes that precede it
-  private record PendingSync(long writes, long dueNanos, Runnable done) {}
+  private record PendingSync(long writes, String file, long dueNanos, Runnable done) {
+    boolean covers(Cached each) {
+      return each.number() < writes && (file.isEmpty() || file.equals(each.write().file()));
+    }
+  }
 
   SimDisk(Simulation simulation, RandomGenerator random) {
     this.simulation = simulation;
@@ -90,7 +97,7 @@ public final class SimDisk {
   }
 
   void write(Output.Write write) {
-    cached.add(write);
+    cached.add(new Cached(writes++, write));
     if (!isWritebackScheduled) {
       isWritebackScheduled = true;
       simulation.after(WRITEBACK_NANOS, this::writeBack);
@@ -104,13 +111,15 @@ public final class SimDisk {
     }
   }
 
-  /// Calls `done` when all writes so far are durable.
-  void sync(Runnable done) {
+  /// Calls `done` when the writes so far are durable.
+  ///
+  /// @param file the only file to sync; empty for all
+  void sync(String file, Runnable done) {
     long due =
         simulation.nowNanos()
             + Randoms.between(random, MIN_SYNC_NANOS, MAX_SYNC_NANOS)
             + syncDelayNanos;
-    syncs.add(new PendingSync(flushed + cached.size(), due, done));
+    syncs.add(new PendingSync(writes, file, due, done));
     simulation.at(due, this::completeSyncs);
   }
 
@@ -119,7 +128,8 @@ public final class SimDisk {
         && !syncs.isEmpty()
         && syncs.element().dueNanos() <= simulation.nowNanos()) {
       PendingSync sync = syncs.remove();
-      flush(sync.writes() - flushed);
+      cached.stream().filter(sync::covers).forEach(each -> store(each.write()));
+      cached.removeIf(sync::covers);
       sync.done().run();
     }
   }
@@ -135,7 +145,8 @@ public final class SimDisk {
   boolean losePower() {
     if (!cached.isEmpty() && random.nextBoolean()) {
       flush(Randoms.between(random, 0, cached.size()));
-      if (cached.peek() instanceof Output.Append(String file, byte[] data) && data.length > 0) {
+      if (cached.peek() instanceof Cached(_, Output.Append(String file, byte[] data))
+          && data.length > 0) {
         append(file, Arrays.copyOf(data, Randoms.index(random, data.length)));
       }
     }
@@ -144,17 +155,20 @@ public final class SimDisk {
     return isLost;
   }
 
-  private void flush(long writes) {
-    for (long i = 0; i < writes; i++) {
-      flushed++;
-      switch (cached.remove()) {
-        case Output.Append(String file, byte[] data) -> append(file, data);
-        case Output.Replace(String file, byte[] data) -> {
-          delete(file);
-          append(file, data);
-        }
-        case Output.Delete(String file) -> delete(file);
+  private void flush(long count) {
+    for (long i = 0; i < count; i++) {
+      store(cached.remove().write());
+    }
+  }
+
+  private void store(Output.Write write) {
+    switch (write) {
+      case Output.Append(String file, byte[] data) -> append(file, data);
+      case Output.Replace(String file, byte[] data) -> {
+        delete(file);
+        append(file, data);
       }
+      case Output.Delete(String file) -> delete(file);
     }
   }
 

@@ -365,8 +365,9 @@ public final class SimNode {
         timers.remove(id);
       }
       case Output.Write write -> disk.write(write);
-      case Output.Sync(long id) -> disk.sync(() -> enqueue(new Input.Synced(id)));
-      case Output.Fsync() -> fsync();
+      case Output.Sync(long id, String file) ->
+          disk.sync(file, () -> enqueue(new Input.Synced(id)));
+      case Output.Fsync(String file) -> fsync(file);
       case Output.Crash(String reason) -> {
         crash(reason);
         return;
@@ -444,12 +445,14 @@ public final class SimNode {
     }
   }
 
-  private void fsync() {
+  private void fsync(String file) {
     isInFsync = true;
-    disk.sync(() -> {
-      isInFsync = false;
-      work();
-    });
+    disk.sync(
+        file,
+        () -> {
+          isInFsync = false;
+          work();
+        });
   }
 
   /// Returns the timer `id`, and discards an expiry of it that the node has not seen yet.

@@ -130,8 +130,8 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
       case Output.Replace(String file, byte[] data) ->
           new Content("replace").with("file", file).with("data", data);
       case Output.Delete(String file) -> new Content("delete").with("file", file);
-      case Output.Sync(long id) -> new Content("sync").with("id", id);
-      case Output.Fsync() -> new Content("fsync");
+      case Output.Sync(long id, String file) -> covering(file, new Content("sync").with("id", id));
+      case Output.Fsync(String file) -> covering(file, new Content("fsync"));
       case Output.Print(String text) -> new Content("print").with("text", text);
       case Output.Source(String location) -> new Content("source").with("text", location);
       case Output.Probe(String bug) -> new Content("probe").with("bug", bug);
@@ -202,5 +202,9 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
 
   private static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static Content covering(String file, Content sync) {
+    return file.isEmpty() ? sync : sync.with("file", file);
   }
 }

@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 
 /// Buffers lines of words, and sends them with a single write.
 public final class LineWriter {
-  private static final int MAX_DIGITS = 19;
-
   private final WritableByteChannel channel;
   private byte[] bytes = new byte[1 << 16];
   private int size;
@@ -27,20 +25,7 @@ public final class LineWriter {
   }
 
   public LineWriter number(long value) {
-    if (value < 0) {
-      return word(Long.toString(value));
-    }
-    separate(MAX_DIGITS);
-    for (long rest = value; rest >= 10; rest /= 10) {
-      size++;
-    }
-    int next = size++;
-    long rest = value;
-    do {
-      bytes[next--] = (byte) ('0' + rest % 10);
-      rest /= 10;
-    } while (rest > 0);
-    return this;
+    return word(Long.toString(value));
   }
 
   public LineWriter hash(long value) {

@@ -79,9 +79,9 @@ public final class OutputCodec {
     } else if (output instanceof Output.Delete delete) {
       return line.word("delete").word(delete.file());
     } else if (output instanceof Output.Sync sync) {
-      return line.word("sync").number(sync.id());
-    } else if (output instanceof Output.Fsync) {
-      return line.word("fsync");
+      return line.word("sync").number(sync.id()).text(sync.file());
+    } else if (output instanceof Output.Fsync sync) {
+      return line.word("fsync").text(sync.file());
     } else if (output instanceof Output.Print print) {
       return line.word("print").text(print.text());
     } else if (output instanceof Output.Probe probe) {
@@ -117,8 +117,8 @@ public final class OutputCodec {
       case "append" -> new Output.Append(readFileName(line), line.data());
       case "replace" -> new Output.Replace(readFileName(line), line.data());
       case "delete" -> new Output.Delete(readFileName(line));
-      case "sync" -> new Output.Sync(line.number());
-      case "fsync" -> new Output.Fsync();
+      case "sync" -> new Output.Sync(line.number(), line.hasWord() ? line.word() : "");
+      case "fsync" -> new Output.Fsync(line.hasWord() ? line.word() : "");
       case "probe" -> new Output.Probe(line.word());
       case "print" -> new Output.Print(line.text());
       case "source" -> new Output.Source(line.text());

@@ -113,12 +113,24 @@ public sealed interface Output
   /// Deletes a file.
   record Delete(String file) implements Write {}
 
-  /// Starts syncing all earlier writes. The node keeps running, and receives [Input.Synced].
-  record Sync(long id) implements Output {}
+  /// Starts syncing earlier writes. The node keeps running, and receives [Input.Synced].
+  ///
+  /// @param file the only file that it covers; empty for all
+  record Sync(long id, String file) implements Output {
+    public Sync(long id) {
+      this(id, "");
+    }
+  }
 
-  /// Syncs all earlier writes and blocks, like a call to `fsync`. Later outputs and inputs wait
-  /// until the sync completes; if the node crashes first, they are discarded.
-  record Fsync() implements Output {}
+  /// Syncs earlier writes and blocks, like a call to `fsync`. Later outputs and inputs wait until
+  /// the sync completes; if the node crashes first, they are discarded.
+  ///
+  /// @param file the only file that it covers; empty for all
+  record Fsync(String file) implements Output {
+    public Fsync() {
+      this("");
+    }
+  }
 
   /// A line of the node's log.
   record Print(String text) implements Output {}

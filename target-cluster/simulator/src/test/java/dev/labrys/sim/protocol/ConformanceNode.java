@@ -92,7 +92,9 @@ final class ConformanceNode implements Node {
         new Output.CancelTimer(1),
         new Output.Append("log", data),
         new Output.Delete("log"),
-        new Output.Fsync());
+        new Output.Fsync(),
+        new Output.Sync(1, "log"),
+        new Output.Fsync("log"));
   }
 
   private static Stream<Output> events(long id) {

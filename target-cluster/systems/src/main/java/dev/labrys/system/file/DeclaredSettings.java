@@ -35,6 +35,13 @@ public record DeclaredSettings(String system, List<Setting> all) {
     return defaults().with(given);
   }
 
+  List<String> perNode() {
+    return all.stream()
+        .filter(each -> each.type() == Setting.Type.PER_NODE)
+        .map(Setting::name)
+        .toList();
+  }
+
   /// Returns `given` with its paths resolved against `directory`.
   public Settings withAbsolutePaths(Settings given, Path directory) {
     Map<String, String> values = new LinkedHashMap<>(given.values());

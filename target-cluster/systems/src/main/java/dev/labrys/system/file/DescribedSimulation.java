@@ -22,8 +22,14 @@ import java.util.function.Consumer;
 /// A system file's `simulate` command, with the values of its settings.
 ///
 /// A hunt performs thousands of runs, so child processes are shared by all runs of a [Workspace].
+///
+/// @param perNode the settings that may have a value for each node
 record DescribedSimulation(
-    Recipe file, Settings values, Builds builds, Memo<Command, Adapter> adapters)
+    Recipe file,
+    Settings values,
+    List<String> perNode,
+    Builds builds,
+    Memo<Command, Adapter> adapters)
     implements SimulatedSystem {
 
   record Command(List<String> words, Map<String, String> environment) {
@@ -34,19 +40,36 @@ record DescribedSimulation(
     }
   }
 
-  /// Keeps a panic in the adapter from being reported as a bug in its library.
-  private record LibraryNodes(Nodes nodes, AdapterFunctions adapter) implements Nodes {
+  /// Gives each node its own settings, and keeps a panic in the adapter from being reported as a
+  /// bug in its library.
+  private record LibraryNodes(Nodes nodes, List<String> perNode, Optional<AdapterFunctions> adapter)
+      implements Nodes {
     @Override
     public void step(int node, long nowNanos, Input input, Consumer<Output> outputs) {
       nodes.step(
           node,
           nowNanos,
-          input,
-          output ->
-              outputs.accept(
-                  output instanceof Output.Crash crash && adapter.raised(crash)
-                      ? new Output.Abort("its own code crashed, not the library: " + crash.reason())
-                      : output));
+          input instanceof Input.Start start ? withOwnSettings(node, start) : input,
+          output -> outputs.accept(output instanceof Output.Crash crash ? blame(crash) : output));
+    }
+
+    private Input withOwnSettings(int node, Input.Start start) {
+      Map<String, String> own = new TreeMap<>(start.settings());
+      for (String name : perNode) {
+        own.computeIfPresent(
+            name,
+            (_, all) -> {
+              String[] each = all.split("/", -1);
+              return each[(node - 1) % each.length];
+            });
+      }
+      return new Input.Start(node, start.seed(), start.members(), own, start.files());
+    }
+
+    private Output blame(Output.Crash crash) {
+      return adapter.filter(functions -> functions.raised(crash)).isPresent()
+          ? new Output.Abort("its own code crashed, not the library: " + crash.reason())
+          : crash;
     }
 
     @Override
@@ -83,10 +106,7 @@ record DescribedSimulation(
 
   @Override
   public Nodes open() throws IOException {
-    Nodes nodes = adapter().open();
-    return file.adapterFunctions()
-        .<Nodes>map(functions -> new LibraryNodes(nodes, functions))
-        .orElse(nodes);
+    return new LibraryNodes(adapter().open(), perNode, file.adapterFunctions());
   }
 
   @Override

@@ -43,6 +43,7 @@ public enum Field {
           + " with an empty default is required. Values may contain `{here}`. A boolean or integer"
           + " default implies that type. The long form, `{default: 5, type: integer, values: [5,"
           + " 50], description: TEXT}`, may omit any part. The types are `boolean`, `integer`,"
+          + " `per-node` (a boolean or integer for each node of an adapter, as in `1/64/8`),"
           + " `duration`, `word`, `version`, `text`, `arguments` (several words) and `file` (the"
           + " placeholder is the file's text). The last two may contain the placeholders of"
           + " `start`. In a saved run, the last three require `--trust`. An argument of `start` or"

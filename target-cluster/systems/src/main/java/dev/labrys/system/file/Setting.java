@@ -26,6 +26,9 @@ public record Setting(
   public enum Type {
     BOOLEAN("true|false", "true or false"),
     INTEGER("-?\\d{1,20}", "a whole number"),
+    PER_NODE(
+        "(true|false)(/(true|false)){0,99}|\\d{1,20}(/\\d{1,20}){0,99}",
+        "a whole number, true or false, or one for each node, as in 1/64/8"),
     DURATION("\\d{1,12}(ns|us|ms|s|m|h)", "a duration such as 50ms or 1s"),
     WORD("\\w[\\w-]*", "letters, digits and hyphens"),
     VERSION("\\w[\\w./:@-]*|[./{].+", "a release number, 'installed', a path or an image"),
@@ -111,7 +114,7 @@ public record Setting(
     return accepts(value)
         && (!choices.isEmpty()
             || switch (type) {
-              case BOOLEAN, INTEGER, DURATION, WORD -> true;
+              case BOOLEAN, INTEGER, PER_NODE, DURATION, WORD -> true;
               case VERSION -> Releases.isNumber(value) || value.equals(Releases.INSTALLED);
               case ARGUMENTS, FILE, TEXT -> false;
             });

@@ -121,7 +121,7 @@ public final class Workspace implements AutoCloseable {
             new DescribedProgram(new Launcher(recipe, builds, settings, ""), chosen.with(settings)),
             hosts,
             javaCommands)
-        : new DescribedSimulation(recipe, settings, builds, adapters);
+        : new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
   }
 
   /// Returns the version of the system's library, or else the coordinates on the nodes' class path.

@@ -125,7 +125,39 @@ public final class Replicas {
       checkLocalReads(node).or(() -> checkProgress(node)).ifPresent(results::add);
     }
     checkHashes().ifPresent(results::add);
+    if (results.isEmpty() && record.setup().isSimulated()) {
+      record.setup().nodes().stream()
+          .flatMap(node -> checkTransfer(node).stream())
+          .findFirst()
+          .ifPresent(results::add);
+    }
     return results;
+  }
+
+  /// Requires a transfer to a voter that has caught up to succeed. Real servers may have priorities
+  /// or policies that prevent it.
+  private Optional<CheckResult> checkTransfer(String node) {
+    return failure(node)
+        .filter(
+            step -> step.entry().step() == AuditStep.TRANSFER && isHealthy() && hadEnoughTime(step))
+        .map(step ->
+            judge(
+                new Violation(
+                    Entry.AdminOperation.LEADERSHIP_TRANSFER.toString(),
+                    Violation.Kind.FAILED_ADMIN_OPERATION,
+                    List.of(),
+                    step.nanos(),
+                    "%s did not become and stay the leader in %s of attempts to transfer the leadership, although all nodes had caught up and no fault was active"
+                        .formatted(node, Timed.seconds(step.nanos() - step.entry().fromNanos()))),
+                excuses.forViolation(node, step.nanos()),
+                List.of()));
+  }
+
+  private boolean isHealthy() {
+    List<String> nodes = record.setup().nodes();
+    return events.faults().stream().noneMatch(RecordedFault::isFailed)
+        && nodes.stream().noneMatch(node -> isDown(node) || mayLag(node))
+        && nodes.stream().anyMatch(node -> hasPassed(node, AuditStep.LEADER));
   }
 
   private Optional<CheckResult> checkProgress(String node) {

@@ -286,6 +286,16 @@ final class Logs {
     if (entry.term() == LogView.UNKNOWN) {
       return;
     }
+    // A crash may separate a snapshot from the term in which it arrived.
+    if (isOrdered && entry.term() > message.term() && index > node.log.snapshot().index()) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s acknowledged entry %s to %s in term %d, whose leader can't have had an entry of a later term"
+                  .formatted(node, entry, leader, message.term()),
+              node,
+              leader)
+          .about(index);
+    }
     if (isOrdered
         && leader.isLeader()
         && leader.state.term() == message.term()

@@ -182,7 +182,7 @@ final class Host {
       case Output.SetTimer timer -> deadline = now + timer.delayNanos();
       case Output.Append(String file, byte[] data) -> onDisk(() -> disk.append(file, data));
       case Output.Replace(String file, byte[] data) -> onDisk(() -> disk.replace(file, data));
-      case Output.Sync(long id) ->
+      case Output.Sync(long id, _) ->
           onDisk(() -> {
             disk.sync();
             tasks.add(() -> step(new Input.Synced(id)));
