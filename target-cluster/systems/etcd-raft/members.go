@@ -83,7 +83,7 @@ func (n *node) applyConfChange(entry Entry) {
 }
 
 func (n *node) handOverIfRemoved() {
-	if !n.isLeader() || n.isVoter(n.env.ID) {
+	if !n.isLeader() || n.isVoter(n.env.ID) || boolSetting(n.env, "step-down-on-removal") {
 		n.ticksSinceRemoval = 0
 	} else if n.ticksSinceRemoval++; n.ticksSinceRemoval >= removedLeaderTicks {
 		n.raw.TransferLeader(n.config.Voters[n.env.Rand.Intn(len(n.config.Voters))])

@@ -60,6 +60,6 @@ vary:
   trailing-logs: [0, 0, 4, 10240, 0/10240/4]
   transfer-attempts: [1, 3]
   pre-vote: ["true", "true", "false", true/false]
-tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
+tolerates: [idle-periods, membership-changes, new-nodes, clock-skew, {partial-partitions: {pre-vote: "true"}}]
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]

@@ -190,6 +190,10 @@ final class RunPhases implements ClientPool.Listener {
     heal();
     clients.stop();
     finish(load);
+    if (!plan.ending().permanent().isEmpty()) {
+      // The record must show that those nodes are back before the audit ends.
+      clock.advance(ClusterMonitor.INTERVAL_NANOS);
+    }
   }
 
   private void startFaults(Plan plan) {

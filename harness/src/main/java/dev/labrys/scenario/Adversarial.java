@@ -72,7 +72,7 @@ final class Adversarial {
     if (run.cluster().hasKeyValueClients() && draw.chance(50)) {
       steps.add(begin(CUT_CLIENTS.on(ALL)));
     }
-    steps.addAll(run.steps().occasionalDelays(end));
+    steps.addAll(run.steps().background(end));
     // Three voters must remain, so that a leader can be replaced.
     if (run.cluster().nodes() > 3 && draw.chance(40) && run.cluster().allows(DEMOTE.on(ONE))) {
       steps.add(begin(DEMOTE.on(ONE)));
@@ -95,6 +95,9 @@ final class Adversarial {
       faults.add(mostly.with(TACTIC, Tactic.Kind.LATE_FOLLOWERS));
       faults.add(mostly.with(TACTIC, Tactic.Kind.HIDDEN_COMMITS));
     }
+    if (run.cluster().nodes() > 3 && run.draw().chance(50)) {
+      faults.add(mostly.with(TACTIC, Tactic.Kind.STALE_FOLLOWERS));
+    }
     if (run.cluster().hasKeyValueClients()) {
       faults.add(CUT_CLIENTS.on(ALL));
     }
@@ -114,9 +117,8 @@ final class Adversarial {
                 Tactic.Kind.SHORT_TERMS,
                 Tactic.Kind.REQUESTS,
                 Tactic.Kind.PARTIAL_REPLICATION,
-                Tactic.Kind.STALE_FOLLOWERS,
                 Tactic.Kind.SLOW_SNAPSHOTS,
-                Tactic.Kind.LATE_SNAPSHOTS));
+                Tactic.Kind.LATE_REQUESTS));
     // Unlike a stall, a slow disk also delays the batch that has built up behind the first write.
     Fault disk =
         draw.anyOf(
@@ -133,7 +135,7 @@ final class Adversarial {
     if (draw.chance(70) && run.cluster().allows(SNAPSHOT.on(ALL))) {
       steps.add(begin(SNAPSHOT.on(ALL)).until(draw.nanos(end), draw.range(0.3, 1)));
     }
-    // A permanent fault would excuse a replica that is stuck.
+    run.steps().tornUpdates(end).ifPresent(steps::add);
     return run.build(
         new Plan(
             List.of(Steps.batch(steps).at(draw.nanos(run.cluster().profile().warmUp))),
@@ -160,7 +162,8 @@ final class Adversarial {
     return switch (tactic) {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
-      case HIDDEN_COMMITS, STALE_FOLLOWERS, LATE_SNAPSHOTS -> draw.percentage(0, 0, 50);
+      case HIDDEN_COMMITS, STALE_FOLLOWERS -> draw.percentage(0, 0, 50);
+      case LATE_REQUESTS -> draw.percentage(0, 50);
       case LATE_FOLLOWERS -> draw.percentage(0, 0, 80);
       case HANDOVERS -> draw.percentage(0, 0, 30, 80);
       case STALE_LEADERS -> draw.percentage(0, 0, 20, 70);

@@ -57,7 +57,7 @@ final class Bursts {
     if (run.draw().chance(50)) {
       steps.addAll(run.mix().repeating(run.draw().nanos(run.end())));
     }
-    steps.addAll(run.steps().occasionalDelays(run.end()));
+    steps.addAll(run.steps().background(run.end()));
     run.steps()
         .singleFailover(run.draw().between(2, run.end() - Steps.MAX_FAILOVER))
         .ifPresent(steps::add);
@@ -71,7 +71,7 @@ final class Bursts {
     List<Step> steps =
         new ArrayList<>(
             Adversarial.tactics(
-                run, Tactic.Kind.REQUESTS, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_SNAPSHOTS));
+                run, Tactic.Kind.REQUESTS, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_REQUESTS));
     steps.add(run.steps().failover().until(draw.nanos(end), draw.range(1, 4)));
     situations(draw).forEach(each -> steps.add(repeated(run, Condition.of(each), end)));
     return steps;

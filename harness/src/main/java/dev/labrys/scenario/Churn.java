@@ -65,7 +65,7 @@ final class Churn {
     List<Step> adversary =
         draw.chance(40) ? Adversarial.tactics(run, Tactic.Kind.values()) : List.of();
     steps.addAll(adversary.isEmpty() ? Bursts.inSituations(run, end) : adversary);
-    steps.addAll(run.steps().occasionalDelays(end));
+    steps.addAll(run.steps().background(end));
     return run.intense(steps, run.cluster().profile().warmUp, end);
   }
 

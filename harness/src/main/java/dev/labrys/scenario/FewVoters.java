@@ -46,7 +46,7 @@ final class FewVoters {
               faults.add(
                   inject(restart, draw.range(0.05, 0.3)).until(draw.nanos(end), draw.range(1, 2))));
     }
-    faults.addAll(run.steps().occasionalDelays(end));
+    faults.addAll(run.steps().background(end));
     Step shrink = inject(kind.on(isSole ? FOLLOWERS : MINORITY), draw.exactly(draw.between(8, 12)));
     return run.intense(
         List.of(shrink, run.steps().after(1, batch(faults))), run.cluster().profile().warmUp, end);

@@ -54,7 +54,7 @@ final class Growth {
     steps.add(
         batch(adversary.isEmpty() ? Bursts.inSituations(run, end) : adversary)
             .at(draw.nanos(firstJoin + draw.between(0, 1))));
-    steps.addAll(run.steps().occasionalDelays(end));
+    steps.addAll(run.steps().background(end));
     return run.intense(steps, 0, end);
   }
 }

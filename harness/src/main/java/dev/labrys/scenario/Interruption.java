@@ -60,7 +60,7 @@ final class Interruption {
     double end = start + 6;
     Operation operation =
         draw.anyOf(OPERATIONS.stream().filter(each -> run.cluster().allows(each.start())).toList());
-    List<Step> steps = new ArrayList<>(run.steps().occasionalDelays(end));
+    List<Step> steps = new ArrayList<>(run.steps().background(end));
     Situation stage = draw.anyOf(operation.stages());
     boolean isFinal =
         draw.chance(35)
@@ -72,8 +72,7 @@ final class Interruption {
     }
     steps.add(run.steps().after(0.1, Steps.briefly(operation.start(), draw.exactly(1.5))));
     if (operation.stages().contains(SNAPSHOT_SENT) && run.cluster().allows(SNAPSHOT.on(ALL))) {
-      steps.addAll(
-          Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_SNAPSHOTS));
+      steps.addAll(Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_REQUESTS));
       steps.add(run.steps().after(1.2, Steps.begin(SNAPSHOT.on(ALL))));
     }
     // A run without a failover is vacuous.

@@ -1,6 +1,9 @@
 package dev.labrys.scenario;
 
+import static dev.labrys.cluster.CrashTrigger.After.RARE_WRITE;
+import static dev.labrys.cluster.CrashTrigger.After.TERM_WRITE;
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
+import static dev.labrys.nemesis.FaultKind.CRASH;
 import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
 import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
@@ -11,12 +14,15 @@ import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.FaultOption.AFTER;
+import static dev.labrys.nemesis.FaultOption.CHANCE;
 import static dev.labrys.nemesis.FaultOption.DELAY;
 import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
 import static dev.labrys.nemesis.FaultOption.DIRECTION;
 import static dev.labrys.nemesis.FaultOption.DROP;
 import static dev.labrys.nemesis.FaultOption.DUPLICATE;
 import static dev.labrys.nemesis.FaultOption.JITTER;
+import static dev.labrys.nemesis.FaultOption.LOSS;
 import static dev.labrys.nemesis.FaultOption.REORDER;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
@@ -25,6 +31,7 @@ import static dev.labrys.nemesis.Target.Role.MAJORITY;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
+import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Percentage;
@@ -161,8 +168,9 @@ record Steps(Draw draw, DrawnCluster cluster) {
     return fault.has(FaultEffect.STOPS_PROCESS);
   }
 
-  /// Sometimes draws steps that slow syncs or messages, so that other things happen meanwhile.
-  List<Step> occasionalDelays(double length) {
+  /// Sometimes draws steps that slow syncs or messages, so that other things happen meanwhile;
+  /// frequent snapshots, so that any node that falls behind needs one; and [#tornUpdates].
+  List<Step> background(double length) {
     Fault slow =
         DISK_SLOW
             .on(draw.any(ALL, ALL, MAJORITY))
@@ -177,7 +185,34 @@ record Steps(Draw draw, DrawnCluster cluster) {
               .until(draw.nanos(length), draw.range(0.05, 0.5)));
     }
     slowNetwork(length).filter(_ -> draw.chance(25)).ifPresent(steps::add);
+    if (cluster.profile() == Profile.SIMULATED
+        && draw.chance(35)
+        && cluster.allows(SNAPSHOT.on(ALL))) {
+      steps.add(
+          begin(SNAPSHOT.on(draw.any(ALL, LEADER))).until(draw.nanos(length), draw.range(0.2, 1)));
+    }
+    tornUpdates(length).ifPresent(steps::add);
     return steps;
+  }
+
+  /// Sometimes draws crashes between the writes of rare updates. A crash at any write would almost
+  /// always hit a plain append.
+  Optional<Step> tornUpdates(double end) {
+    if (cluster.profile() != Profile.SIMULATED || !draw.chance(35)) {
+      return Optional.empty();
+    }
+    Fault crash =
+        CRASH
+            .on(ALL)
+            .with(AFTER, draw.any(TERM_WRITE, RARE_WRITE, RARE_WRITE))
+            .with(
+                LOSS,
+                draw.any(
+                    CrashTrigger.Loss.KILL, CrashTrigger.Loss.KILL, CrashTrigger.Loss.POWER_LOSS))
+            .with(CHANCE, Percentage.of(35));
+    return Optional.of(
+            inject(crash, draw.range(2, 5)).until(draw.nanos(end), draw.range(0.01, 0.1)))
+        .filter(_ -> cluster.allows(crash));
   }
 
   /// Draws a [#slowNetwork] as often as the profile says.

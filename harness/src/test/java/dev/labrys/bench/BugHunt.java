@@ -1,7 +1,6 @@
 package dev.labrys.bench;
 
 import dev.labrys.campaign.Triage;
-import dev.labrys.campaign.Trials;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Trial;
@@ -22,6 +21,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,30 +51,35 @@ final class BugHunt implements Observer {
     // This builds the system, which is not measured.
     Swarm swarm =
         Swarm.of(pending.getFirst().cluster(), OptionalInt.empty(), KnownFindings.NONE, drivers);
-    Triage triage = new Trials(Path.of("runs"), drivers, swarm.cluster()).triage();
+
     Iterator<Swarm.Slot> slots = swarm.slots(new Seed(seed)).iterator();
     Map<String, Double> reached = new HashMap<>();
     List<BugResult> results = new ArrayList<>();
     double start = cpuSeconds();
-    while (!pending.isEmpty()) {
-      Swarm.Slot slot = slots.next();
-      Experiment experiment = swarm.draw(slot);
-      reachedNanos.clear();
-      Trial trial = Trial.observed(experiment, drivers, simulation -> simulation.observe(this));
-      double spent = cpuSeconds() - start;
-      reachedNanos.keySet().forEach(bug -> reached.putIfAbsent(bug, spent));
-      Set<BugCase> detected = detectedBy(slot, trial, experiment, triage);
-      detected.retainAll(pending);
-      for (BugCase each : List.copyOf(spent >= seconds ? pending : detected)) {
-        results.add(
-            new BugResult(
-                each.id(),
-                seed,
-                reached.getOrDefault(each.name(), BugResult.NEVER),
-                detected.contains(each) ? spent : BugResult.NEVER,
-                slot.number(),
-                spent));
-        pending.remove(each);
+    try (HuntRuns runs = new HuntRuns(drivers, swarm)) {
+      while (!pending.isEmpty()) {
+        Swarm.Slot slot = slots.next();
+        Experiment experiment = swarm.draw(slot);
+        reachedNanos.clear();
+        Optional<Trial> trial = runs.perform(slot, experiment, this);
+        double spent = cpuSeconds() - start;
+        reachedNanos.keySet().forEach(bug -> reached.putIfAbsent(bug, spent));
+        Set<BugCase> detected =
+            trial.isPresent()
+                ? detectedBy(slot, trial.get(), experiment, runs.triage())
+                : new LinkedHashSet<>();
+        detected.retainAll(pending);
+        for (BugCase each : List.copyOf(spent >= seconds ? pending : detected)) {
+          results.add(
+              new BugResult(
+                  each.id(),
+                  seed,
+                  reached.getOrDefault(each.name(), BugResult.NEVER),
+                  detected.contains(each) ? spent : BugResult.NEVER,
+                  slot.number(),
+                  spent));
+          pending.remove(each);
+        }
       }
     }
     return results;

@@ -110,21 +110,28 @@ final class LibraryMutantsRun implements Callable<Integer> {
     ProbeObserver probe = new ProbeObserver();
     double start = BugHunt.cpuSeconds();
     double reached = BugResult.NEVER;
-    while (true) {
-      Swarm.Slot slot = slots.next();
-      Trial trial =
-          Trial.observed(swarm.draw(slot), drivers, simulation -> simulation.observe(probe));
-      double spent = BugHunt.cpuSeconds() - start;
-      reached = probe.hasFired ? Math.min(reached, spent) : reached;
-      Optional<String> violation = trial.violations().stream().map(Violation::describe).findFirst();
-      violation
-          .or(trial::adapterFailure)
-          .ifPresent(
-              text -> spec.commandLine().getErr().printf("  run %d: %s%n", slot.number(), text));
-      if (violation.isPresent() || spent >= seconds) {
-        drivers.of(cluster).simulated().orElseThrow().stopIdleProcesses();
-        return new BugResult(
-            id, 1, reached, violation.isPresent() ? spent : BugResult.NEVER, slot.number(), spent);
+    try (HuntRuns runs = new HuntRuns(drivers, swarm)) {
+      while (true) {
+        Swarm.Slot slot = slots.next();
+        Optional<Trial> trial = runs.perform(slot, swarm.draw(slot), probe);
+        double spent = BugHunt.cpuSeconds() - start;
+        reached = probe.hasFired ? Math.min(reached, spent) : reached;
+        Optional<String> violation =
+            trial.flatMap(each -> each.violations().stream().findFirst()).map(Violation::describe);
+        violation
+            .or(() -> trial.flatMap(Trial::adapterFailure))
+            .ifPresent(
+                text -> spec.commandLine().getErr().printf("  run %d: %s%n", slot.number(), text));
+        if (violation.isPresent() || spent >= seconds) {
+          drivers.of(cluster).simulated().orElseThrow().stopIdleProcesses();
+          return new BugResult(
+              id,
+              1,
+              reached,
+              violation.isPresent() ? spent : BugResult.NEVER,
+              slot.number(),
+              spent);
+        }
       }
     }
   }

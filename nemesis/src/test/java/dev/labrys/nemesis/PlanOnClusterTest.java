@@ -68,6 +68,35 @@ final class PlanOnClusterTest {
   }
 
   @Test
+  void situationEndsPlanAndLosesItsActor() {
+    Trial trial =
+        new Trial(
+                5,
+                """
+                plan: [{fault: "isolate:target=leader,direction=both", at: 2s, for: 20s}]
+                end: {at: 10s, from: 2s, when: [handover, new-leader], permanent: "kill:target=actor"}
+                """)
+            .run(12);
+
+    assertThat(trial.ends).hasSize(1).allMatch(end -> end > 2 * SECOND && end < 4 * SECOND);
+    assertThat(trial.times(FaultPhase.IN_FORCE)).containsExactly(2 * SECOND, trial.ends.getFirst());
+  }
+
+  @Test
+  void planEndsOnTimeWithoutItsSituation() {
+    Trial trial =
+        new Trial(
+                5,
+                """
+                plan: [{wait: 1s}]
+                end: {at: 3s, when: handover, permanent: "kill:target=actor"}
+                """)
+            .run(5);
+
+    assertThat(trial.times(FaultPhase.IN_FORCE)).containsExactly(3 * SECOND);
+  }
+
+  @Test
   void detectsElection() {
     Trial trial =
         new Trial(

@@ -14,6 +14,7 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.node.Situation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// A cluster that fails some operations on demand.
@@ -190,5 +192,10 @@ final class UnreliableCluster implements Cluster {
   @Override
   public void close() throws IOException {
     cluster.close();
+  }
+
+  @Override
+  public void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
+    cluster.afterNext(situation, listener);
   }
 }

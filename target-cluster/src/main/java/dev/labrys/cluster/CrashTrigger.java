@@ -36,12 +36,18 @@ public record CrashTrigger(After after, long chanceMillionths, Loss loss) {
     /// A response that accepts entries.
     APPEND_ACK,
     /// A request to install a snapshot, or its response.
-    SNAPSHOT_MESSAGE;
+    SNAPSHOT_MESSAGE,
+    /// One of the first writes after the node has reported a new term.
+    TERM_WRITE,
+    /// One of the first writes after it has reported a truncation, a configuration, or a snapshot
+    /// from another node.
+    RARE_WRITE;
 
     private Set<Capability> needs() {
       return switch (this) {
         case SEND, REPLY -> Set.of(Capability.TRIGGER_CRASHES);
-        case WRITE, UNSYNCED_SEND -> Set.of(Capability.TRIGGER_CRASHES, Capability.OBSERVE_WRITES);
+        case WRITE, UNSYNCED_SEND, TERM_WRITE, RARE_WRITE ->
+            Set.of(Capability.TRIGGER_CRASHES, Capability.OBSERVE_WRITES);
         case VOTE_REQUEST, VOTE, APPEND_REQUEST, APPEND_ACK, SNAPSHOT_MESSAGE ->
             Set.of(Capability.TRIGGER_CRASHES, Capability.CLASSIFY_MESSAGES);
       };

@@ -24,7 +24,8 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     REQUESTS("sends its own writes and reads"),
     STALE_FOLLOWERS(
         "hides later terms from a follower, which then gets what its deposed leader still sends"),
-    LATE_SNAPSHOTS("holds snapshots until their receivers have later entries");
+    LATE_REQUESTS(
+        "resets the connection of a snapshot or an append, and delivers it after later entries");
 
     private final String action;
 

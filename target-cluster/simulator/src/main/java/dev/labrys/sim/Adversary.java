@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Decides the fate of each message, and when leaders change, by the [Tactic]s that faults have
 /// enabled. It knows nodes only by their summaries and events. Times are in election timeouts.
@@ -122,7 +123,9 @@ final class Adversary {
   }
 
   /// Calls either `pass` or `drop`, now or later.
-  void route(Envelope envelope, Runnable pass, Runnable drop) {
+  ///
+  /// @param connection that of the message, if it has one
+  void route(Envelope envelope, @Nullable Connection connection, Runnable pass, Runnable drop) {
     Summary message = envelope.message().summary();
     if (message.kind() == Summary.Kind.VOTE_REQUEST) {
       tactics.sawCampaign();
@@ -135,7 +138,7 @@ final class Adversary {
     if (isBlocked(envelope.message().to(), message)) {
       drop.run();
     } else {
-      held.route(envelope, pass, drop);
+      held.route(envelope, pass, drop, connection == null ? () -> {} : connection::reset);
     }
   }
 
@@ -257,6 +260,7 @@ final class Adversary {
                 Comparator.comparing(node -> situations.state(node).term() != reign.term))
             .getFirst();
     staleFollowers.put(follower, reign);
+    write(reign.leader);
     tactics.after(1.5, 3, staleFollowers::clear);
   }
 

@@ -57,6 +57,11 @@ final class Connection {
     deliver();
   }
 
+  /// Tells the sender that the connection has broken. What it has sent so far may still arrive.
+  void reset() {
+    end(false);
+  }
+
   private void arrive(Segment segment) {
     segment.hasArrived = true;
     deliver();

@@ -1,6 +1,7 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.CrashTrigger;
+import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
 import java.util.Optional;
@@ -10,10 +11,15 @@ import java.util.random.RandomGenerator;
 final class CrashFaults {
   private static final int MILLION = 1_000_000;
 
+  /// An update, such as that of a term and a vote, rarely takes more writes than this.
+  private static final int WRITES_PER_UPDATE = 3;
+
   private final SimNode node;
   private final RandomGenerator random;
   private final Runnable onCrash;
   private Optional<CrashTrigger> current = Optional.empty();
+  private ReplicaState before = ReplicaState.INITIAL;
+  private int writesLeft;
 
   CrashFaults(Simulation simulation, SimNode node, Runnable onCrash) {
     this.node = node;
@@ -25,6 +31,8 @@ final class CrashFaults {
   void set(Optional<CrashTrigger> trigger) {
     if (!trigger.equals(current)) {
       current = trigger;
+      before = node.state();
+      writesLeft = 0;
       node.crashAt(trigger.map(this::crashPoint));
     }
   }
@@ -50,6 +58,8 @@ final class CrashFaults {
       case SEND -> output instanceof Output.Send;
       case REPLY -> output instanceof Output.Reply;
       case WRITE -> output instanceof Output.Write;
+      case TERM_WRITE -> isPartOfUpdate(output, node.state().term() > before.term());
+      case RARE_WRITE -> isPartOfUpdate(output, isRare(output));
       case UNSYNCED_SEND ->
           (output instanceof Output.Send || output instanceof Output.Reply)
               && node.disk().hasUnsyncedWrites();
@@ -60,5 +70,22 @@ final class CrashFaults {
       case SNAPSHOT_MESSAGE ->
           kind == Summary.Kind.SNAPSHOT_REQUEST || kind == Summary.Kind.SNAPSHOT_RESPONSE;
     };
+  }
+
+  private boolean isRare(Output output) {
+    return switch (output) {
+      case Event.Truncate _, Event.Config _ -> true;
+      case Event.Entry entry -> entry.index() <= before.log().lastIndex();
+      case Event.Snapshot snapshot -> snapshot.index() > before.applied();
+      default -> false;
+    };
+  }
+
+  private boolean isPartOfUpdate(Output output, boolean beginsUpdate) {
+    before = node.state();
+    if (beginsUpdate) {
+      writesLeft = WRITES_PER_UPDATE;
+    }
+    return output instanceof Output.Write && writesLeft-- > 0;
   }
 }

@@ -2,7 +2,7 @@ package dev.labrys.sim;
 
 import static dev.labrys.cluster.Tactic.Kind.HELD_REPLIES;
 import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
-import static dev.labrys.cluster.Tactic.Kind.LATE_SNAPSHOTS;
+import static dev.labrys.cluster.Tactic.Kind.LATE_REQUESTS;
 import static dev.labrys.cluster.Tactic.Kind.OLD_APPENDS;
 import static dev.labrys.cluster.Tactic.Kind.REPLAYS;
 import static dev.labrys.cluster.Tactic.Kind.SLOW_SNAPSHOTS;
@@ -45,7 +45,7 @@ final class HeldMessages {
     this.tactics = tactics;
   }
 
-  void route(Envelope envelope, Runnable pass, Runnable drop) {
+  void route(Envelope envelope, Runnable pass, Runnable drop, Runnable reset) {
     Summary message = envelope.message().summary();
     int receiver = envelope.message().to();
     if (message.isRequest() && message.index() > 0 && tactics.takes(SLOW_SNAPSHOTS)) {
@@ -53,8 +53,8 @@ final class HeldMessages {
       to(receiver, SLOW_SNAPSHOTS).forEach(this::release);
     }
     if (message.kind() == Summary.Kind.APPEND_RESPONSE && message.isOk()) {
-      to(envelope.from(), LATE_SNAPSHOTS).stream()
-          .filter(snapshot -> snapshot.index() < message.index() && tactics.chance(50))
+      to(envelope.from(), LATE_REQUESTS).stream()
+          .filter(request -> request.index() < message.index() && tactics.chance(30))
           .forEach(this::release);
     }
     boolean isVote =
@@ -63,8 +63,9 @@ final class HeldMessages {
         && !calmTerms.computeIfAbsent(message.term(), _ -> tactics.chance(25))
         && tactics.takes(HELD_VOTES)) {
       holdVote(new Held(envelope, HELD_VOTES, pass));
-    } else if (message.kind() == Summary.Kind.SNAPSHOT_REQUEST && tactics.takes(LATE_SNAPSHOTS)) {
-      hold(new Held(envelope, LATE_SNAPSHOTS, pass), 4, 8);
+    } else if (isLate(message)) {
+      reset.run();
+      hold(new Held(envelope, LATE_REQUESTS, pass), 4, 8);
     } else if (message.kind() == Summary.Kind.SNAPSHOT_REQUEST && tactics.takes(SLOW_SNAPSHOTS)) {
       hold(new Held(envelope, SLOW_SNAPSHOTS, tactics.chance(25) ? drop : pass), 0, 2);
     } else if (tactics.takes(HELD_REPLIES) && (!message.isRequest() || tactics.chance(25))) {
@@ -79,6 +80,16 @@ final class HeldMessages {
         tactics.after(1, 4, () -> held.remove(copy));
       }
     }
+  }
+
+  /// Appends are far more frequent than snapshots.
+  private boolean isLate(Summary message) {
+    return switch (message.kind()) {
+      case SNAPSHOT_REQUEST -> tactics.takes(LATE_REQUESTS);
+      case APPEND_REQUEST ->
+          message.index() > 0 && tactics.takes(LATE_REQUESTS) && tactics.chance(10);
+      default -> false;
+    };
   }
 
   /// A vote message waits for a deadline, or for another one, with which it then races.

@@ -98,6 +98,7 @@ final class SimNetwork {
         .adversary()
         .route(
             envelope,
+            connection,
             () -> links[from][message.to()].transmit(fate.arrive(), fate.drop()),
             fate.drop());
   }

@@ -126,6 +126,11 @@ public final class SimNode {
         .orElseGet(() -> state.status(simulation.features()));
   }
 
+  /// Returns what the node has reported since it started.
+  ReplicaState state() {
+    return state;
+  }
+
   /// Returns why the node has crashed since it was last started, if it has.
   Optional<String> crashReason() {
     return crashReason;

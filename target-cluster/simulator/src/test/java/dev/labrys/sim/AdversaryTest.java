@@ -108,6 +108,40 @@ final class AdversaryTest {
   }
 
   @Test
+  void holdsASnapshotUntilItsReceiverHasLaterEntries() {
+    use(Tactic.Kind.LATE_REQUESTS);
+    send(1, 2, Summary.Kind.SNAPSHOT_REQUEST, 1, "snapshot");
+    system.run(SECOND);
+    assertThat(system.messages()).isEmpty();
+    for (int index = 1; index < 10; index++) {
+      system.emit(
+          2,
+          new Output.Send(
+              1,
+              ScriptedSystem.bytes("ack"),
+              new Summary(Summary.Kind.APPEND_RESPONSE, 1, index, 0, true)));
+    }
+    system.run(2 * MILLI);
+
+    assertThat(system.messages()).containsOnlyOnce("snapshot");
+  }
+
+  @Test
+  void letsOnlyADeposedLeaderReachAStaleFollower() {
+    system.emit(1, new Event.State(1, 1, Event.Role.LEADER, 0));
+    system.emit(2, new Event.State(1, 1, Event.Role.FOLLOWER, 0));
+    use(Tactic.Kind.SHORT_TERMS, Tactic.Kind.STALE_FOLLOWERS);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "early");
+    system.run(1_300 * MILLI);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "still leading");
+    send(3, 2, Summary.Kind.APPEND_REQUEST, 2, "successor");
+    system.emit(1, new Event.State(2, 0, Event.Role.FOLLOWER, 0));
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "stepped down");
+
+    assertThat(system.messages()).containsExactly("early", "stepped down");
+  }
+
+  @Test
   void restartsAVoterOnlyInAContestedTerm() {
     List<NodeId> restarted = new ArrayList<>();
     system.cluster.onTriggeredCrash(restarted::add);

@@ -7,11 +7,14 @@ import static dev.labrys.sim.ScriptedSystem.bytes;
 import static dev.labrys.sim.ScriptedSystem.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.NodeConditions;
+import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +52,31 @@ final class SimDiskTest {
                 append("log", "bc"),
                 new Output.Replace("vote", bytes("12"))))
         .containsExactlyInAnyOrder("{log=a}", "{log=ab}", "{log=abc}", "{log=abc, vote=12}");
+  }
+
+  @Test
+  void syncOfOneFileOvertakesEarlierWritesToOthers() {
+    assertThat(afterPowerLoss(0, append("log", "a"), append("vote", "1"), new Output.Fsync("vote")))
+        .containsExactlyInAnyOrder("{vote=1}", "{log=, vote=1}", "{log=a, vote=1}");
+  }
+
+  @Test
+  void crashAtRareWriteSkipsPlainAppends() {
+    new CrashFaults(system.simulation, system.node(1), () -> {})
+        .set(
+            Optional.of(
+                new CrashTrigger(
+                    CrashTrigger.After.RARE_WRITE, 1_000_000, CrashTrigger.Loss.KILL)));
+
+    system.emit(
+        1,
+        new Event.Entry(1, 1, 0),
+        append("log", "a"),
+        new Event.Entry(1, 2, 0),
+        append("log", "b"),
+        append("log", "c"));
+
+    assertThat(system.recoveredFiles()).isEqualTo(Map.of("log", "ab"));
   }
 
   @Test

@@ -29,7 +29,7 @@ public final class ChildPool implements Adapter {
     this(command, environment, STEP_TIMEOUT);
   }
 
-  ChildPool(List<String> command, Map<String, String> environment, Duration stepTimeout) {
+  public ChildPool(List<String> command, Map<String, String> environment, Duration stepTimeout) {
     this.command = List.copyOf(command);
     this.environment = Map.copyOf(environment);
     this.stepTimeout = stepTimeout;

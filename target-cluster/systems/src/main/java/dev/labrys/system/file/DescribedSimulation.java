@@ -12,6 +12,7 @@ import dev.labrys.sim.protocol.SharedLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,9 @@ record DescribedSimulation(
     Builds builds,
     Memo<Command, Adapter> adapters)
     implements SimulatedSystem {
+
+  /// Lets a hunt of a minute confirm a hang, which takes two attempts.
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(15);
 
   record Command(List<String> words, Map<String, String> environment) {
     /// Returns the library that stands in for the program. It can't take arguments.
@@ -148,7 +152,7 @@ record DescribedSimulation(
         () ->
             builds.areBorrowed()
                 ? new SharedLibrary(command.sharedLibrary().orElseThrow())
-                : new ChildPool(command.words(), command.environment()));
+                : new ChildPool(command.words(), command.environment(), STEP_TIMEOUT));
   }
 
   private Command command() throws IOException {

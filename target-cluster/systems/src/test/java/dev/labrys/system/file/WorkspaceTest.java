@@ -11,9 +11,13 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -77,6 +81,41 @@ final class WorkspaceTest {
       child = ProcessHandle.of(Long.parseLong(pids.getFirst())).orElseThrow();
     }
     assertThat(child.isAlive()).isFalse();
+  }
+
+  @Test
+  void givesEachNodeItsOwnValueOfASetting() throws IOException {
+    Files.writeString(
+        folder.resolve("node.sh"),
+        """
+        exec <"$LABRYS_INPUT" >"$LABRYS_OUTPUT"
+        echo labrys 1
+        while read -r line; do printf 'print %s\\ndone\\n' "${line##* }"; done
+        """);
+    Path file =
+        Files.writeString(
+            folder.resolve("mixed.yaml"),
+            """
+            name: mixed
+            election-timeout: 1s
+            settings: {term: {default: 1, type: per-node}}
+            simulate: sh {here}/node.sh
+            """);
+    List<Output> outputs = new ArrayList<>();
+    try (Workspace workspace = new Workspace();
+        Nodes nodes = workspace.simulated(Systems.named(file.toString()), withTerm(1)).open()) {
+      for (int node = 1; node <= 3; node++) {
+        nodes.step(
+            node,
+            0,
+            new Input.Start(node, 0, List.of(1), Map.of("term", "5/6"), new TreeMap<>()),
+            outputs::add);
+      }
+    }
+
+    assertThat(outputs)
+        .containsExactly(
+            new Output.Print("term=5"), new Output.Print("term=6"), new Output.Print("term=5"));
   }
 
   @Test

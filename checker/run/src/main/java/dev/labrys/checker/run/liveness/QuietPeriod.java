@@ -20,7 +20,7 @@ public final class QuietPeriod {
   private static final int MIN_QUIET_WRITES = 5;
 
   /// The number of successes that each model needs before the load may end early.
-  private static final int MIN_SUCCESSES = 40;
+  private static final int MIN_SUCCESSES = 20;
 
   private final RunEvents events;
   private final Replication replication;

@@ -3,12 +3,14 @@ package dev.labrys.checker.run.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.NodeStatus;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,5 +71,32 @@ final class AuditCheckTest {
     run.after(10).audited(AuditStep.PROBE, "n1", 10, 0, 1);
 
     assertThat(verdict()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 9, 10, true",
+    "false, 9, 10, false",
+    "true, 8, 10, false",
+    "true, 9, 1, false"
+  })
+  void simulatedTransferToCurrentNodeMustSucceed(
+      boolean isSimulated, long applied, int seconds, boolean isViolated) {
+    RunScript script = isSimulated ? RunScript.simulated(true) : run;
+    for (String node : RunScript.NODES) {
+      script.status(
+          node,
+          new NodeStatus(
+              node.equals("n1"),
+              1,
+              new NodeStatus.Log(9, 9, 0, node.equals("n2") ? applied : 9, 1)));
+    }
+    script.audit();
+    script.audited(AuditStep.LEADER, "n1", 0, 1, 0);
+    script.after(seconds).audited(AuditStep.TRANSFER, "n2", seconds, 0, 1);
+    script.finish();
+
+    assertThat(CheckResult.violations(AuditCheck.check(script.recorder().toRecord())))
+        .hasSize(isViolated ? 1 : 0);
   }
 }

@@ -83,6 +83,10 @@ final class InvariantsTest {
 
   static List<Violation> clusterViolations() {
     return List.of(
+        new Violation(
+            Invariant.LOG_MATCHING,
+            "an entry of a later term",
+            REPLACED + "1: follower 1 1 0; entry 1 2 8; durable 1 2; ack 2 1 1"),
         new Violation(Invariant.ELECTION_SAFETY, "both led term 1", ELECTED + "3: leader 1 3 0"),
         new Violation(
             Invariant.ELECTION_SAFETY,
