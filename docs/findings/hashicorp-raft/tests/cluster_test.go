@@ -55,6 +55,9 @@ type node struct {
 
 	onHeartbeat func(raft.RPC)
 
+	// failsNextStore makes the next StoreLogs return errDiskFull, without any effect.
+	failsNextStore atomic.Bool
+
 	mutex   sync.Mutex
 	applied []string
 }
@@ -147,6 +150,8 @@ func (n *node) history() []string {
 
 func (n *node) has(value string) bool { return slices.Contains(n.history(), value) }
 
+var errDiskFull = errors.New("no space left on device")
+
 type logs struct {
 	*raft.InmemStore
 	node *node
@@ -155,6 +160,9 @@ type logs struct {
 func (l logs) StoreLogs(entries []*raft.Log) error {
 	if hook := l.node.cluster.hooks.Load().beforeStore; hook != nil {
 		hook(l.node.id, entries)
+	}
+	if l.node.failsNextStore.Swap(false) {
+		return errDiskFull
 	}
 	return l.InmemStore.StoreLogs(entries)
 }
