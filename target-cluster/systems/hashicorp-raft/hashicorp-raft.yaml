@@ -45,6 +45,7 @@ settings:
   # The number of writes that may fail between two starts of a node.
   storage-errors: 0
 vary:
+  storage-errors: [0, 0, 2]
   monotonic-log: ["true", "false", "false"]
   batch-apply: ["true", "false"]
   serial-changes: ["true", "false"]
