@@ -40,7 +40,7 @@ settings:
   slow-snapshots: "false"
   # The same for entries, until the next tick.
   async-fetch: "false"
-  # A follower that is told to take a snapshot may also ask for the leader's.
+  # A follower may ask for the leader's snapshot when it is told to take one, or just before one arrives.
   request-snapshots: "false"
   # One proposal in four is padded with up to this many bytes.
   max-padding: 0
@@ -65,6 +65,7 @@ vary:
   max-padding: [0, 300]
   slow-snapshots: ["true", "false"]
   async-fetch: ["true", "false"]
+  request-snapshots: ["true", "false", "false"]
   streams: ["true", "false"]
   async-writes: ["true", "false"]
   batch-ms: [0, 2, 20]

@@ -105,7 +105,12 @@ impl Node {
             Input::Timer(timer) => self.expire(timer),
             Input::Synced(number) => self.complete_writes(number),
             Input::Message { data, .. } => {
-                match self.raw.step(Message::parse_from_bytes(&data).unwrap()) {
+                let message = Message::parse_from_bytes(&data).unwrap();
+                if message.msg_type == MessageType::MsgSnapshot {
+                    // A request at a random time would rarely cross a snapshot in transit.
+                    self.maybe_request_snapshot();
+                }
+                match self.raw.step(message) {
                     Ok(()) | Err(raft::Error::StepPeerNotFound) => {}
                     Err(error) => self.env.crash(&format!("step failed: {error}")),
                 }
@@ -125,10 +130,7 @@ impl Node {
             }
             Input::Snapshot { id } => {
                 self.compact();
-                if self.env.setting("request-snapshots") && self.env.random(2) == 0 {
-                    // The library drops the request unless this node follows a leader.
-                    let _ = self.raw.request_snapshot();
-                }
+                self.maybe_request_snapshot();
                 self.env.reply(id, Reply::Ok(String::new()));
             }
             Input::Request { id, command } if Store::is_read(&command) && self.can_read() => {
@@ -148,6 +150,13 @@ impl Node {
                 self.env.reply(id, Reply::Ok(String::new()));
             }
             _ => unreachable!("{input:?}"),
+        }
+    }
+
+    fn maybe_request_snapshot(&mut self) {
+        if self.env.setting("request-snapshots") && self.env.random(2) == 0 {
+            // The library drops the request unless this node follows a leader.
+            let _ = self.raw.request_snapshot();
         }
     }
 

@@ -4,15 +4,63 @@
 //! behavior, and fail. Their controls pass.
 
 use std::collections::BTreeMap;
+use std::ops::Deref;
 
 use protobuf::Message as _;
 use raft::prelude::*;
 use raft::storage::MemStorage;
-use raft::StateRole;
+use raft::{GetEntriesContext, StateRole, StorageError};
+
+/// A `MemStorage` that has no snapshot of uncommitted entries. `MemStorage` itself would label an
+/// older snapshot with the requested index.
+pub struct Store(MemStorage);
+
+impl Deref for Store {
+    type Target = MemStorage;
+
+    fn deref(&self) -> &MemStorage {
+        &self.0
+    }
+}
+
+impl Storage for Store {
+    fn initial_state(&self) -> raft::Result<RaftState> {
+        self.0.initial_state()
+    }
+
+    fn entries(
+        &self,
+        low: u64,
+        high: u64,
+        max_size: impl Into<Option<u64>>,
+        context: GetEntriesContext,
+    ) -> raft::Result<Vec<Entry>> {
+        self.0.entries(low, high, max_size, context)
+    }
+
+    fn term(&self, index: u64) -> raft::Result<u64> {
+        self.0.term(index)
+    }
+
+    fn first_index(&self) -> raft::Result<u64> {
+        self.0.first_index()
+    }
+
+    fn last_index(&self) -> raft::Result<u64> {
+        self.0.last_index()
+    }
+
+    fn snapshot(&self, request_index: u64, to: u64) -> raft::Result<Snapshot> {
+        if self.rl().hard_state().commit < request_index {
+            return Err(StorageError::SnapshotTemporarilyUnavailable.into());
+        }
+        self.0.snapshot(request_index, to)
+    }
+}
 
 pub struct Cluster {
     config: Config,
-    nodes: BTreeMap<u64, RawNode<MemStorage>>,
+    nodes: BTreeMap<u64, RawNode<Store>>,
     reads: Vec<(u64, ReadState)>,
     network: Vec<Message>,
     /// The commands that each node has applied, by node and index.
@@ -48,10 +96,10 @@ impl Cluster {
     pub fn start(&mut self, id: u64, storage: MemStorage) {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let config = Config { id, ..self.config.clone() };
-        self.nodes.insert(id, RawNode::new(&config, storage, &logger).unwrap());
+        self.nodes.insert(id, RawNode::new(&config, Store(storage), &logger).unwrap());
     }
 
-    pub fn node(&mut self, id: u64) -> &mut RawNode<MemStorage> {
+    pub fn node(&mut self, id: u64) -> &mut RawNode<Store> {
         self.nodes.get_mut(&id).unwrap()
     }
 
