@@ -150,7 +150,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
         case ARGUMENTS ->
             Template.split(value).stream().map(word -> Template.fillText(word, values)).toList();
         case FILE -> List.of(Template.fillText(Files.readString(Path.of(value)), values));
-        case BOOLEAN, INTEGER, DURATION, WORD, VERSION, TEXT -> List.of(value);
+        case BOOLEAN, INTEGER, PER_NODE, DURATION, WORD, VERSION, TEXT -> List.of(value);
       };
     } catch (IOException e) {
       throw new InvalidInputException(
