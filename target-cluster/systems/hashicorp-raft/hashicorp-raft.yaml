@@ -61,6 +61,12 @@ vary:
   trailing-logs: [0, 0, 4, 10240, 0/10240/4]
   transfer-attempts: [1, 3]
   pre-vote: ["true", "true", "false", true/false]
-tolerates: [idle-periods, membership-changes, new-nodes, clock-skew, {partial-partitions: {pre-vote: "true"}}]
+tolerates:
+  - idle-periods
+  - membership-changes
+  - new-nodes
+  - clock-skew
+  # Another version may ignore the setting, as 1.6 does.
+  - partial-partitions: {pre-vote: "true", library: 1.7.3}
 # The library's transports deliver a call at most once.
 does-not-tolerate: [duplicates]

@@ -123,12 +123,16 @@ public final class Campaign {
       Experiment experiment = run.experiment().get();
       Optional<Worker.Reply> reply = worker.perform(run.id(), experiment).filter(this::isFamiliar);
       if (reply.isPresent()) {
+        slowestRunNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
         return new Result(reply.get().tally(), Optional.of(experiment));
       }
+      long childStart = System.nanoTime();
       Trial trial = trials.perform(experiment, deadline, _ -> true);
-      slowestRunNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
+      slowestRunNanos.accumulateAndGet(System.nanoTime() - childStart, Math::max);
       Tally result = Tally.of(run.id(), experiment, trial, trials.triage());
-      worker.calibrate(run.id(), experiment, result);
+      if (!deadline.isOver()) {
+        worker.calibrate(run.id(), experiment, result);
+      }
       // A simulated run that is cut short throws instead.
       if (!trials.isSimulated()
           && deadline.isOver()

@@ -10,6 +10,7 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.Experiment.Load;
 import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.TimedFault;
 import dev.labrys.report.Seconds;
@@ -471,7 +472,12 @@ public final class Shrinker {
   /// Returns the smaller numbers of nodes that the user and the system allow, the largest first.
   private List<Integer> smallerSizes() {
     List<Integer> declared = best.cluster().tested().clusterSizes();
-    return best.huntContext().isSizePinned()
+    Plan plan = best.nemesis().plan();
+    // With fewer nodes, those that are lost could be half of the remaining voters.
+    boolean needsAllNodes =
+        !plan.ending().permanent().isEmpty()
+            && plan.faults().stream().anyMatch(Fault::changesMembers);
+    return best.huntContext().isSizePinned() || needsAllNodes
         ? List.of()
         : IntStream.range(1, best.cluster().nodes())
             .boxed()

@@ -6,6 +6,7 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.record.node.Situation;
+import dev.labrys.system.file.Setting;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
@@ -96,8 +97,15 @@ public record KnownFinding(
 
   boolean appliesIn(Circumstances circumstances) {
     return matchesVersion(circumstances.version())
-        && circumstances.settings().entrySet().containsAll(set.entrySet())
+        && set.keySet().stream().allMatch(name -> matchesSetting(name, circumstances))
         && circumstances.faults().containsAll(faults);
+  }
+
+  /// If nodes have different values, one of them is enough.
+  private boolean matchesSetting(String name, Circumstances circumstances) {
+    String actual = circumstances.settings().get(name);
+    return actual != null
+        && (actual.equals(set.get(name)) || Setting.valuesByNode(actual).contains(set.get(name)));
   }
 
   /// A system may report its version among other words, as in `etcd Version: 3.4.23`.

@@ -136,6 +136,9 @@ final class LayeringTest {
               may("toxiproxy", "com.fasterxml.jackson.core..", "com.sun.net.httpserver"),
               may(
                   "campaign",
+                  "cluster.process",
+                  "sim",
+                  "sim.protocol",
                   "system.file",
                   "checker.run",
                   "record",

@@ -61,6 +61,8 @@ public final class LineProcess implements AutoCloseable {
     }
   }
 
+  /// Sends a line, and returns the answer.
+  ///
   /// @throws IOException if the child has exited or timed out; it is then closed
   public String call(String request, Duration timeout) throws IOException {
     out.text(request).endLine();

@@ -106,7 +106,7 @@ public final class SharedLibrary implements Adapter {
         return -1;
       }
       int count = Math.min(buffer.remaining(), target.remaining());
-      buffer.get(target.array(), target.position(), count);
+      buffer.get(target.array(), target.arrayOffset() + target.position(), count);
       target.position(target.position() + count);
       return count;
     }

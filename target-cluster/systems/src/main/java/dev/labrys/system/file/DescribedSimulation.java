@@ -63,8 +63,8 @@ record DescribedSimulation(
         own.computeIfPresent(
             name,
             (_, all) -> {
-              String[] each = all.split("/", -1);
-              return each[(node - 1) % each.length];
+              List<String> each = Setting.valuesByNode(all);
+              return each.get((node - 1) % each.size());
             });
       }
       return new Input.Start(node, start.seed(), start.members(), own, start.files());
@@ -139,9 +139,11 @@ record DescribedSimulation(
   @Override
   public Optional<Map<String, String>> sharedLibraryEnvironment() throws IOException {
     Command command = command();
+    // A library in any other folder could be left from an earlier version of the program.
+    Path build = Path.of(Template.fillText("{build}", builds.get(file, values)));
     return command
         .sharedLibrary()
-        .filter(_ -> !values.isTrue(COVERAGE_SETTING))
+        .filter(library -> library.startsWith(build) && !values.isTrue(COVERAGE_SETTING))
         .map(_ -> command.environment());
   }
 

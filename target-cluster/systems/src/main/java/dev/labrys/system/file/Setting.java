@@ -28,7 +28,7 @@ public record Setting(
     INTEGER("-?\\d{1,20}", "a whole number"),
     PER_NODE(
         "(true|false)(/(true|false)){0,99}|\\d{1,20}(/\\d{1,20}){0,99}",
-        "a whole number, true or false, or one for each node, as in 1/64/8"),
+        "a value like the default, or one for each node, as in 1/64/8 or true/false"),
     DURATION("\\d{1,12}(ns|us|ms|s|m|h)", "a duration such as 50ms or 1s"),
     WORD("\\w[\\w-]*", "letters, digits and hyphens"),
     VERSION("\\w[\\w./:@-]*|[./{].+", "a release number, 'installed', a path or an image"),
@@ -85,6 +85,11 @@ public record Setting(
     return setting;
   }
 
+  /// Splits a value such as `1/64/8`. Any other value is that of all nodes.
+  public static List<String> valuesByNode(String value) {
+    return Type.PER_NODE.accepts(value) ? List.of(value.split("/", -1)) : List.of(value);
+  }
+
   Setting withDefault(String value) {
     return new Setting(name, type, choices, value, isRequired, description);
   }
@@ -106,6 +111,12 @@ public record Setting(
   }
 
   private boolean accepts(String value) {
+    if (type == Type.PER_NODE
+        && !defaultValue.isEmpty()
+        && Type.of(valuesByNode(value).getFirst())
+            != Type.of(valuesByNode(defaultValue).getFirst())) {
+      return false;
+    }
     return choices.isEmpty() ? type.accepts(value) : choices.contains(value);
   }
 

@@ -15,6 +15,7 @@ import dev.labrys.record.ReplicaHash;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.Timed;
+import dev.labrys.sdk.node.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -125,7 +126,7 @@ public final class Replicas {
       checkLocalReads(node).or(() -> checkProgress(node)).ifPresent(results::add);
     }
     checkHashes().ifPresent(results::add);
-    if (results.isEmpty() && record.setup().isSimulated()) {
+    if (results.isEmpty() && hasAdapter()) {
       record.setup().nodes().stream()
           .flatMap(node -> checkTransfer(node).stream())
           .findFirst()
@@ -134,12 +135,14 @@ public final class Replicas {
     return results;
   }
 
-  /// Requires a transfer to a voter that has caught up to succeed. Real servers may have priorities
-  /// or policies that prevent it.
+  /// Requires a transfer to a voter that has caught up to succeed. Servers may have priorities or
+  /// policies that prevent it.
   private Optional<CheckResult> checkTransfer(String node) {
     return failure(node)
-        .filter(
-            step -> step.entry().step() == AuditStep.TRANSFER && isHealthy() && hadEnoughTime(step))
+        .filter(step ->
+            step.entry().step() == AuditStep.TRANSFER
+                && isHealthyAt(step.nanos() - record.setup().recoveryNanos())
+                && hadEnoughTime(step))
         .map(step ->
             judge(
                 new Violation(
@@ -153,10 +156,23 @@ public final class Replicas {
                 List.of()));
   }
 
-  private boolean isHealthy() {
+  private boolean hasAdapter() {
+    return record.setup().isSimulated()
+        && events.entries(Entry.FeaturesDeclared.class).stream()
+            .noneMatch(declared -> declared.features().contains(Feature.PROCESS));
+  }
+
+  /// Returns whether all nodes are intact, and had by `nanos` applied what any had before the
+  /// audit.
+  private boolean isHealthyAt(long nanos) {
+    long startNanos = events.start(Entry.Phase.REPLICA_AUDIT).orElseThrow();
+    long target = Math.max(0, maxApplied(poll -> poll.nanos() <= startNanos));
+    Predicate<String> lags =
+        node ->
+            maxApplied(poll -> poll.nanos() <= nanos && poll.entry().node().equals(node)) < target;
     List<String> nodes = record.setup().nodes();
     return events.faults().stream().noneMatch(RecordedFault::isFailed)
-        && nodes.stream().noneMatch(node -> isDown(node) || mayLag(node))
+        && nodes.stream().noneMatch(node -> isDown(node) || isExcused(node) || lags.test(node))
         && nodes.stream().anyMatch(node -> hasPassed(node, AuditStep.LEADER));
   }
 
