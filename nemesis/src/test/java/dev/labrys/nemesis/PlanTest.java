@@ -382,7 +382,7 @@ final class PlanTest {
           plan:\\n- faults: famine\\n  for: 1s @ line 2: faults: "famine" is not a fault
           plan: [{wait: 1s}]\\nend:\\n  permanent: kill:target=majority @ line 3: permanent: kill:target=majority can't be permanent
           plan: [{wait: 1s}]\\nend:\\n  permanent: split:layout=halves @ line 3: permanent: split:layout=halves can't be permanent
-          plan: [{wait: 1s}]\\nend:\\n  for: 1s @ line 3: unknown field 'for'; expected one of at, permanent, quiet
+          plan: [{wait: 1s}]\\nend:\\n  for: 1s @ line 3: unknown field 'for'; expected one of at, from, permanent, quiet, when
           plan: [{wait: 1s}]\\nplan: [{wait: 1s}] @ line 2: duplicate key plan
           plan: [{wait: 1s}]\\n---\\nplan: [{wait: 1s}] @ line 2: multiple documents
           plan: &a [{wait: 1s}] @ line 1: anchors and aliases

@@ -159,7 +159,20 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
       features =
           features.plus(ofAttempt(Subject.Kind.FEATURE, reports.name(), reports.isReported()));
     }
+    if (declared.containsAll(Set.of(Feature.SNAPSHOT, Feature.LOG))
+        && !declared.contains(Feature.PROCESS)) {
+      features = features.plus(ofSnapshots(events));
+    }
     return features;
+  }
+
+  /// A node may refuse any snapshot, so all requests of a run count as one attempt.
+  private static Evidence ofSnapshots(RunEvents events) {
+    String kind = "snapshot";
+    return events.faults().stream()
+            .anyMatch(fault -> fault.wasStarted() && fault.fault().kind().equals(kind))
+        ? ofAttempt(Subject.Kind.COMMAND, kind, !events.all(Entry.SnapshotSeen.class).isEmpty())
+        : NONE;
   }
 
   /// The other faults of a run don't make up for a command or a rollout that never works.

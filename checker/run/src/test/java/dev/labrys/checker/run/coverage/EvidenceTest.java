@@ -8,6 +8,7 @@ import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
+import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.sdk.node.Feature;
 import java.util.Collections;
@@ -157,5 +158,25 @@ final class EvidenceTest {
     run.clients().complete(0, Outcome.failed());
     run.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
     return evidence(run);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, false, 0", "5, false, 1", "5, true, 0"})
+  void requestedSnapshotsMustAppearInSomeRun(int runs, boolean isSeen, int untested) {
+    RunScript run = serving();
+    run.record(new Entry.FeaturesDeclared(new TreeSet<>(Set.of(Feature.SNAPSHOT, Feature.LOG))));
+    run.record(new Entry.FeatureReported(Feature.LOG));
+    run.inject(
+        new FaultDescription(
+            "snapshot:target=n1", "snapshot", List.of("n1"), List.of(), Set.of(), 0));
+    if (isSeen) {
+      run.record(new Entry.SnapshotSeen("n1", 5));
+    }
+
+    assertThat(
+            Collections.nCopies(runs, evidence(run)).stream()
+                .reduce(Evidence.NONE, Evidence::plus)
+                .untested())
+        .hasSize(untested);
   }
 }
