@@ -9,6 +9,7 @@ import dev.labrys.sdk.internal.OutputCodec;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -94,7 +95,8 @@ final class EventFile implements Observer, Closeable {
           case Output.Probe probe -> null;
           case Output.Sync sync when hasPackets -> null;
           case Output.Estimate estimate when hasPackets -> null;
-          case Output.Send send -> hasPackets ? null : strip(send);
+          case Output.Send send ->
+              hasPackets && send.summary().kind() == Summary.Kind.OTHER ? null : strip(send);
           case Output.Write write -> hasPackets ? null : new Output.Append(write.file(), NO_DATA);
           case Output.Reply(long id, Output.Result result, int leader, byte[] data) ->
               new Output.Reply(id, result, leader, ifText(data));

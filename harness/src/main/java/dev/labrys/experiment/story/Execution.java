@@ -231,6 +231,8 @@ final class Execution implements Observer {
                 estimated.accept(observer -> observer.output(nanos, node, withoutVote(event)));
               });
       case Output.Crash _ -> cursor.hasPanicked = true;
+      // A state that is reported only at startup would soon be outdated.
+      case Event.State _ when has(Feature.VOTES) && !has(Feature.STATE) -> {}
       case Event event -> record(moment, event);
       case Output.SetTimer _,
           Output.CancelTimer _,

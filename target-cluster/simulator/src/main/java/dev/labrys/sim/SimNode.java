@@ -10,6 +10,7 @@ import dev.labrys.record.node.Observer;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.time.SimClock;
 import dev.labrys.sim.time.SimTimer;
@@ -358,6 +359,12 @@ public final class SimNode {
     }
     announce(output);
     switch (output) {
+      case Output.Send send
+          when send.summary().kind() != Summary.Kind.OTHER
+              && simulation.processes().isPresent() -> {
+        // A server only reports this message, which travels in packets.
+        return;
+      }
       case Output.Send send -> simulation.network().send(number, send, takeConnection(send));
       case Output.Via next -> via = next;
       case Output.Close(long id) ->

@@ -14,6 +14,9 @@ public enum Feature {
   DURABLE,
   /// Gives every vote and append message a [Summary].
   MESSAGES,
+  /// For a server without [#STATE] and [#MESSAGES]: may report the [Event.State] that it has
+  /// recovered, and the messages with which it requests and grants votes.
+  VOTES,
   /// Handles [Input.SetMembers], and reports [Event.Members].
   MEMBERS,
   /// Handles the learners of [Input.SetMembers].

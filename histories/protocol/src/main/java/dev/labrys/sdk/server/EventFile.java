@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Writes `log` and `apply` events for a library that does not announce changes to its log. An
-/// entry is reported when it is applied, or earlier if [#sample] sees it.
+/// entry is reported when it is applied, or earlier if [#sample] sees it. Reporting votes is
+/// optional.
 public final class EventFile {
   private final OutputStream out;
 
@@ -39,7 +40,7 @@ public final class EventFile {
   public EventFile(String path) throws IOException {
     // Unlike a channel, this stream stays open when the library interrupts a thread.
     out = new FileOutputStream(path, true);
-    step("\nlabrys 1 log apply");
+    step("\nlabrys 1 log apply votes");
   }
 
   /// Reports the entries after the last applied one. The caller must keep the log from changing.
@@ -85,6 +86,23 @@ public final class EventFile {
     pending.clear();
     appliedIndex = index;
     appliedTerm = term;
+  }
+
+  /// Reports the term and vote after a start. The caller must keep them from changing.
+  ///
+  /// @param vote the number of a node, or 0
+  public synchronized void recover(long term, int vote) {
+    step("state " + term + " " + vote + " follower -1");
+  }
+
+  /// Reports a vote request that is about to be sent. Pre-votes don't count.
+  public synchronized void requestVote(int voter, long term, long lastIndex, long lastTerm) {
+    step("send " + voter + " - vote-request " + term + " " + lastIndex + " " + lastTerm + " 0");
+  }
+
+  /// Reports a vote that is about to be sent.
+  public synchronized void grantVote(int candidate, long term) {
+    step("send " + candidate + " - vote-response " + term + " 0 0 1");
   }
 
   private void append(long index, Entry entry) {

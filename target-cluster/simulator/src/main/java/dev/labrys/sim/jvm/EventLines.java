@@ -5,6 +5,7 @@ import dev.labrys.sdk.internal.LineReader;
 import dev.labrys.sdk.internal.OutputCodec;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Parses what one process appends to its event file. Its messages are skipped, because the
-/// simulator knows them only as packets.
+/// simulator knows them only as packets, unless it declares [Feature#VOTES].
 final class EventLines {
   private static final int MAX_LINE_BYTES = 1 << 16;
 
@@ -56,7 +57,14 @@ final class EventLines {
 
   private void parse(String keyword, Consumer<Output> outputs) {
     switch (keyword) {
-      case "", "send", "receive", "source", "fields" -> {}
+      case "", "receive", "source", "fields" -> {}
+      case "send" -> {
+        if (features.contains(Feature.VOTES)
+            && OutputCodec.read(keyword, reader) instanceof Output.Send send
+            && send.summary().kind() != Summary.Kind.OTHER) {
+          step.add(send);
+        }
+      }
       case OutputCodec.HELLO -> {
         features.addAll(OutputCodec.readFeatures(reader));
         features.removeAll(

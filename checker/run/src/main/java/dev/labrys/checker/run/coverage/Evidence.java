@@ -202,7 +202,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
       case MEMBERS -> !declared.contains(Feature.PROCESS) && hasChangedMembership(events);
       case CONFIG_AT_APPEND, CONFIG_AT_COMMIT, CONFIG_AT_APPLY -> hasChangedMembership(events);
       // These promise no event.
-      case LEARNERS,
+      case VOTES,
+          LEARNERS,
           CAMPAIGN,
           TRANSFER,
           RESIGNS,

@@ -81,24 +81,21 @@ final class Elections {
   }
 
   /// Checks the state that a node has recovered.
-  void recovered(NodeView node) {
-    if (!features.contains(Feature.STATE)) {
-      return;
-    }
+  void recovered(NodeView node, Event.State state) {
     long sent = sentTerms.getOrDefault(node.number(), 0L);
-    if (node.state.term() < sent) {
+    if (state.term() < sent) {
       Integer candidate = votes.get(new Ballot(node.number(), sent));
       throw candidate == null
           ? Invariant.MONOTONE_TERM.violated(
               "%s sent messages in term %d, but restarted in term %d"
-                  .formatted(node, sent, node.state.term()),
+                  .formatted(node, sent, state.term()),
               node)
           : Invariant.VOTE_DURABILITY.violated(
               "%s voted for n%d in term %d, but restarted in term %d"
-                  .formatted(node, candidate, sent, node.state.term()),
+                  .formatted(node, candidate, sent, state.term()),
               node);
     }
-    requireVoteKept(node, node.state, "restarted with");
+    requireVoteKept(node, state, "restarted with");
   }
 
   /// Frees the terms that a sole voter led only in memory: it sent no message in them, and has

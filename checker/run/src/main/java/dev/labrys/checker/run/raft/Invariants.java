@@ -135,7 +135,9 @@ public final class Invariants implements Observer {
         && send.summary().kind() != Summary.Kind.OTHER
         && send.to() >= 1
         && send.to() <= nodes.size()) {
-      saw("message summary", Feature.MESSAGES);
+      if (!reportsOnlyVotes()) {
+        saw("message summary", Feature.MESSAGES);
+      }
       elections.sent(node, send.to(), send.summary());
       logs.sent(node, node(send.to()), send.summary());
     }
@@ -143,6 +145,7 @@ public final class Invariants implements Observer {
 
   private void event(NodeView node, Event event) {
     switch (event) {
+      case Event.State state when reportsOnlyVotes() -> elections.recovered(node, state);
       case Event.State state -> state(node, state);
       case Event.Members members -> {
         node.setMembers(members);
@@ -194,6 +197,10 @@ public final class Invariants implements Observer {
     }
   }
 
+  private boolean reportsOnlyVotes() {
+    return features.contains(Feature.VOTES) && !features.contains(Feature.STATE);
+  }
+
   private void saw(String event, Feature feature) {
     if (seen.add(event) && !features.contains(feature)) {
       throw new AdapterException(
@@ -224,7 +231,9 @@ public final class Invariants implements Observer {
   /// Recovery ends with the first state, or with the first step of a node that reports none.
   private void finishRecovery(NodeView node) {
     if (node.isRecovering) {
-      elections.recovered(node);
+      if (features.contains(Feature.STATE)) {
+        elections.recovered(node, node.state);
+      }
       elections.releaseLostTerms(node).forEach(logs::releaseTerm);
       logs.stepped(node);
       node.isRecovering = false;

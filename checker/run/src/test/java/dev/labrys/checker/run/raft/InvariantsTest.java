@@ -496,4 +496,13 @@ final class InvariantsTest {
     assertThatCode(() -> new EventScript(features).play(ELECTED + "1: request 5; read 5"))
         .doesNotThrowAnyException();
   }
+
+  @Test
+  void checksVotesWithoutOtherStatesOrMessages() {
+    EventScript script = new EventScript(EnumSet.of(Feature.VOTES, Feature.UNORDERED));
+    script.play("2: grant 1 1; crash\n2: follower 1 1 0; crash");
+
+    assertThatThrownBy(() -> script.play("2: follower 0 0 0"))
+        .hasMessageContaining("n2 voted for n1 in term 1, but restarted in term 0");
+  }
 }

@@ -21,6 +21,7 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
                   Feature.CONFIG_AT_APPLY,
                   Feature.FLEXIBLE,
                   Feature.RESIGNS,
+                  Feature.VOTES,
                   Feature.READ_INDEX,
                   Feature.ALWAYS_REPLIES,
                   Feature.UNORDERED,
