@@ -3,14 +3,18 @@ import dev.labrys.sdk.server.KeyValues;
 import dev.labrys.sdk.server.LineServer;
 import java.io.File;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -18,6 +22,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
@@ -45,11 +50,14 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
   private static final long ADMIN_TIMEOUT_MILLIS = 3000;
   private static final long TYPICAL_ENTRY_BYTES = 80;
+  private static final boolean HAS_BARRIERS = Boolean.getBoolean("barriers");
 
   private final KeyValues values = new KeyValues();
   private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
+  private final AtomicBoolean isRestarting = new AtomicBoolean();
+  private final RaftGroup initialGroup;
   private final RaftServer server;
   private final Reads reads;
   private final EventFile events;
@@ -72,10 +80,12 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
     if (reads == Reads.LINEARIZABLE) {
       properties.set("raft.server.read.option", "LINEARIZABLE");
     }
+    RaftPeerId self = RaftPeerId.valueOf(id);
+    initialGroup = RaftGroup.valueOf(GROUP, peers);
     server =
         RaftServer.newBuilder()
-            .setServerId(RaftPeer.newBuilder().setId(id).build().getId())
-            .setGroup(RaftGroup.valueOf(GROUP, peers))
+            .setServerId(self)
+            .setGroup(initialGroup)
             .setProperties(properties)
             .setStateMachine(this)
             .setOption(RaftStorage.StartupOption.RECOVER)
@@ -83,20 +93,22 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
     server.start();
   }
 
+  /// Starts a node. System properties that begin with `raft.` are passed to Ratis.
+  ///
   /// @param args the node name, the peer host and port, the client host and port, the data
   ///   directory, the read mode, the maximum election timeout in milliseconds, the snapshot
   ///   threshold, the sizes of preallocation and of the write buffer, the event file, and
   ///   `NAME=HOST:PORT` for each node
   static void main(String... args) throws IOException {
     // The library's threads would keep the process alive after a failed start.
-    Thread.currentThread()
-        .setUncaughtExceptionHandler((_, e) -> {
-          e.printStackTrace();
-          Runtime.getRuntime().halt(1);
-        });
+    Thread.currentThread().setUncaughtExceptionHandler((_, e) -> halt(e));
     RaftProperties properties = new RaftProperties();
-    properties.set("raft.grpc.server.host", args[1]);
-    properties.set("raft.grpc.server.port", args[2]);
+    System.getProperties().stringPropertyNames().stream()
+        .filter(name -> name.startsWith("raft."))
+        .forEach(name -> properties.set(name, System.getProperty(name)));
+    String transport = System.getProperty("raft.rpc.type");
+    properties.set("raft." + transport + ".server.host", args[1]);
+    properties.set("raft." + transport + ".server.port", args[2]);
     properties.set("raft.server.rpc.timeout.min", Integer.parseInt(args[7]) / 2 + "ms");
     properties.set("raft.server.rpc.timeout.max", args[7] + "ms");
     configureSnapshots(properties, Integer.parseInt(args[8]));
@@ -115,6 +127,11 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
     Reads reads = Reads.valueOf(args[6].toUpperCase());
     RatisNode node = new RatisNode(args[0], peers, properties, reads, new EventFile(args[11]));
     LineServer.serve(args[3], Integer.parseInt(args[4]), node, Thread.ofVirtual().factory());
+  }
+
+  private static void halt(Throwable cause) {
+    cause.printStackTrace();
+    Runtime.getRuntime().halt(1);
   }
 
   /// @param threshold the number of entries between snapshots, or 0 to take them only on request
@@ -228,7 +245,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
   /// the leader or lost leadership after appending, so a later error means an unknown outcome.
   @Override
   public String write(String command) throws Exception {
-    if (!info().isLeaderReady()) {
+    if (!(HAS_BARRIERS ? info().isLeaderReady() : info().isLeader())) {
       throw LineServer.Refused.notLeader();
     }
     return submit(RaftClientRequest.writeRequestType(), command);
@@ -252,8 +269,11 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
   /// Reads the role and term under the lock that Ratis holds to change them. Otherwise a new term
   /// with the old role would look like a second leader.
   @Override
-  public String status() throws IOException {
+  public String status() throws IOException, LineServer.Refused {
     RaftServer.Division division = server.getDivision(GROUP);
+    if (isRestarting.get()) {
+      throw new LineServer.Refused("restarting");
+    }
     sample((RaftLogBase) division.getRaftLog());
     synchronized (division) {
       DivisionInfo info = division.getInfo();
@@ -276,6 +296,86 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
   private static EventFile.Entry decode(LogEntryProto entry) {
     return new EventFile.Entry(
         entry.getTerm(), entry.getStateMachineLogEntry().getLogData().toStringUtf8());
+  }
+
+  @Override
+  public void setMember(String name, boolean isMember) throws Exception {
+    if (!info().isLeader()) {
+      throw LineServer.Refused.notLeader();
+    }
+    RaftPeer peer = initialGroup.getPeer(RaftPeerId.valueOf(name));
+    List<RaftPeer> current = members();
+    List<RaftPeer> next = new ArrayList<>(current);
+    next.remove(peer);
+    if (isMember) {
+      next.add(peer);
+    }
+    if (next.size() == current.size()) {
+      // Ratis would confirm this without a quorum, even on a deposed leader.
+      write("get members");
+    }
+    SetConfigurationRequest.Arguments change =
+        SetConfigurationRequest.Arguments.newBuilder()
+            .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+            .setServersInCurrentConf(current)
+            .setServersInNewConf(next)
+            .build();
+    requireSuccess(
+        server.setConfiguration(
+            new SetConfigurationRequest(
+                client, server.getId(), GROUP, calls.incrementAndGet(), change)));
+  }
+
+  private List<RaftPeer> members() throws IOException {
+    return List.copyOf(server.getDivision(GROUP).getRaftConf().getCurrentPeers());
+  }
+
+  /// Ratis shuts down a candidate when it learns of its removal.
+  @Override
+  public void notifyServerShutdown(RoleInfoProto role, boolean isWholeServer) {
+    if (!isWholeServer) {
+      restartLater();
+    }
+  }
+
+  /// Ratis shuts down a leader that has removed itself. A member that stops after an error stays
+  /// down.
+  @Override
+  public void close() throws IOException {
+    if (!isRestarting.get() && !members().contains(initialGroup.getPeer(getId()))) {
+      restartLater();
+    }
+  }
+
+  private void restartLater() {
+    if (isRestarting.compareAndSet(false, true)) {
+      Thread.ofPlatform().name("restart").start(this::restart);
+    }
+  }
+
+  /// Reopens the group with its data, so that this node can be added again.
+  private void restart() {
+    try {
+      requireSuccess(
+          server.groupManagement(
+              GroupManagementRequest.newRemove(
+                  client,
+                  getId(),
+                  calls.incrementAndGet(),
+                  GROUP,
+                  /* deleteDirectory= */ false,
+                  /* renameDirectory= */ false)));
+      // A process must not apply an entry twice.
+      takeSnapshot();
+      pause();
+      requireSuccess(
+          server.groupManagement(
+              GroupManagementRequest.newAdd(
+                  client, getId(), calls.incrementAndGet(), initialGroup, /* format= */ false)));
+      isRestarting.set(false);
+    } catch (IOException | RuntimeException e) {
+      halt(e);
+    }
   }
 
   @Override
