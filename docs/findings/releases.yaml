@@ -65,6 +65,7 @@ cases:
     fixed-in: 1.4.1
     link: https://github.com/sofastack/sofa-jraft/pull/1245
     symptoms: [{finding: vote-durability}, {finding: monotone-term}]
+    traced: true
   - system: jraft
     name: unstored-vote
     title: A node grants a vote that it failed to store
@@ -79,6 +80,7 @@ cases:
     fixed-in: 1.3.15
     link: https://github.com/sofastack/sofa-jraft/pull/1109
     symptoms: [{finding: stale-read}]
+    traced: true
   - system: jraft
     name: replicator-lock-leak
     title: A destroyed replicator stays locked, and blocks a sending thread forever

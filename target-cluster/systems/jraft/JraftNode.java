@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.LogEntry;
@@ -32,17 +33,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 
 /// A key/value node built on SOFAJRaft.
 final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   private static final String SNAPSHOT_FILE = "values";
+  private static final String GROUP = "labrys";
+  private static final boolean HAS_BARRIERS = Boolean.getBoolean("barriers");
 
   private final KeyValues values = new KeyValues();
   private final Reads reads;
   private final EventFile events;
   private final Configuration all;
+  private final RpcServer server;
   private final Node node;
+
+  /// Requests wait for this, because the library must not be called before `init` returns.
+  private volatile CompletableFuture<Void> initialized = CompletableFuture.completedFuture(null);
+
   private volatile String status = "";
   private volatile long snapshotIndex;
 
@@ -63,16 +73,44 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     options.setRaftMetaUri(createDirectory(data.resolve("meta")));
     options.setSnapshotUri(createDirectory(data.resolve("snapshots")));
     // The default server would listen on all interfaces.
-    RpcServer server =
+    server =
         new BoltRpcServer(
             new com.alipay.remoting.rpc.RpcServer(self.getIp(), self.getPort(), true));
     RaftRpcServerFactory.addRaftRequestProcessors(server);
     NodeManager.getInstance().addAddress(self.getEndpoint());
     // The callbacks need the node, and may run before its initialization has finished.
-    node = RaftServiceFactory.createRaftNode("labrys", self);
-    if (!node.init(options) || !server.init(null)) {
+    node =
+        Boolean.getBoolean("report-votes")
+            ? new ObservedNode(GROUP, self, all.getPeers(), events)
+            : RaftServiceFactory.createRaftNode(GROUP, self);
+  }
+
+  /// With a delay, peers and clients connect first, as to a server that several groups share.
+  private void start(NodeOptions options, int delayMillis) {
+    if (delayMillis == 0) {
+      requireStarted(node.init(options) && server.init(null));
+      return;
+    }
+    requireStarted(server.init(null));
+    initialized = new CompletableFuture<>();
+    Runnable init =
+        () -> {
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
+          requireStarted(node.init(options));
+          initialized.complete(null);
+        };
+    Thread.ofPlatform().name("init").uncaughtExceptionHandler((_, e) -> exit(e)).start(init);
+  }
+
+  private static void requireStarted(boolean hasStarted) {
+    if (!hasStarted) {
       throw new IllegalStateException("the node failed to start");
     }
+  }
+
+  private static void exit(Throwable cause) {
+    cause.printStackTrace();
+    System.exit(1);
   }
 
   /// The library would create the directory without syncing its parent.
@@ -87,11 +125,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   ///   event file, and `HOST:PORT` for each node
   static void main(String... args) throws IOException {
     // The library's threads would keep the process alive after a failed start.
-    Thread.currentThread()
-        .setUncaughtExceptionHandler((_, e) -> {
-          e.printStackTrace();
-          System.exit(1);
-        });
+    Thread.currentThread().setUncaughtExceptionHandler((_, e) -> exit(e));
     Configuration all = new Configuration();
     Arrays.stream(args).skip(9).map(PeerId::parsePeer).forEach(all::addPeer);
     PeerId self = new PeerId(args[0], Integer.parseInt(args[1]));
@@ -101,11 +135,15 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     options.setElectionTimeoutMs(Integer.parseInt(args[6]) / 2);
     options.getRaftOptions().setMaxElectionDelayMs(options.getElectionTimeoutMs());
     options.setSnapshotIntervalSecs(Integer.parseInt(args[7]));
+    options.getRaftOptions().setMaxBodySize(Integer.getInteger("batch-bytes"));
+    options.getRaftOptions().setMaxByteCountPerRpc(Integer.getInteger("snapshot-chunk-bytes"));
+    options.getRaftOptions().setReplicatorPipeline(Boolean.getBoolean("pipeline"));
     if (System.getProperty("labrys.simulated") != null) {
       options.setServiceFactory(new FileLog.Factory());
     }
     JraftNode node =
         new JraftNode(self, all, options, Path.of(args[4]), reads, new EventFile(args[8]));
+    node.start(options, Integer.getInteger("init-delay"));
     LineServer.serve(args[2], Integer.parseInt(args[3]), node, Thread.ofVirtual().factory());
   }
 
@@ -169,6 +207,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
 
   @Override
   public String read(String request) throws Exception {
+    initialized.join();
     if (reads == Reads.LINEARIZABLE) {
       CompletableFuture<Void> caughtUp = new CompletableFuture<>();
       node.readIndex(
@@ -192,6 +231,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   /// the leader or lost leadership after appending, so a later error means an unknown outcome.
   @Override
   public String write(String command) throws Exception {
+    initialized.join();
     if (!node.isLeader()) {
       throw LineServer.Refused.notLeader();
     }
@@ -218,6 +258,9 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
 
   @Override
   public String status() throws IOException, LineServer.Refused {
+    if (!initialized.isDone()) {
+      throw new LineServer.Refused("starting");
+    }
     sample(log());
     if (status.isEmpty()) {
       throw new LineServer.Refused("no status yet");
@@ -247,7 +290,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
 
   private static Object field(Object owner, String name) {
     try {
-      Field field = owner.getClass().getDeclaredField(name);
+      Class<?> type = owner instanceof NodeImpl ? NodeImpl.class : owner.getClass();
+      Field field = type.getDeclaredField(name);
       field.setAccessible(true);
       return field.get(owner);
     } catch (ReflectiveOperationException e) {
@@ -260,10 +304,13 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     return data == null ? "" : StandardCharsets.US_ASCII.decode(data.duplicate()).toString();
   }
 
-  /// Commits an entry first, so that a deposed leader does not act on an outdated configuration.
+  /// Without a barrier, a deposed leader would confirm that there is nothing to change.
   @Override
   public void setMember(String name, boolean isMember) throws Exception {
-    write("get members");
+    initialized.join();
+    if (HAS_BARRIERS || node.listPeers().contains(peer(name)) == isMember) {
+      write("get members");
+    }
     Configuration members = new Configuration(node.listPeers());
     members.removePeer(peer(name));
     if (isMember) {
@@ -276,11 +323,13 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
 
   @Override
   public void transfer(String name) throws IOException {
+    initialized.join();
     requireOk(node.transferLeadershipTo(peer(name)));
   }
 
   @Override
   public void snapshot() {
+    initialized.join();
     node.snapshot(_ -> {});
   }
 

@@ -11,6 +11,7 @@ build:
   - "{classpath}:{labrys-sim-jar}"
   - "{here}/FileLog.java"
   - "{here}/JraftNode.java"
+  - "{here}/ObservedNode.java"
 start:
   - "{java-home}/bin/java"
   - -Xmx256m
@@ -21,6 +22,12 @@ start:
   - --add-opens=java.base/java.lang=ALL-UNNAMED
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
+  - "-Dbatch-bytes={batch-bytes}"
+  - "-Dsnapshot-chunk-bytes={snapshot-chunk-bytes}"
+  - "-Dpipeline={pipeline}"
+  - "-Dbarriers={barriers}"
+  - "-Dinit-delay={init-delay}"
+  - "-Dreport-votes={report-votes}"
   - -cp
   - "{classpath}:{build}:{labrys-sim-jar}"
   - JraftNode
@@ -43,6 +50,7 @@ member-format: "{dial}"
 election-timeout: "{max-election-timeout}ms"
 status: true
 admin: [members, transfer, snapshot]
+cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]
 settings:
   version: 1.4.1
   reads: linearizable
@@ -50,9 +58,23 @@ settings:
   max-election-timeout: 2000
   # In seconds. The library has no threshold in entries.
   snapshot-interval: 3600
+  batch-bytes: 524288
+  snapshot-chunk-bytes: 131072
+  pipeline: true
+  # Whether a write precedes each membership change.
+  barriers: true
+  # In milliseconds. Unless it is 0, the ports open before the node starts.
+  init-delay: 0
+  report-votes: false
 vary:
   max-election-timeout: [1000]
   snapshot-interval: [1, 3600]
+  batch-bytes: [128, 524288]
+  snapshot-chunk-bytes: [128, 131072]
+  pipeline: [true, true, false]
+  barriers: [true, false]
+  init-delay: [0, 1, 250]
+  report-votes: [true]
 tolerates: [membership-changes]
 verify:
   - expect: valid
