@@ -11,6 +11,8 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.ZKDatabase;
@@ -24,6 +26,9 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 final class ZookeeperNode {
   private static final int SESSION_MILLIS = 3_600_000;
   private static final int ANY_VERSION = -1;
+  private static final boolean CHANGES_ACLS = Boolean.getBoolean("change-acls");
+  private static final boolean SYNCS_SNAPSHOTS = Boolean.getBoolean("sync-snapshots");
+  private static final int PADDING_BYTES = Integer.getInteger("padding");
 
   private final String host;
   private final int port;
@@ -52,6 +57,10 @@ final class ZookeeperNode {
                 "maxSessionTimeout=" + SESSION_MILLIS,
                 "admin.enableServer=false"));
     lines.addAll(Arrays.asList(args).subList(6, args.length));
+    if (args.length == 7) {
+      // A sole server would otherwise run without the replication protocol.
+      lines.add("standaloneEnabled=false");
+    }
     Path file = Files.write(data.resolve("zoo.cfg"), lines);
     QuorumPeerConfig config = new QuorumPeerConfig();
     config.parse(file.toString());
@@ -121,7 +130,8 @@ final class ZookeeperNode {
         default -> throw new LineServer.Refused("unknown read mode: " + reads);
       }
       try {
-        return new String(reader.getData(path(key), false, stat), StandardCharsets.US_ASCII);
+        return new String(reader.getData(path(key), false, stat), StandardCharsets.US_ASCII)
+            .stripTrailing();
       } catch (KeeperException.NoNodeException _) {
         return null;
       }
@@ -152,7 +162,7 @@ final class ZookeeperNode {
 
     private boolean create(String key, String value) throws Exception {
       try {
-        writer.create(path(key), bytes(value), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        writer.create(path(key), bytes(value), acl(value), CreateMode.PERSISTENT);
         return true;
       } catch (KeeperException.NodeExistsException _) {
         return false;
@@ -163,10 +173,22 @@ final class ZookeeperNode {
     private boolean set(String key, String value, int version) throws Exception {
       try {
         writer.setData(path(key), bytes(value), version);
+        if (CHANGES_ACLS) {
+          writer.setACL(path(key), acl(value), ANY_VERSION, (_, _, _, _) -> {}, null);
+        }
         return true;
       } catch (KeeperException.NoNodeException | KeeperException.BadVersionException _) {
         return false;
       }
+    }
+
+    /// Returns an ACL that allows everything, and may also name a user after the value.
+    private List<ACL> acl(String value) {
+      List<ACL> acl = new ArrayList<>(ZooDefs.Ids.OPEN_ACL_UNSAFE);
+      if (CHANGES_ACLS) {
+        acl.add(new ACL(ZooDefs.Perms.READ, new Id("digest", value.hashCode() + ":none")));
+      }
+      return acl;
     }
 
     private String path(String key) {
@@ -174,7 +196,7 @@ final class ZookeeperNode {
     }
 
     private byte[] bytes(String value) {
-      return value.getBytes(StandardCharsets.US_ASCII);
+      return value.concat(" ".repeat(PADDING_BYTES)).getBytes(StandardCharsets.US_ASCII);
     }
 
     /// Rejects a request before it is sent, because any later failure leaves the outcome unknown.
@@ -202,7 +224,7 @@ final class ZookeeperNode {
 
     @Override
     public void snapshot() throws Exception {
-      runningServer().takeSnapshot(/* syncSnap= */ true);
+      runningServer().takeSnapshot(SYNCS_SNAPSHOTS);
     }
 
     /// Each election creates a new server, whose class tells its role.

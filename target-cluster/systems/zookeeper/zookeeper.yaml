@@ -25,6 +25,9 @@ start:
   - "-Dzookeeper.snapCount={snap-count}"
   - "-Dzookeeper.preAllocSize={preallocation}"
   - "-Dzookeeper.snapshot.trust.empty={trust-empty-snapshot}"
+  - "-Dchange-acls={change-acls}"
+  - "-Dsync-snapshots={sync-snapshots}"
+  - "-Dpadding={padding}"
   - -cp
   - "{classpath}:{build}:{labrys-sim-jar}"
   - ZookeeperNode
@@ -41,6 +44,7 @@ addresses: common
 election-timeout: 1200ms
 status: true
 admin: [snapshot]
+cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5]
 settings:
   version: 3.10.0
   reads: linearizable
@@ -53,12 +57,20 @@ settings:
   preallocation: 65536
   # Whether a server starts although a power loss has emptied all its snapshots.
   trust-empty-snapshot: false
+  change-acls: false
+  # Applies to requested snapshots.
+  sync-snapshots: true
+  # Bytes added to each value.
+  padding: 0
   file-system: ext4
 vary:
   snap-count: [30, 100000]
   commit-log-count: [10, 500, 500]
   preallocation: [16]
   trust-empty-snapshot: [false, true, true, true]
+  change-acls: [false, true]
+  sync-snapshots: [true, false]
+  padding: [0, 0, 3000]
   # ZooKeeper never syncs a directory, so with posix, lost files would hide all other findings.
   file-system: [ext4]
 verify:
