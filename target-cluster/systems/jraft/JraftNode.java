@@ -35,7 +35,6 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 
 /// A key/value node built on SOFAJRaft.
 final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
@@ -95,11 +94,13 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     initialized = new CompletableFuture<>();
     Runnable init =
         () -> {
-          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMillis));
           requireStarted(node.init(options));
           initialized.complete(null);
         };
-    Thread.ofPlatform().name("init").uncaughtExceptionHandler((_, e) -> exit(e)).start(init);
+    Thread.Builder thread =
+        Thread.ofPlatform().name("init").uncaughtExceptionHandler((_, e) -> exit(e));
+    CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, thread::start)
+        .execute(init);
   }
 
   private static void requireStarted(boolean hasStarted) {
