@@ -31,7 +31,7 @@ public final class Worker implements AutoCloseable {
 
   private static final int MAX_STARTS = 3;
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final List<String> COMMAND =
       List.of(

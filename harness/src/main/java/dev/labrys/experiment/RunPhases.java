@@ -33,6 +33,10 @@ final class RunPhases implements ClientPool.Listener {
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final long HEAL_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+  /// The recovery bounds after which a simulated membership change is given up. One shows a
+  /// violation.
+  private static final int MEMBERSHIP_BOUNDS = 3;
+
   private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
   /// The longest extension of the load by [#confirmOutage].
@@ -228,9 +232,13 @@ final class RunPhases implements ClientPool.Listener {
     nemesis.whenSettled(this::startQuietPeriod);
   }
 
-  /// Keeps a cluster that elects no leader from delaying the quiet period by minutes.
+  /// Keeps a cluster that is stuck from delaying the quiet period by minutes.
   private void limitWaitForLeader() {
-    nemesis.setLeaderTimeout(experiment.nemesis().recovery().toNanos());
+    long boundNanos = experiment.nemesis().recovery().toNanos();
+    nemesis.setLeaderTimeout(boundNanos);
+    if (recorder.events().setup().isSimulated()) {
+      nemesis.limitMembershipChanges(MEMBERSHIP_BOUNDS * boundNanos);
+    }
   }
 
   private void startQuietPeriod() {

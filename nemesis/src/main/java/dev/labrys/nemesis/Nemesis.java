@@ -454,6 +454,11 @@ public final class Nemesis {
     reconciler.setLeaderTimeout(nanos);
   }
 
+  /// Makes current and later membership changes fail after at most `nanos`, even with a leader.
+  public void limitMembershipChanges(long nanos) {
+    reconciler.limitMembershipChanges(nanos);
+  }
+
   /// Waits for all injections and healings that are currently in progress.
   ///
   /// @param onDone called when all of them have completed or failed

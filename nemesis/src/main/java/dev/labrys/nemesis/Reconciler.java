@@ -58,6 +58,8 @@ final class Reconciler {
   private long membersDeadline;
 
   /// The time for which a membership change waits for a leader.
+  private long membersTimeoutNanos = TIMEOUT;
+
   private long leaderTimeoutNanos = Long.MAX_VALUE;
 
   /// The time from which the pending membership change has been waiting for a leader.
@@ -158,6 +160,11 @@ final class Reconciler {
     }
   }
 
+  void limitMembershipChanges(long nanos) {
+    membersTimeoutNanos = Math.min(TIMEOUT, nanos);
+    membersDeadline = Math.min(membersDeadline, timeline.nowNanos() + membersTimeoutNanos);
+  }
+
   /// Makes membership changes fail once the cluster has had no leader for `nanos`, from now on.
   void setLeaderTimeout(long nanos) {
     leaderTimeoutNanos = nanos;
@@ -216,7 +223,7 @@ final class Reconciler {
   private void setMembers(Consumer<Optional<Exception>> result) {
     waiting.add(result);
     isMembershipDirty = true;
-    membersDeadline = timeline.nowNanos() + TIMEOUT;
+    membersDeadline = timeline.nowNanos() + membersTimeoutNanos;
     leaderlessSinceNanos = timeline.nowNanos();
     if (!isChangingMembers) {
       isChangingMembers = true;

@@ -299,12 +299,12 @@ public final class Audit {
 
   /// Requests transfers to `node` until it has led for as long as `reads` take.
   private void readAsLeader(NodeId node, List<Action> reads) throws InterruptedException {
-    // It is enough to wait once for a leader that never returns.
-    boolean isLeaderless =
+    // It is enough to wait once for a leader that never returns, or for any simulated transfer.
+    boolean hasWaited =
         events.entries(Entry.Audited.class).stream()
                 .anyMatch(step -> step.step() == AuditStep.TRANSFER)
-            && cluster.leader().isEmpty();
-    RetryBudget budget = retryBudget(isLeaderless ? 0 : REPLICA_BOUNDS);
+            && (events.setup().isSimulated() || cluster.leader().isEmpty());
+    RetryBudget budget = retryBudget(hasWaited ? 0 : REPLICA_BOUNDS);
     String error = "";
     long nextRequestNanos = 0;
     do {
