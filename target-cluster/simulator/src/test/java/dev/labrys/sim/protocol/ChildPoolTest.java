@@ -112,7 +112,7 @@ final class ChildPoolTest {
           send('hello') | 'hello' (unknown output)
           send('timer 1') | 'timer 1' (an argument is missing)
           send('timer 1 2.5') | '2.5' is not a 64-bit integer
-          send('fsync now') | too many arguments
+          send('fsync log now') | too many arguments
           send('state 1 0 king 0') | instead of 'king'
           send('send 1 !') | 'send 1 !'
           send('done\\nfsync') | more output after 'done'
