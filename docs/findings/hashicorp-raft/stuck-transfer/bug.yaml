@@ -11,4 +11,3 @@ symptoms:
   - {finding: no-recovery, within: 10s}
   # The audit transfers the leadership too.
   - {finding: stuck-replica, within: 10s}
-  - {finding: failed-admin-operation, within: 120s, node: any}
