@@ -57,6 +57,8 @@ type node struct {
 
 	// failsNextStore makes the next StoreLogs return errDiskFull, without any effect.
 	failsNextStore atomic.Bool
+	// hasMonotonicLog is the result of the log store's IsMonotonic.
+	hasMonotonicLog atomic.Bool
 
 	mutex   sync.Mutex
 	applied []string
@@ -166,6 +168,8 @@ func (l logs) StoreLogs(entries []*raft.Log) error {
 	}
 	return l.InmemStore.StoreLogs(entries)
 }
+
+func (l logs) IsMonotonic() bool { return l.node.hasMonotonicLog.Load() }
 
 func (l logs) GetLog(index uint64, entry *raft.Log) error {
 	if hook := l.node.cluster.hooks.Load().beforeRead; hook != nil {
