@@ -8,8 +8,10 @@ import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.sim.protocol.LineProcess;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,27 +31,21 @@ public final class Worker implements AutoCloseable {
   /// Fewer runs don't pay for the start of a JVM.
   static final int RUNS_BEFORE_START = 3;
 
-  private static final int MAX_STARTS = 3;
+  private static final int MAX_FAILURES = 3;
+
+  /// Each this many runs save enough time to allow one more failure.
+  private static final int RUNS_PER_RESTART = 300;
+
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final List<String> COMMAND =
+  private static final List<String> ARGUMENTS =
       List.of(
-          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
           "--enable-native-access=ALL-UNNAMED",
           "-Xmx1g",
           "-Xss8m",
           "-XX:+UseSerialGC",
           "-XX:ActiveProcessorCount=1",
-          // The profile is flat, so most optimization costs more compiler time than it saves.
-          "-XX:FreqInlineSize=60",
-          "-XX:InlineSmallCode=600",
-          "-XX:MaxInlineLevel=6",
-          "-XX:TypeProfileLevel=0",
-          "-XX:Tier4InvocationThreshold=60000",
-          "-XX:Tier4MinInvocationThreshold=20000",
-          "-XX:Tier4CompileThreshold=150000",
-          "-XX:Tier4BackEdgeThreshold=400000",
           // A crash must leave no files.
           "-XX:+SuppressFatalErrorMessage",
           "-XX:-CreateCoredumpOnCrash",
@@ -63,7 +59,9 @@ public final class Worker implements AutoCloseable {
   private @Nullable LineProcess process;
   private Optional<Map<String, String>> environment = Optional.empty();
   private int offeredRuns;
-  private int starts;
+  private long completedRuns;
+  private int failures;
+  private boolean isDisabled;
 
   /// @param builds the folders of the finished builds, because a worker builds nothing
   record Request(
@@ -84,11 +82,19 @@ public final class Worker implements AutoCloseable {
   /// Performs a run, or declines it.
   public Optional<Reply> perform(RunId run, Experiment experiment) {
     try {
-      return process != null && environmentOf(experiment).equals(environment)
-          ? Optional.of(call(process, run, experiment, TIMEOUT))
-          : Optional.empty();
-    } catch (IOException _) {
+      if (process == null || !environmentOf(experiment).equals(environment)) {
+        return Optional.empty();
+      }
+      Reply reply = call(process, run, experiment, TIMEOUT);
+      completedRuns++;
+      return Optional.of(reply);
+    } catch (IOException e) {
       close();
+      // The next process must not begin with the run that has ended this one.
+      offeredRuns = 0;
+      if (++failures >= MAX_FAILURES + completedRuns / RUNS_PER_RESTART) {
+        disable("it has failed %d times; in %s, %s".formatted(failures, run, e.getMessage()));
+      }
       return Optional.empty();
     }
   }
@@ -97,26 +103,41 @@ public final class Worker implements AutoCloseable {
   /// only if it gets the same result.
   public void calibrate(RunId run, Experiment experiment, Tally expected) {
     if (process != null
-        || starts == MAX_STARTS
+        || isDisabled
         || ++offeredRuns < RUNS_BEFORE_START
         || expected.runs(count -> count.outcome() == RunOutcome.VALID) == 0) {
       return;
     }
-    starts++;
     try {
       environment = environmentOf(experiment);
+      isDisabled = environment.isEmpty();
       if (environment.isPresent()) {
-        process = new LineProcess(COMMAND, environment.get());
+        process = new LineProcess(command(), environment.get());
         if (!call(process, run, experiment, FIRST_TIMEOUT).tally().equals(expected)) {
           throw new IOException("its result differs from that of the adapter's program");
         }
       }
     } catch (IOException e) {
       close();
-      starts = MAX_STARTS;
-      warnings.accept(
-          "runs are slower, because the adapter's shared library can't be used: " + e.getMessage());
+      disable(String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Returns a command with the launcher's class cache and tuning of the JIT compilers.
+  private static List<String> command() {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.matches("-XX:(AOTCache=.*|\\w+=\\d+)"))
+        .forEach(command::add);
+    command.addAll(ARGUMENTS);
+    return command;
+  }
+
+  private void disable(String reason) {
+    isDisabled = true;
+    warnings.accept(
+        "runs are slower, because the adapter's shared library can't be used: " + reason);
   }
 
   private Optional<Map<String, String>> environmentOf(Experiment experiment) throws IOException {

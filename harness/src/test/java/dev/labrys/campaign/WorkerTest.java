@@ -78,4 +78,19 @@ final class WorkerTest {
     assertThat(worker.perform(RUN, run("etcd-raft", 1))).isEmpty();
     assertThat(warnings).singleElement().asString().contains("differs");
   }
+
+  @Test
+  void restartsAfterRunThatOnlyChildCanPerform() throws IOException {
+    Experiment ordinary = run("etcd-raft", 1);
+    Experiment fatal = run("etcd-raft", 1, "conf-change=typo");
+    Tally valid = inChild(ordinary);
+    calibrate(ordinary, valid);
+    assertThat(worker.perform(RUN, fatal)).isEmpty();
+
+    worker.calibrate(RUN, fatal, valid);
+    calibrate(ordinary, valid);
+
+    assertThat(worker.perform(RUN, ordinary)).isPresent();
+    assertThat(warnings).isEmpty();
+  }
 }

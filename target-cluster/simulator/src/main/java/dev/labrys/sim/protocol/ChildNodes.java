@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 /// the same way: if the host or an earlier run was to blame, the run continues as if nothing had
 /// happened.
 final class ChildNodes implements Nodes {
-  private static final int MAX_OUTPUTS_PER_STEP = 100_000;
+  static final int MAX_OUTPUTS_PER_STEP = 100_000;
 
   /// What each earlier step adds to that limit, because a node reports its whole log when it
   /// starts.

@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 /// An adapter that is loaded into this process, which it can hang or abort. Only a process that is
 /// expendable may use it, on a single thread, and not again after a failure.
 ///
-/// The outputs of a step must fit a buffer that is too small to exceed any limit of a [Child].
+/// A step fails before it exceeds any limit of a [Child], which can then diagnose it.
 @SuppressWarnings("restricted")
 public final class SharedLibrary implements Adapter {
-  private static final int CAPACITY = 1 << 18;
+  private static final int CAPACITY = 1 << 23;
   private static final MethodHandle STEP =
       Linker.nativeLinker()
           .downcallHandle(FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT, JAVA_INT));
@@ -65,7 +65,10 @@ public final class SharedLibrary implements Adapter {
     InputCodec.write(input, out.number(node).number(nowNanos)).endLine();
     try {
       out.flush();
-      while (in.nextLine()) {
+      for (int count = 0; in.nextLine(); count++) {
+        if (count == ChildNodes.MAX_OUTPUTS_PER_STEP) {
+          throw new IOException("it has too many outputs");
+        }
         Output output = OutputCodec.read(in.word(), in);
         in.requireEnd();
         if (output instanceof Output.Abort(String reason)) {
