@@ -190,7 +190,8 @@ final class Builds implements AutoCloseable {
         && !CoverageTool.isEnabled(settings)) {
       String key =
           system.preparation().build().map(command -> command.text(values)).orElse("")
-              + timestamps(system.preparation());
+              + timestamps(system.preparation())
+              + compilerSettings();
       folder =
           cache.computeIfAbsent(system.name(), key, empty -> run(system, values, empty, cache));
     } else {
@@ -334,6 +335,15 @@ final class Builds implements AutoCloseable {
             classPath().filter(_ -> preparation.uses("labrys-classpath")))
         .map(file -> file + "@" + file.toFile().lastModified())
         .collect(Collectors.joining(" "));
+  }
+
+  /// Identifies the environment variables that change the code that a compiler generates.
+  private static String compilerSettings() {
+    Map<String, String> variables = new TreeMap<>(System.getenv());
+    variables.keySet().removeIf(name -> !name.matches("CARGO_PROFILE_.*|(RUST|GO|C)FLAGS"));
+    return variables.entrySet().stream()
+        .map(variable -> " " + variable)
+        .collect(Collectors.joining());
   }
 
   private static Stream<Path> classPath() {
