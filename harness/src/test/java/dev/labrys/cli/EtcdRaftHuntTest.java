@@ -63,7 +63,10 @@ final class EtcdRaftHuntTest {
     assertThat(ignored.exitCode()).isZero();
     assertThat(ignored.out()).doesNotContain("match symptoms");
     assertThat(hunt(REMOVALS + " --set fixes=all").exitCode()).isZero();
-    assertThat(hunt(REMOVALS + " --set fixes=all-but:removed-leader").exitCode()).isOne();
+    assertThat(
+            hunt(REMOVALS + " --set fixes=all-but:removed-leader --fail-fast --no-shrink")
+                .exitCode())
+        .isOne();
   }
 
   @Test

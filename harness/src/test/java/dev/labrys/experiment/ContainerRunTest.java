@@ -35,7 +35,7 @@ final class ContainerRunTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"labrys-raft, mixed", "etcd, cas-register"})
+  @CsvSource({"labrys-raft, kv", "etcd, cas-register"})
   void correctSystemIsValidAndLeavesNothingBehind(String system, String workload)
       throws IOException {
     Files.writeString(folder.resolve("plan.yaml"), PLAN);

@@ -138,14 +138,18 @@ final class SystemFileInContainersTest {
                 "register",
                 6,
                 60,
-                Duration.ofSeconds(7),
+                Duration.ofMinutes(2),
                 Duration.ofMillis(500),
                 Client.Routing.OWN_NODE),
             new Experiment.NemesisPlan(
                 Plan.parse(
                     """
-                    100ms..3s      isolate:target=leader,direction=both
-                    3s..3300ms     kill:target=n2
+                    plan:
+                      - when: operations=30
+                        fault: isolate:target=leader,direction=both
+                        during: [{when: election, within: 30s, wait: 500ms}]
+                      - {when: operations=30, fault: "kill:target=n2", for: 300ms}
+                    end: {quiet: until-recovered}
                     """),
                 Duration.ofSeconds(20)));
     RunFolder run = RunFolder.create(folder, experiment.name(), Instant.now());

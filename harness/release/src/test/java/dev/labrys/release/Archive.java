@@ -25,6 +25,10 @@ final class Archive {
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.keySet().removeIf(name -> name.matches("JAVA_HOME|LABRYS.*|GITHUB_.*"));
     environment.put("PATH", SCRATCH.resolve("no-jdk") + ":" + System.getenv("PATH"));
+    // These commands are too short to benefit from the optimizing JIT compiler.
+    environment.put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
+    // This shares compiled packages with the other builds.
+    environment.put("GOFLAGS", "-trimpath -buildvcs=false");
     return new Shell(directory, environment);
   }
 

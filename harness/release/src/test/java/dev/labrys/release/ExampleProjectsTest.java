@@ -61,8 +61,6 @@ final class ExampleProjectsTest {
                 Map.of(
                     "LABRYS", Archive.home().resolve("bin/labrys").toString(),
                     "TMPDIR", scratch.toString(),
-                    // These share compiled dependencies with the other builds.
-                    "GOFLAGS", "-trimpath -buildvcs=false",
                     "CARGO_TARGET_DIR", scratch.resolve("cargo").toString()));
     shell.output(
         "cp -pR \"$1/.\" . && git init -q && git add -A",

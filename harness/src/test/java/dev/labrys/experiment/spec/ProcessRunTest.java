@@ -85,7 +85,19 @@ final class ProcessRunTest {
   /// The only run on a real cluster in the first tier.
   @Test
   void correctRaftIsValidAndLeavesNothingBehind() throws IOException {
-    Experiment experiment = experiment("register", Duration.ofSeconds(12));
+    // No fault depends on finding the leader, and killing all nodes forces an election.
+    String plan =
+        """
+        plan:
+          - {when: operations=100, fault: "isolate:target=n1,direction=both", for: 2s}
+          - {when: operations=50, fault: "pause:target=n2", for: 1s}
+          - {when: operations=50, fault: "kill:target=all", for: 1s}
+        end: {quiet: until-recovered}
+        """;
+    Experiment experiment =
+        experiment("register", Duration.ofMinutes(3)).toBuilder()
+            .nemesis(new Experiment.NemesisPlan(Plan.parse(plan), Duration.ofMinutes(1)))
+            .build();
     RunFolder made = make(experiment);
 
     RunReport report = Run.of(experiment, made, new Drivers(registry())).perform();
@@ -94,9 +106,7 @@ final class ProcessRunTest {
     assertThat(report.faults()).hasSize(3);
     assertThat(report.faults())
         .extracting(RunReport.Fault::outcome)
-        // There may be no leader when the target is resolved.
-        .contains(RunReport.FaultOutcome.HEALED)
-        .doesNotContain(RunReport.FaultOutcome.FAILED, RunReport.FaultOutcome.LASTED);
+        .containsOnly(RunReport.FaultOutcome.HEALED);
     assertThat(report.nodes()).hasSize(3).allSatisfy(node -> assertThat(node.log()).isNotEmpty());
     assertThat(report.leaderTerms()).isNotEmpty();
     assertThat(made.report()).isNotEmptyFile();

@@ -105,7 +105,7 @@ final class RaftClientTest {
     server(OPENED, DONE);
     try (Client client = client(Client.Routing.OWN_NODE)) {
       assertThat(client.invoke(WRITE, LONG).outcome()).isInstanceOf(Outcome.Ok.class);
-      assertThat(client.invoke(READ, LONG).outcome()).isInstanceOf(Outcome.Failed.class);
+      assertThat(client.invoke(READ, SHORT).outcome()).isInstanceOf(Outcome.Failed.class);
     }
   }
 
