@@ -11,6 +11,6 @@ upstream:
     analysis: https://github.com/SuzumiyaHaruki/consensus-assurance/blob/6d54c56e25a9fba76d1aa9465fa752968384b333/runs/2026-10-15_12-22-18-hashicorp_raft-real-run/report.md
 # The wrong state has no time limit, and the fix acts only when the write fails.
 symptoms:
-  - {finding: stuck-replica}
-  - {finding: no-recovery}
-  - {finding: log-matching}
+  - {finding: stuck-replica, within: 12s}
+  - {finding: no-recovery, within: 12s}
+  - {finding: log-matching, within: 12s}

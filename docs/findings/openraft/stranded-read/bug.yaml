@@ -6,4 +6,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-30
 symptoms:
-  - {finding: unanswered-request, set: {reads: index}}
+  - {finding: unanswered-request, set: {reads: index}, within: 10s}

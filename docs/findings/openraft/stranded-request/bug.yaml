@@ -9,4 +9,4 @@ upstream:
     "PR 1762": https://github.com/databendlabs/openraft/pull/1762
 symptoms:
   - {finding: failed-admin-operation, within: 10s}
-  - {finding: unanswered-request}
+  - {finding: unanswered-request, within: 10s}
