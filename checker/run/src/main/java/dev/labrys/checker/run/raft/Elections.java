@@ -225,7 +225,12 @@ final class Elections {
         vote(node, to, message.term());
       }
       case APPEND_REQUEST, SNAPSHOT_REQUEST, TIMEOUT_NOW -> sentAsLeader(node, message.term());
-      case APPEND_RESPONSE, SNAPSHOT_RESPONSE -> {}
+      case APPEND_RESPONSE, SNAPSHOT_RESPONSE -> {
+        // Rejecting the leader of an earlier term promises no more than denying a vote.
+        if (!message.isOk() && !isLeader(to, message.term())) {
+          return;
+        }
+      }
       case PREVOTE_REQUEST, PREVOTE_RESPONSE, OTHER -> {
         return;
       }

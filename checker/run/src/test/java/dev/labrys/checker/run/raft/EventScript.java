@@ -133,6 +133,8 @@ final class EventScript {
           send(args[0], new Summary(Summary.Kind.APPEND_REQUEST, args[1], 0, 0, false));
       case "ack" ->
           send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], args[2], 0, true));
+      case "reject" ->
+          send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], 0, 0, false));
       default -> throw new IllegalArgumentException("unknown event " + name);
     };
   }

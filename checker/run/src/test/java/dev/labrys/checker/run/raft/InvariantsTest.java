@@ -429,6 +429,21 @@ final class InvariantsTest {
   }
 
   @Test
+  void termMayBeLostIfItHasOnlyRejectedAnEarlierLeader() {
+    new EventScript().play(APPENDED + "3: candidate 2 3 0; reject 1 2; crash\n3: follower 0 0 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"reject 1 1", "ack 1 1 0"})
+  void termMustSurviveAnyResponseToItsLeader(String response) {
+    String script =
+        APPENDED + "3: follower 1 0 0; %s; crash\n3: follower 0 0 0".formatted(response);
+
+    assertThatThrownBy(() -> new EventScript().play(script))
+        .hasMessageContaining("sent messages in term 1");
+  }
+
+  @Test
   void judgesARemovalByTheTermOfItsAcknowledgment() {
     // n1 commits entry 1 in term 3, without n2. Then n2 gets another entry 1 from term 2.
     String script =
