@@ -200,13 +200,36 @@ final class Elections {
     if (message.kind() == Summary.Kind.VOTE_REQUEST
         && message.index() >= 0
         && features.contains(Feature.LOG)) {
-      // Entries that are not durable have not been acknowledged, so a voter may ignore them.
-      long last = features.contains(Feature.DURABLE) ? node.durableIndex : node.log.lastIndex();
       requests.merge(
           new VoteRequest(new Ballot(node.number(), message.term()), from),
-          new Eligibility(new Position(message.index(), message.logTerm()), node.log.at(last)),
+          new Eligibility(new Position(message.index(), message.logTerm()), logEnd(node)),
           (earlier, now) -> earlier.isUpToDate() ? earlier : now);
     }
+  }
+
+  /// Entries that are not durable have not been acknowledged, so a voter may ignore them.
+  private Position logEnd(NodeView voter) {
+    return voter.log.at(
+        features.contains(Feature.DURABLE) ? voter.durableIndex : voter.log.lastIndex());
+  }
+
+  /// Performs a change of a log. If it removes entries, requests that may still be queued on that
+  /// node are judged by what remains.
+  void changeLog(NodeView voter, Runnable change) {
+    Position before = logEnd(voter);
+    change.run();
+    Position after = logEnd(voter);
+    if (after.isBehind(before)) {
+      requests.replaceAll((request, logs) ->
+          mayBeQueued(request, voter) && !logs.isUpToDate()
+              ? new Eligibility(logs.candidate(), after)
+              : logs);
+    }
+  }
+
+  private static boolean mayBeQueued(VoteRequest request, NodeView voter) {
+    return request.ballot().voter() == voter.number()
+        && request.ballot().term() >= voter.state.term();
   }
 
   void sent(NodeView node, int to, Summary message) {

@@ -153,7 +153,7 @@ public final class Invariants implements Observer {
       }
       case Event.Entry entry -> {
         saw("entry", Feature.LOG);
-        logs.append(node, entry);
+        elections.changeLog(node, () -> logs.append(node, entry));
         configurations.append(entry);
       }
       case Event.Config config -> {
@@ -163,10 +163,11 @@ public final class Invariants implements Observer {
         }
         configurations.append(node, config);
       }
-      case Event.Truncate(long index) -> logs.truncate(node, index);
+      case Event.Truncate(long index) ->
+          elections.changeLog(node, () -> logs.truncate(node, index));
       case Event.Snapshot(long index, long term) -> {
         commits.snapshot(node, new Position(index, term));
-        logs.compact(node, new Position(index, term));
+        elections.changeLog(node, () -> logs.compact(node, new Position(index, term)));
       }
       case Event.Durable(long index, long term) -> {
         logs.durable(node, new Position(index, term));

@@ -444,6 +444,28 @@ final class InvariantsTest {
   }
 
   @Test
+  void judgesAQueuedVoteRequestByTheTruncatedLog() {
+    voteAfter("truncate 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"truncate 2", "follower 3 3 0; follower 4 0 0; truncate 1"})
+  void partialOrLaterTruncationDoesNotExcuseAVote(String events) {
+    assertThatThrownBy(() -> voteAfter(events)).hasMessageContaining("voted in term 3 for n3");
+  }
+
+  private static void voteAfter(String events) {
+    String script =
+        """
+        1: entry 2 1 8
+        2: entry 1 1 7; entry 2 1 8; durable 2 1; follower 2 0 0
+        2: vote-requested 3 3 0 0
+        2: %s; grant 3 3
+        """;
+    new EventScript().play(APPENDED + script.formatted(events));
+  }
+
+  @Test
   void judgesARemovalByTheTermOfItsAcknowledgment() {
     // n1 commits entry 1 in term 3, without n2. Then n2 gets another entry 1 from term 2.
     String script =
