@@ -65,7 +65,7 @@ public record Tally(
     RunEvents events = trial.record().events();
     // A run counts once for a known bug, however many of its symptoms it shows.
     Map<Finding.Key, Finding> distinct = new LinkedHashMap<>();
-    for (Violation violation : withFirstOutageOnly(trial.violations())) {
+    for (Violation violation : trial.violations()) {
       Finding finding = Finding.of(violation, run, experiment, events, triage);
       distinct.putIfAbsent(finding.key(), finding);
     }
@@ -94,16 +94,6 @@ public record Tally(
         .adapterFailure()
         .map(failure -> tally.withProblem(run + ": " + failure))
         .orElse(tally);
-  }
-
-  /// A cluster that does not recover also fails its final reads, which is no further finding.
-  static List<Violation> withFirstOutageOnly(List<Violation> violations) {
-    Predicate<Violation> isOutage = each -> each.kind() == Violation.Kind.NO_RECOVERY;
-    long firstNanos =
-        violations.stream().filter(isOutage).mapToLong(Violation::timeNanos).min().orElse(0);
-    return violations.stream()
-        .filter(isOutage.negate().or(each -> each.timeNanos() == firstNanos))
-        .toList();
   }
 
   static Tally of(

@@ -33,7 +33,7 @@ public final class Worker implements AutoCloseable {
 
   private static final int MAX_FAILURES = 3;
 
-  /// Each this many runs save enough time to allow one more failure.
+  /// The number of completed runs for which one more failure is allowed.
   private static final int RUNS_PER_RESTART = 300;
 
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(30);
@@ -123,12 +123,12 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /// Returns a command with the launcher's class cache and tuning of the JIT compilers.
+  /// Returns a command with the launcher's tuning of the JIT compilers.
   private static List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches("-XX:(AOTCache=.*|\\w+=\\d+)"))
+        .filter(option -> option.matches("-XX:\\w+=\\d+"))
         .forEach(command::add);
     command.addAll(ARGUMENTS);
     return command;

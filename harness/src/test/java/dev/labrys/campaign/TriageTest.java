@@ -220,15 +220,4 @@ final class TriageTest {
 
     assertThat(attribute().cause().isPresent()).isEqualTo(isCured);
   }
-
-  @Test
-  void outageHidesOnlyLaterOutages() {
-    Violation outage = violation(Violation.Kind.NO_RECOVERY, 5);
-    Violation finalReads = violation(Violation.Kind.NO_RECOVERY, 30);
-
-    assertThat(Tally.withFirstOutageOnly(List.of(READ, finalReads, outage)))
-        .containsExactly(READ, outage);
-    assertThat(Tally.withFirstOutageOnly(List.of(READ, finalReads)))
-        .containsExactly(READ, finalReads);
-  }
 }

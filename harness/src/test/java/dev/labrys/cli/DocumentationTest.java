@@ -65,10 +65,7 @@ final class DocumentationTest {
       if (NOT_RUN.contains(shown.command().split(" ", 2)[0])) {
         continue;
       }
-      String first = shell.run(shown.command(), hunts);
-      // A busy machine can make a real run vacuous or inconclusive.
-      boolean isUndecided = !shown.matches(first) && Set.of(3, 4).contains(shell.lastExitCode());
-      String output = isUndecided ? shell.run(shown.command(), hunts) : first;
+      String output = shell.run(shown.command(), hunts);
 
       assertThat(shown.matches(output))
           .withFailMessage(() -> "%s%nprints:%n%s".formatted(shown, output))

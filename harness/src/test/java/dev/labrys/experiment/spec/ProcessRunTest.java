@@ -96,7 +96,7 @@ final class ProcessRunTest {
         """;
     Experiment experiment =
         experiment("register", Duration.ofMinutes(3)).toBuilder()
-            .nemesis(new Experiment.NemesisPlan(Plan.parse(plan), Duration.ofMinutes(1)))
+            .nemesis(new Experiment.NemesisPlan(Plan.parse(plan), Duration.ofSeconds(20)))
             .build();
     RunFolder made = make(experiment);
 

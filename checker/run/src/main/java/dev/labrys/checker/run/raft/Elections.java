@@ -219,7 +219,7 @@ final class Elections {
     Position before = logEnd(voter);
     change.run();
     Position after = logEnd(voter);
-    if (after.isBehind(before)) {
+    if (after.term() != LogView.UNKNOWN && after.isBehind(before)) {
       requests.replaceAll((request, logs) ->
           mayBeQueued(request, voter) && !logs.isUpToDate()
               ? new Eligibility(logs.candidate(), after)

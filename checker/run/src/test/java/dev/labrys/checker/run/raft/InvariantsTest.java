@@ -454,6 +454,20 @@ final class InvariantsTest {
     assertThatThrownBy(() -> voteAfter(events)).hasMessageContaining("voted in term 3 for n3");
   }
 
+  @Test
+  void unsyncedSnapshotDoesNotExcuseAVote() {
+    String script =
+        """
+        1: entry 2 1 8; durable 2 1
+        3: follower 1 0 0; entry 1 1 7; entry 2 1 8; durable 2 1; ack 1 1 2
+        1: leader 1 1 2
+        2: vote-requested 3 2 0 0; snapshot 2 1; grant 3 2
+        """;
+
+    assertThatThrownBy(() -> new EventScript().play(REPLICATED + script))
+        .hasMessageContaining("voted in term 2 for n3");
+  }
+
   private static void voteAfter(String events) {
     String script =
         """
