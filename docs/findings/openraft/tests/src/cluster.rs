@@ -1,4 +1,4 @@
-//! Nodes with the default configuration, on a network that can lose requests.
+//! Nodes on a network that can lose requests.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -10,7 +10,7 @@ use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, InstallSnapshotRequest, InstallSnapshotResponse,
     VoteRequest, VoteResponse,
 };
-use openraft::{AnyError, EmptyNode, Raft, RaftNetwork, RaftNetworkFactory, Vote};
+use openraft::{AnyError, Config, EmptyNode, Raft, RaftNetwork, RaftNetworkFactory, Vote};
 use tokio::time::sleep;
 
 use crate::storage::{Log, Register, SaveCommitted};
@@ -20,6 +20,7 @@ const LATENCY: Duration = Duration::from_millis(2);
 const SNAPSHOT_TRANSFER: Duration = Duration::from_millis(150);
 
 type Filter = Box<dyn Fn(u64, &AppendEntriesRequest<Types>) -> bool + Send>;
+type ChunkFilter = Box<dyn Fn(&InstallSnapshotRequest<Types>) -> bool + Send>;
 type Links = fn(u64, u64) -> bool;
 type RpcResult<T, E = RaftError<u64>> = Result<T, RPCError<u64, EmptyNode, E>>;
 
@@ -47,8 +48,10 @@ impl Node {
 
 #[derive(Clone, Default)]
 pub struct Cluster {
+    config: Arc<Config>,
     nodes: Arc<Mutex<BTreeMap<u64, Node>>>,
     is_lost: Arc<Mutex<Option<Filter>>>,
+    is_chunk_lost: Arc<Mutex<Option<ChunkFilter>>>,
     is_cut: Arc<Mutex<Option<Links>>>,
     unreachable: Arc<Mutex<BTreeSet<u64>>>,
 }
@@ -59,9 +62,13 @@ impl Cluster {
         Cluster::of_size(3).await
     }
 
-    /// Starts voters that are led by node 1.
+    /// Starts voters that are led by node 1, with the default `Config`.
     pub async fn of_size(size: u64) -> Cluster {
-        let cluster = Cluster::default();
+        Cluster::with_config(size, Config::default()).await
+    }
+
+    pub async fn with_config(size: u64, config: Config) -> Cluster {
+        let cluster = Cluster { config: config.into(), ..Cluster::default() };
         let voters = BTreeSet::from_iter(1..=size);
         for &id in &voters {
             cluster.start(id, Log::default(), Register::default()).await;
@@ -81,6 +88,11 @@ impl Cluster {
         *self.is_lost.lock().unwrap() = Some(filter);
     }
 
+    /// Loses the chunks of snapshots that the filter selects.
+    pub fn lose_chunks(&self, filter: ChunkFilter) {
+        *self.is_chunk_lost.lock().unwrap() = Some(filter);
+    }
+
     /// Loses the requests that the filter selects by their sender and target.
     pub fn cut(&self, links: Links) {
         *self.is_cut.lock().unwrap() = Some(links);
@@ -94,6 +106,7 @@ impl Cluster {
     pub fn heal(&self) {
         *self.is_cut.lock().unwrap() = None;
         *self.is_lost.lock().unwrap() = None;
+        *self.is_chunk_lost.lock().unwrap() = None;
     }
 
     /// Restarts a node with its log and an empty state machine.
@@ -105,7 +118,7 @@ impl Cluster {
     }
 
     pub async fn start(&self, id: u64, log: Log, register: Register) {
-        let raft = Raft::new(id, Arc::default(), self.clone(), log.clone(), register.clone())
+        let raft = Raft::new(id, self.config.clone(), self.clone(), log.clone(), register.clone())
             .await
             .unwrap();
         self.nodes.lock().unwrap().insert(id, Node { raft, log, register });
@@ -168,6 +181,9 @@ impl RaftNetwork<Types> for Connection {
     ) -> RpcResult<InstallSnapshotResponse<u64>, RaftError<u64, InstallSnapshotError>> {
         sleep(SNAPSHOT_TRANSFER).await;
         let peer = self.peer(request.vote).await?;
+        if self.cluster.is_chunk_lost.lock().unwrap().as_ref().is_some_and(|f| f(&request)) {
+            return Err(NetworkError::new(&AnyError::error("lost")).into());
+        }
         peer.install_snapshot(request).await.map_err(|e| NetworkError::new(&e).into())
     }
 }

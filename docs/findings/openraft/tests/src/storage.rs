@@ -42,6 +42,7 @@ struct Disk {
     purged: Option<LogId<u64>>,
     save_committed: SaveCommitted,
     read_delay: Option<Duration>,
+    stops_after_truncation: bool,
 }
 
 #[derive(Clone, Default)]
@@ -54,6 +55,11 @@ impl Log {
 
     pub fn delay_next_read(&self, delay: Duration) {
         self.disk().read_delay = Some(delay);
+    }
+
+    /// Stops the node when its next truncation is durable, as in a power loss.
+    pub fn stop_after_next_truncation(&self) {
+        self.disk().stops_after_truncation = true;
     }
 
     fn disk(&self) -> MutexGuard<'_, Disk> {
@@ -122,6 +128,9 @@ impl RaftLogStorage<Types> for Log {
 
     async fn truncate(&mut self, first: LogId<u64>) -> Result<()> {
         self.disk().entries.retain(|entry| entry.log_id.index < first.index);
+        if std::mem::take(&mut self.disk().stops_after_truncation) {
+            return lose_power().await;
+        }
         Ok(())
     }
 
@@ -146,6 +155,14 @@ struct State {
 pub struct Register(Arc<Mutex<State>>);
 
 impl Register {
+    /// Returns what a restart recovers if only snapshots are durable.
+    pub async fn recover(&self) -> Register {
+        let Snapshot { meta, snapshot } = self.0.lock().unwrap().snapshot.clone().unwrap();
+        let mut recovered = Register::default();
+        recovered.install_snapshot(&meta, snapshot).await.unwrap();
+        recovered
+    }
+
     pub fn interrupt_next_install(&self) {
         self.0.lock().unwrap().interrupts_install = true;
     }
