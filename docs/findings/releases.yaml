@@ -3,7 +3,7 @@
 # storage, and can cause data loss, divergence, stale reads, an outage or a crash, through features
 # that an ordinary application uses. We took the newest, about five per system, that we had not
 # reported and whose release fits our adapter. Each release is the last before the fix.
-# The symptoms are predictions from the fix. A case is kept when Labrys misses it.
+# The symptoms are predictions from the fix, corrected when a run is traced. A case is kept when Labrys misses it.
 # Other bugs have the same symptoms, so they count only once a run has been `traced` to the bug.
 # `logged` is a text that a node must have logged before the violation.
 cases:
@@ -73,6 +73,7 @@ cases:
     fixed-in: 1.4.1
     link: https://github.com/sofastack/sofa-jraft/pull/1243
     symptoms: [{finding: vote-durability, faults: [disk-error]}, {finding: election-safety, faults: [disk-error]}]
+    traced: true
   - system: jraft
     name: sole-voter-read
     title: A restarted sole voter serves reads before it has replayed its log
@@ -94,7 +95,9 @@ cases:
     set: {version: 3.2.2}
     fixed-in: 3.3.0
     link: https://github.com/apache/ratis/pull/1519
-    symptoms: [{finding: commitment}, {finding: leader-completeness}, {finding: lost-write}]
+    symptoms: [{finding: commitment}, {finding: leader-completeness}, {finding: lost-write}, {finding: stuck-replica, set: {transport: netty}}]
+    traced: true
+    logged: "Failed appendEntries as previous log entry"
   - system: ratis
     name: partial-snapshot
     title: An unfinished snapshot transfer leaves a follower's state machine paused
@@ -141,6 +144,8 @@ cases:
     fixed-in: 3.9.3
     link: https://issues.apache.org/jira/browse/ZOOKEEPER-4712
     symptoms: [{finding: diverged-replica}, {finding: lost-write}]
+    traced: true
+    logged: '"this.learner.sock" is null'
   - system: zookeeper
     name: commit-during-sync
     title: A follower fails to join if a commit arrives just after NEWLEADER
@@ -169,4 +174,6 @@ cases:
     set: {version: 3.9.1}
     fixed-in: 3.9.2
     link: https://issues.apache.org/jira/browse/ZOOKEEPER-4785
-    symptoms: [{finding: lost-write}, {finding: diverged-replica}]
+    symptoms: [{finding: lost-write}]
+    traced: true
+    logged: "Truncating log"

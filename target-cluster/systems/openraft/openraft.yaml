@@ -7,7 +7,7 @@ library:
 adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
-build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}", "{patches}"]
+build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}", "{patches}", "{leaders-per-term}"]
 simulate: "{build}/node"
 environment:
   LLVM_PROFILE_FILE: "{build}/%m.profraw"
@@ -19,6 +19,8 @@ status: true
 workload: cas-register
 settings:
   library: 0.9.26
+  # one builds with the feature single-term-leader. With many, the library's leader T2-N3 is shown as term 203.
+  leaders-per-term: one
   # The longest delay of a task in a call to the storage or the network.
   jitter-ms: {default: 1, type: per-node}
   # The longest time for a snapshot, or for a read of the log by a replication task.

@@ -1,9 +1,9 @@
 #!/bin/sh
 # Builds an adapter with a release or a working tree of its library, and copies it to ./node.
 #
-#   build.sh ADAPTER CRATE LIBRARY TARGET_DIRECTORY [COVERAGE [PATCHES]]
+#   build.sh ADAPTER CRATE LIBRARY TARGET_DIRECTORY [COVERAGE [PATCHES [FEATURES]]]
 set -eu
-adapter=$1 crate=$2 library=$3 target=$4 coverage=${5:-} patches=${6:-}
+adapter=$1 crate=$2 library=$3 target=$4 coverage=${5:-} patches=${6:-} features=${7:-}
 
 fail() {
   echo "$1" >&2
@@ -63,7 +63,7 @@ if [ -n "$patches" ]; then
 fi
 # CI jobs often turn off debug information, but a panic is identified by its inlined frames too.
 unset CARGO_PROFILE_DEV_DEBUG
-cargo build --offline --message-format short --target-dir "$target"
+cargo build --offline --features "$features" --message-format short --target-dir "$target"
 cp "$output/debug/node" node
 for shared in "$output/debug/libnode.so" "$output/debug/libnode.dylib"; do
   [ ! -f "$shared" ] || cp "$shared" node.so

@@ -25,6 +25,8 @@ start:
   - "-Dzookeeper.snapCount={snap-count}"
   - "-Dzookeeper.preAllocSize={preallocation}"
   - "-Dzookeeper.snapshot.trust.empty={trust-empty-snapshot}"
+  - "-Dzookeeper.flushDelay={flush-delay}"
+  - "-Dzookeeper.maxWriteQueuePollTime={flush-delay}"
   - "-Dchange-acls={change-acls}"
   - "-Dsync-snapshots={sync-snapshots}"
   - "-Dpadding={padding}"
@@ -57,6 +59,8 @@ settings:
   preallocation: 65536
   # Whether a server starts although a power loss has emptied all its snapshots.
   trust-empty-snapshot: false
+  # The milliseconds for which the log collects transactions before it syncs them.
+  flush-delay: 0
   change-acls: false
   # Applies to requested snapshots.
   sync-snapshots: true
@@ -68,6 +72,7 @@ vary:
   commit-log-count: [10, 500, 500]
   preallocation: [16]
   trust-empty-snapshot: [false, true, true, true]
+  flush-delay: [0, 100, 200]
   change-acls: [false, true]
   sync-snapshots: [true, false]
   padding: [0, 0, 3000]

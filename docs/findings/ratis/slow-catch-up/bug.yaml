@@ -8,5 +8,5 @@ upstream:
   links:
     RATIS-1945: https://issues.apache.org/jira/browse/RATIS-1945
 symptoms:
-  - {finding: stuck-replica, faults: [divergent-tail]}
-  - {finding: no-recovery, faults: [divergent-tail]}
+  - {finding: stuck-replica, faults: [divergent-tail], set: {transport: grpc}}
+  - {finding: no-recovery, faults: [divergent-tail], set: {transport: grpc}}

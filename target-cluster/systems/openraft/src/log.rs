@@ -178,6 +178,7 @@ impl RaftLogStorage<Types> for Log {
         I: IntoIterator<Item = Entry> + Send,
     {
         for entry in entries {
+            self.shared.reporter().check_contiguous(self.last(), entry.log_id);
             self.shared.reporter().entry(&entry);
             self.write(Record::Entry(entry));
         }

@@ -15,7 +15,7 @@ use openraft::{EmptyNode, Raft, RaftNetwork, RaftNetworkFactory};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::report::position;
+use crate::report::{position, term_of};
 use crate::{Shared, Types, decode, encode};
 
 type RpcResult<T, E = RaftError<u64>> = Result<T, RPCError<u64, EmptyNode, E>>;
@@ -31,7 +31,7 @@ impl Request {
     fn to_message(&self) -> Message {
         let (summary, fields) = match self {
             Request::Append(rpc) => {
-                let (term, previous) = (rpc.vote.leader_id.term, Some(position(rpc.prev_log_id)));
+                let (term, previous) = (term_of(rpc.vote), Some(position(rpc.prev_log_id)));
                 let (entries, commit) = (rpc.entries.len(), position(rpc.leader_commit).index);
                 (
                     Summary::AppendRequest { term, previous },
@@ -39,11 +39,11 @@ impl Request {
                 )
             }
             Request::Vote(rpc) => {
-                let (term, last) = (rpc.vote.leader_id.term, position(rpc.last_log_id));
+                let (term, last) = (term_of(rpc.vote), position(rpc.last_log_id));
                 (Summary::VoteRequest { term, last }, String::new())
             }
             Request::Snapshot(rpc) => {
-                let (term, last) = (rpc.vote.leader_id.term, position(rpc.meta.last_log_id));
+                let (term, last) = (term_of(rpc.vote), position(rpc.meta.last_log_id));
                 (
                     Summary::SnapshotRequest { term, last },
                     format!("{{offset:{} done:{}}}", rpc.offset, rpc.done),
@@ -58,7 +58,7 @@ impl Request {
         match self {
             Request::Append(rpc) => {
                 // A response names neither the term nor the index that it accepts.
-                let term = rpc.vote.leader_id.term;
+                let term = term_of(rpc.vote);
                 let end = position(rpc.prev_log_id).index + rpc.entries.len() as u64;
                 respond(raft.append_entries(rpc).await, |response| {
                     let (term, matched) = match response {
@@ -67,17 +67,17 @@ impl Request {
                             (term, Some(position(id).index))
                         }
                         AppendEntriesResponse::Conflict => (term, None),
-                        AppendEntriesResponse::HigherVote(vote) => (vote.leader_id.term, None),
+                        AppendEntriesResponse::HigherVote(vote) => (term_of(vote), None),
                     };
                     Summary::AppendResponse { term, matched }
                 })
             }
             Request::Vote(rpc) => respond(raft.vote(rpc).await, |response| Summary::VoteResponse {
-                term: response.vote.leader_id.term,
+                term: term_of(response.vote),
                 granted: response.vote_granted,
             }),
             Request::Snapshot(rpc) => respond(raft.install_snapshot(rpc).await, |response| {
-                Summary::SnapshotResponse { term: response.vote.leader_id.term }
+                Summary::SnapshotResponse { term: term_of(response.vote) }
             }),
         }
     }

@@ -6,17 +6,31 @@ use std::sync::Arc;
 
 use labrys::tokio::Context;
 use labrys::{Event, Position, Role};
-use openraft::EntryPayload;
+use openraft::{CommittedLeaderId, EntryPayload};
 
 use crate::{Entry, LogId, Members, Vote, encode};
 
 /// One set of voters, or the old and the new one.
 type Voters = Vec<BTreeSet<u64>>;
 
+/// Returns the Raft term of the library's term and leader. Where several nodes may lead one term,
+/// in the order of their IDs, each of them gets a term of its own.
+fn term(leader: CommittedLeaderId<u64>) -> u64 {
+    #[cfg(not(feature = "one"))]
+    return 100 * leader.term + leader.node_id;
+    #[cfg(feature = "one")]
+    leader.term
+}
+
+pub fn term_of(vote: Vote) -> u64 {
+    let leader = vote.leader_id;
+    term(CommittedLeaderId::new(leader.term, leader.voted_for().unwrap_or_default()))
+}
+
 /// Converts a log ID, whose indexes start at 0.
 pub fn position(id: impl Into<Option<LogId>>) -> Position {
     id.into()
-        .map(|id| Position { index: id.index + 1, term: id.leader_id.term })
+        .map(|id| Position { index: id.index + 1, term: term(id.leader_id) })
         .unwrap_or_default()
 }
 
@@ -120,6 +134,17 @@ impl Reporter {
         }
     }
 
+    /// Checks that the library leaves no hole in the stored log, which a snapshot would hide until
+    /// the next restart.
+    pub fn check_contiguous(&self, last: Option<LogId>, appended: LogId) {
+        let (id, last, next) = (self.context.id, position(last).index, position(appended).index);
+        if next > last + 1 && next <= self.snapshot + 1 {
+            let evidence =
+                &format!("n{id} appended entry {next} to a log that ends at entry {last}");
+            self.context.report(Event::Violation { property: "Contiguous Log", evidence });
+        }
+    }
+
     fn voters(&self) {
         if let Some(latest) = self.configs.values().next_back() {
             let [voters, outgoing] = lists(latest);
@@ -128,19 +153,19 @@ impl Reporter {
     }
 
     fn state(&self) {
-        let leader = self.vote.leader_id;
-        let role = match leader.voted_for == Some(self.context.id) && !self.has_stepped_down {
+        let voted_for = self.vote.leader_id.voted_for().filter(|&node| node != 0);
+        let role = match voted_for == Some(self.context.id) && !self.has_stepped_down {
             true if self.vote.committed => Role::Leader,
             true => Role::Candidate,
             false => Role::Follower,
         };
         // A follower stores its leader in place of its own vote.
-        let vote = match leader.voted_for {
+        let vote = match voted_for {
             Some(_) if self.vote.committed && role == Role::Follower => labrys::Vote::Unknown,
             node => node.map_or(labrys::Vote::None, labrys::Vote::For),
         };
         self.context.report(Event::State {
-            term: leader.term,
+            term: term_of(self.vote),
             vote,
             role,
             commit: Some(self.commit),

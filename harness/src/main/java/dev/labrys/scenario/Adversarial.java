@@ -5,6 +5,7 @@ import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
 import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
 import static dev.labrys.nemesis.FaultKind.DISK_STALL;
+import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.FaultOption.CHANCE;
@@ -147,6 +148,8 @@ final class Adversarial {
     Draw draw = run.draw();
     return Stream.of(kinds)
         .filter(tactic -> tactic != Tactic.Kind.HANDOVERS || run.cluster().allows(TRANSFER.on(ONE)))
+        .filter(
+            tactic -> tactic != Tactic.Kind.LOST_CHANGES || run.cluster().allows(REMOVE.on(ONE)))
         .map(tactic ->
             ADVERSARY
                 .on(ALL)
@@ -164,6 +167,7 @@ final class Adversarial {
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
       case HIDDEN_COMMITS, STALE_FOLLOWERS -> draw.percentage(0, 0, 50);
       case LATE_REQUESTS -> draw.percentage(0, 50);
+      case LOST_CHANGES -> draw.percentage(0, 60);
       case LATE_FOLLOWERS -> draw.percentage(0, 0, 80);
       case HANDOVERS -> draw.percentage(0, 0, 30, 80);
       case STALE_LEADERS -> draw.percentage(0, 0, 20, 70);

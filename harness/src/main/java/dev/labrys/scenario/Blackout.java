@@ -21,7 +21,7 @@ final class Blackout {
           "blackout",
           "All or most nodes are killed or lose power, often while they recover",
           new Scenario.Weight(1, 20, 40),
-          List.of(Need.REAL_CLUSTER, Need.fault(KILL.on(ALL))),
+          List.of(Need.SERVERS, Need.fault(KILL.on(ALL))),
           Blackout::draw);
 
   private Blackout() {}

@@ -71,7 +71,11 @@ final class Bursts {
     List<Step> steps =
         new ArrayList<>(
             Adversarial.tactics(
-                run, Tactic.Kind.REQUESTS, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_REQUESTS));
+                run,
+                Tactic.Kind.REQUESTS,
+                Tactic.Kind.SLOW_SNAPSHOTS,
+                Tactic.Kind.LATE_REQUESTS,
+                Tactic.Kind.LOST_CHANGES));
     steps.add(run.steps().failover().until(draw.nanos(end), draw.range(1, 4)));
     situations(draw).forEach(each -> steps.add(repeated(run, Condition.of(each), end)));
     return steps;

@@ -18,6 +18,7 @@ import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class Churn {
       new Scenario(
           "churn",
           "Voters and learners change constantly, down to a single voter",
-          new Scenario.Weight(70, 1, 1),
+          new Scenario.Weight(90, 1, 1),
           List.of(
               Need.SIMULATION,
               Need.nodes(2),
@@ -47,6 +48,9 @@ final class Churn {
         && run.cluster().allows(KILL.on(ONE))
         && draw.chance(40)) {
       return drawWithLostNode(run);
+    }
+    if (run.cluster().nodes() > 2 && run.cluster().allows(DEMOTE.on(ONE)) && draw.chance(25)) {
+      return drawWithLastingLearner(run);
     }
     double end = draw.any(12, 20);
     List<Step> steps = new ArrayList<>();
@@ -81,7 +85,7 @@ final class Churn {
     Fault change =
         draw.anyOf(
             run.cluster().possible(List.of(REMOVE.on(nodes.get(0)), DEMOTE.on(nodes.get(0)))));
-    List<Step> steps = new ArrayList<>();
+    List<Step> steps = new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.LOST_CHANGES));
     for (Fault fault :
         run.cluster().possible(List.of(change, ISOLATE.on(ONE), TRANSFER.on(nodes.get(1))))) {
       steps.add(
@@ -91,5 +95,24 @@ final class Churn {
     run.steps().singleFailover(run.cluster().profile().warmUp).ifPresent(plan::add);
     plan.add(Steps.batch(steps));
     return run.interrupted(plan, end, nodes.get(1), List.of(), 0);
+  }
+
+  /// One node is demoted for good, often while it is away. Its promotion would repair a learner
+  /// that is stuck.
+  private static Experiment drawWithLastingLearner(RunBuilder run) {
+    Draw draw = run.draw();
+    double end = 8;
+    Target learner = Target.of(List.of(run.steps().shuffledNodes().getFirst()));
+    List<Step> steps = new ArrayList<>(run.steps().background(end));
+    steps.add(run.steps().after(draw.between(0.1, 2), Steps.begin(DEMOTE.on(learner))));
+    for (Fault absence : run.cluster().possible(List.of(draw.any(ISOLATE, KILL).on(learner)))) {
+      steps.add(inject(absence, draw.range(1, 4)).until(draw.nanos(end), draw.range(0.2, 2)));
+    }
+    run.steps().singleFailover(draw.between(2, end - Steps.MAX_FAILOVER)).ifPresent(steps::add);
+    return run.build(
+        new Plan(
+            List.of(Steps.batch(steps).at(draw.nanos(run.cluster().profile().warmUp))),
+            new Plan.Ending(
+                draw.nanos(end), List.of(DEMOTE.on(learner)), Plan.Ending.UNTIL_RECOVERED)));
   }
 }

@@ -42,6 +42,7 @@ record DrawnCluster(
           FaultKind.PAUSE,
           FaultKind.POWER_LOSS,
           FaultKind.DISK_STALL,
+          FaultKind.DISK_SLOW,
           FaultKind.SNAPSHOT,
           FaultKind.COMMAND,
           FaultKind.UPGRADE,

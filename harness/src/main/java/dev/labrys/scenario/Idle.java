@@ -1,8 +1,11 @@
 package dev.labrys.scenario;
 
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
+import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
 import static dev.labrys.scenario.Steps.batch;
 import static dev.labrys.scenario.Steps.begin;
 import static dev.labrys.scenario.Steps.delay;
@@ -15,6 +18,7 @@ import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The cluster must recover without new requests, which can mask a failure to make progress.
 final class Idle {
@@ -37,14 +41,9 @@ final class Idle {
     Draw draw = run.draw();
     double start = draw.between(1.7, HEALED - Steps.MAX_FAILOVER);
     double end = HEALED + 1.3 * run.timing().recoveryNanos() / draw.nanos(1);
-    Fault fault = run.mix().fault();
-    Step inject =
-        fault.isEvent() ? begin(fault) : inject(fault, draw.exactly(draw.between(1, HEALED / 2)));
-    List<Step> steps = new ArrayList<>();
-    steps.add(inject.at(draw.nanos(start)));
+    List<Step> steps = new ArrayList<>(faults(run, start));
     steps.add(begin(DISCONNECT).at(draw.nanos(start + draw.any(0, 0.2, 1))));
     steps.add(delay(draw.exactly(end)));
-    run.steps().singleFailover(start).ifPresent(steps::add);
     // A node that is behind may then need a snapshot that no entry follows.
     if (run.cluster().allows(SNAPSHOT.on(ALL)) && draw.chance(50)) {
       steps.add(
@@ -59,5 +58,20 @@ final class Idle {
                 draw.nanos(end),
                 List.of(),
                 run.cluster().profile().isSimulated() ? Plan.Ending.UNTIL_RECOVERED : 0)));
+  }
+
+  /// Draws a fault and a failover as the last requests arrive, or a quick restart after them.
+  private static List<Step> faults(RunBuilder run, double start) {
+    Draw draw = run.draw();
+    Fault restart = KILL.on(draw.any(LEADER, LEADER, ALL));
+    if (draw.chance(35) && run.cluster().nodes() > 2 && run.cluster().allows(KILL.on(ALL))) {
+      return List.of(
+          inject(KILL.on(MINORITY_WITHOUT_LEADER), draw.range(3, 4)).at(draw.nanos(start)),
+          inject(restart, draw.range(0.01, 0.3)).at(draw.nanos(start + 2.5)));
+    }
+    Step fault = Steps.briefly(run.mix().fault(), draw.exactly(draw.between(1, HEALED / 2)));
+    return Stream.concat(
+            Stream.of(fault.at(draw.nanos(start))), run.steps().singleFailover(start).stream())
+        .toList();
   }
 }

@@ -75,6 +75,9 @@ final class Interruption {
       steps.addAll(Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS, Tactic.Kind.LATE_REQUESTS));
       steps.add(run.steps().after(1.2, Steps.begin(SNAPSHOT.on(ALL))));
     }
+    if (operation.start().changesMembers()) {
+      steps.addAll(Adversarial.tactics(run, Tactic.Kind.LOST_CHANGES));
+    }
     // A run without a failover is vacuous.
     Step failover = run.steps().depose(ISOLATE.on(LEADER), Steps.delay(draw.upTo(0.2)));
     if (isFinal) {

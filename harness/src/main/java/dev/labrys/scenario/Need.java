@@ -16,8 +16,10 @@ interface Need {
   Need SIMULATION =
       that(cluster -> cluster.profile().isSimulated(), "it needs a simulated cluster");
 
-  /// Simulated hunts reach the same states by chance.
-  Need REAL_CLUSTER = that(cluster -> !cluster.profile().isSimulated(), "it needs a real cluster");
+  /// The many runs of a simulated library reach the same states by chance.
+  Need SERVERS =
+      that(
+          cluster -> cluster.profile() != Profile.SIMULATED, "it needs servers, real or simulated");
 
   /// Libraries reach the same states sooner under the adversary.
   Need SIMULATED_SERVERS =

@@ -4,6 +4,7 @@ import static dev.labrys.cluster.CrashTrigger.After.RARE_WRITE;
 import static dev.labrys.cluster.CrashTrigger.After.TERM_WRITE;
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
 import static dev.labrys.nemesis.FaultKind.CRASH;
+import static dev.labrys.nemesis.FaultKind.DISK_ERROR;
 import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
 import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
@@ -38,6 +39,7 @@ import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;
+import dev.labrys.nemesis.Target;
 import dev.labrys.nemesis.TimeRange;
 import dev.labrys.record.FaultEffect;
 import java.util.ArrayList;
@@ -102,7 +104,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
   }
 
   /// Draws a step that deposes the leader in varying ways, heals as soon as there is a new one, and
-  /// sometimes crashes a voter. The cluster must allow one of [#DEPOSING].
+  /// sometimes makes a voter fail. The cluster must allow one of [#DEPOSING].
   Step failover() {
     // A restart takes longer than an election, and more CPU time.
     boolean mayRestart = draw.chance(50);
@@ -117,11 +119,14 @@ record Steps(Draw draw, DrawnCluster cluster) {
                 .map(fault -> new Plan.Choice(1, depose(fault, delay(draw.exactly(0)))))
                 .toList();
     Step depose = Step.of(new Task.Mix(choices));
-    // Without a leader, the next messages are those of the election.
-    Fault crash =
-        new FaultMix(draw, cluster).crashAfterMessage(draw.any(ONE, FOLLOWERS, FOLLOWERS));
-    return mayRestart && draw.chance(60) && cluster.allows(crash)
-        ? batch(List.of(depose, after(0.2, inject(crash, draw.exactly(1.5)))))
+    // Without a leader, the next messages and writes are those of the election.
+    Target voters = draw.any(ONE, FOLLOWERS, FOLLOWERS);
+    Fault failure =
+        cluster.profile() == Profile.SERVERS && draw.chance(40)
+            ? DISK_ERROR.on(ONE)
+            : new FaultMix(draw, cluster).crashAfterMessage(voters);
+    return mayRestart && draw.chance(60) && cluster.allows(failure)
+        ? batch(List.of(depose, after(0.2, inject(failure, draw.exactly(1.5)))))
         : depose;
   }
 
@@ -198,7 +203,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
   /// Sometimes draws crashes between the writes of rare updates. A crash at any write would almost
   /// always hit a plain append.
   Optional<Step> tornUpdates(double end) {
-    if (cluster.profile() != Profile.SIMULATED || !draw.chance(35)) {
+    if (!cluster.profile().isSimulated() || !draw.chance(35)) {
       return Optional.empty();
     }
     Fault crash =

@@ -31,6 +31,8 @@ public enum FaultEffect {
   /// The node is added to the membership or removed from it. It may then shut down, and may rejoin
   /// without its data.
   CHANGES_MEMBERSHIP,
+  /// The node loses its vote, but must still receive all entries.
+  MAKES_LEARNER,
   /// The leader is asked to hand over to the node.
   TRANSFERS_LEADERSHIP,
   /// The node runs another version from its next start.

@@ -221,16 +221,20 @@ public enum FaultKind {
               FaultEffect.LOSES_UNSYNCED_DATA)
           .process(ProcessState.POWERED_OFF)
           .phrases("%s loses power", "%s restarts")),
-  DISK_FULL(failingDisk("Fills the target's disk", Capability.FILL_DISK, Disk.FULL)),
+  DISK_FULL(
+      failingDisk("Fills the target's disk", Capability.FILL_DISK, Disk.FULL)
+          .phrases("the disk of %s is full", "the disk of %s has space again")),
   DISK_STALL(
       disk("Makes the target's disk syncs hang", Capability.STALL_DISK)
           .effects(FaultEffect.FAILS_WRITES)
           .conditions(_ -> DEFAULT.with(Disk.STALLED))
           .phrases("disk syncs on %s hang", "disk syncs on %s resume")),
   DISK_READ_ONLY(
-      failingDisk("Makes the target's disk read-only", Capability.PROTECT_DISK, Disk.READ_ONLY)),
+      failingDisk("Makes the target's disk read-only", Capability.PROTECT_DISK, Disk.READ_ONLY)
+          .phrases("the disk of %s is read-only", "the disk of %s is writable again")),
   DISK_ERROR(
-      failingDisk("Makes the target's disk syncs fail", Capability.FAIL_SYNCS, Disk.FAILING)),
+      failingDisk("Makes the target's disk syncs fail", Capability.FAIL_SYNCS, Disk.FAILING)
+          .phrases("disk syncs on %s fail", "disk syncs on %s succeed again")),
   DISK_SLOW(
       disk("Delays each of the target's disk syncs", Capability.DELAY_SYNCS)
           .option(DELAY, ofMillis(200))
@@ -292,7 +296,7 @@ public enum FaultKind {
       define("Makes the target a learner, and a voter again when healed")
           .targets(LEADER, ONE, MINORITY)
           .needs(Capability.DEMOTE_VOTERS)
-          .effects(FaultEffect.CHANGES_MEMBERSHIP)
+          .effects(FaultEffect.CHANGES_MEMBERSHIP, FaultEffect.MAKES_LEARNER)
           .resolvedBy(TargetResolver::notAllNodes)
           .state((fault, state) -> state.demote(fault.nodes()))
           .phrases("%s is no longer voting", "the harness ends the demotion of %s")

@@ -108,12 +108,15 @@ final class PlanRun {
   private void end(Map<Target, Target> bindings) {
     if (!isOver) {
       isOver = true;
+      List<Fault> permanent =
+          plan.ending().permanent().stream()
+              .map(fault -> bind(fault, bindings.isEmpty() ? FINAL_BINDINGS : bindings))
+              .toList();
+      // A membership that the plan already has must not be reverted in between.
+      permanent.stream().filter(Fault::changesMembers).forEach(environment::begin);
       open.forEach(environment::end);
       open.clear();
-      plan.ending()
-          .permanent()
-          .forEach(fault ->
-              environment.begin(bind(fault, bindings.isEmpty() ? FINAL_BINDINGS : bindings)));
+      permanent.stream().filter(fault -> !fault.changesMembers()).forEach(environment::begin);
       environment.over();
     }
   }

@@ -4,7 +4,6 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.record.Entry.AdminOperation;
 import java.io.IOException;
 import java.time.Duration;
@@ -321,11 +320,7 @@ final class Reconciler {
   /// After a failed write, some servers log a crash and stop serving instead of exiting. They are
   /// restarted like those that exit.
   private boolean hasDisabledItself(NodeId node) throws IOException {
-    if (!nodesWithFailedWrites.contains(node)) {
-      return false;
-    }
-    Optional<NodeLog> log = cluster.liveLog(node);
-    return log.isPresent() && log.get().hasCrashLine();
+    return nodesWithFailedWrites.contains(node) && cluster.mayHaveDisabledItself(node);
   }
 
   private void halt(NodeId node, NodeAction action, DesiredState.Node state) throws IOException {

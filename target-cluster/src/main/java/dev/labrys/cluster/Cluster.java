@@ -227,6 +227,13 @@ public interface Cluster extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// Returns whether a node whose writes were made to fail may have stopped serving without an
+  /// exit.
+  default boolean mayHaveDisabledItself(NodeId node) throws IOException {
+    Optional<NodeLog> log = liveLog(node);
+    return log.isPresent() && log.get().hasCrashLine();
+  }
+
   @Override
   void close() throws IOException;
 }

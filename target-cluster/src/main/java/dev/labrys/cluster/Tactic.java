@@ -25,7 +25,9 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     STALE_FOLLOWERS(
         "hides later terms from a follower, which then gets what its deposed leader still sends"),
     LATE_REQUESTS(
-        "resets the connection of a snapshot or an append, and delivers it after later entries");
+        "resets the connection of a snapshot or an append, and delivers it after later entries"),
+    LOST_CHANGES(
+        "cuts off the leader and the subjects of a membership change, and delays its retry");
 
     private final String action;
 

@@ -1,5 +1,7 @@
 package jdk.internal.sim;
 
+import java.util.function.Consumer;
+
 /// What a [Machine] needs from the cluster simulator. The calls take effect in order, and the
 /// process may be killed between any two.
 public interface Hardware {
@@ -9,8 +11,8 @@ public interface Hardware {
   /// Appends to the journal of the file system.
   void store(byte[] changes);
 
-  /// Makes the journal durable, and then calls `done`.
-  void sync(Runnable done);
+  /// Tries to make the journal durable, and then tells `done` whether it is.
+  void sync(Consumer<Boolean> done);
 
   /// Receives a line of standard output or standard error.
   void print(String line);

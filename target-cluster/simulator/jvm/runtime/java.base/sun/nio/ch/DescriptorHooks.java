@@ -2,6 +2,7 @@ package sun.nio.ch;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.io.SyncFailedException;
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.sim.Calls;
 import jdk.internal.sim.Descriptor;
@@ -118,12 +119,16 @@ public final class DescriptorHooks {
   public static void register(FileDescriptor fd) {}
 
   @Hook(value = "java.io.FileDescriptor", when = SIMULATED)
-  public static void sync0(FileDescriptor fd) {
-    file(fd).sync();
+  public static void sync0(FileDescriptor fd) throws SyncFailedException {
+    try {
+      file(fd).sync();
+    } catch (IOException _) {
+      throw new SyncFailedException("sync failed");
+    }
   }
 
   @Hook(value = FILES, when = SIMULATED)
-  public static int force0(FileDescriptor fd, boolean includesMetadata) {
+  public static int force0(FileDescriptor fd, boolean includesMetadata) throws IOException {
     file(fd).sync();
     return 0;
   }
@@ -222,7 +227,7 @@ public final class DescriptorHooks {
   }
 
   @Hook("java.nio.MappedMemoryUtils")
-  public static void force0(FileDescriptor fd, long address, long length) {
+  public static void force0(FileDescriptor fd, long address, long length) throws IOException {
     Machine.current().volume.syncMapping(address);
   }
 

@@ -42,6 +42,10 @@ public final class MemoryHooks {
       long address = UnixFileDispatcherImpl.map0(zeros.getFD(), MAP_PRIVATE, 0, bytes, false);
       Machine.current().onKill(() -> UnixFileDispatcherImpl.unmap0(address, bytes));
       return address;
+    } catch (OutOfMemoryError e) {
+      // All nodes share this JVM, so its limits say nothing about one of them.
+      Calls.unsupported("more memory than this machine allows");
+      throw e;
     }
   }
 

@@ -7,6 +7,7 @@ import static dev.labrys.cluster.Tactic.Kind.HELD_VOTES;
 import static dev.labrys.cluster.Tactic.Kind.HIDDEN_COMMITS;
 import static dev.labrys.cluster.Tactic.Kind.LATE_FOLLOWERS;
 import static dev.labrys.cluster.Tactic.Kind.LEADER_RESTARTS;
+import static dev.labrys.cluster.Tactic.Kind.LOST_CHANGES;
 import static dev.labrys.cluster.Tactic.Kind.PARTIAL_REPLICATION;
 import static dev.labrys.cluster.Tactic.Kind.REQUESTS;
 import static dev.labrys.cluster.Tactic.Kind.SHORT_TERMS;
@@ -64,6 +65,10 @@ final class Adversary {
   /// down.
   private final Map<Integer, Reign> staleFollowers = new HashMap<>();
 
+  /// The nodes that are cut off during a membership change.
+  private final Set<Integer> cutOff = new HashSet<>();
+
+  private boolean isChangeLost;
   private IntConsumer onRestart = _ -> {};
   private long writes;
 
@@ -135,11 +140,41 @@ final class Adversary {
       return;
     }
     observe(envelope.from(), message);
-    if (isBlocked(envelope.message().to(), message)) {
+    if (isCutOff(envelope) || isBlocked(envelope.message().to(), message)) {
       drop.run();
     } else {
       held.route(envelope, pass, drop, connection == null ? () -> {} : connection::reset);
     }
+  }
+
+  /// May keep a change from most nodes, or from those that it concerns while its leader is
+  /// replaced. A prompt retry would repair whatever that leaves behind, so requests are withheld
+  /// for a while.
+  void beforeMembershipChange(int leader, List<Integer> voters) {
+    if (!tactics.takes(LOST_CHANGES)) {
+      return;
+    }
+    isChangeLost = true;
+    if (tactics.chance(50)) {
+      cutOff.add(leader);
+    } else {
+      ReplicaState state = situations.state(leader);
+      nodes.stream()
+          .filter(node -> state.hasVoter(node) != voters.contains(node))
+          .forEach(cutOff::add);
+      tactics.after(0.05, 0.5, () -> cutOff.add(leader));
+    }
+    tactics.after(2, 3, cutOff::clear);
+    tactics.after(4, 5, () -> isChangeLost = false);
+  }
+
+  boolean withholdsChanges() {
+    return isChangeLost && tactics.has(LOST_CHANGES);
+  }
+
+  private boolean isCutOff(Envelope envelope) {
+    return withholdsChanges()
+        && (cutOff.contains(envelope.from()) || cutOff.contains(envelope.message().to()));
   }
 
   private void observe(int sender, Summary message) {

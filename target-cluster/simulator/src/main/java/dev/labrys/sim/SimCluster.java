@@ -50,6 +50,7 @@ public final class SimCluster implements Cluster {
   private static final class MembershipChange {
     private final List<Integer> voters;
     private final List<Integer> learners;
+    private boolean wasRequested;
     private boolean isCommitted;
 
     private MembershipChange(List<Integer> voters, List<Integer> learners) {
@@ -197,6 +198,11 @@ public final class SimCluster implements Cluster {
   }
 
   @Override
+  public boolean mayHaveDisabledItself(NodeId id) {
+    return machine(id).node().hasFailedSync();
+  }
+
+  @Override
   public List<String> takeRemarks() {
     List<String> taken = List.copyOf(remarks);
     remarks.clear();
@@ -253,11 +259,15 @@ public final class SimCluster implements Cluster {
       change = new MembershipChange(voters, learners);
     }
     MembershipChange current = change;
-    if (!current.isCommitted) {
-      leadingNode()
-          .call(
-              id -> new Input.SetMembers(id, voters, learners),
-              reply -> current.isCommitted |= reply.result() == Output.Result.OK);
+    if (!current.isCommitted && !simulation.adversary().withholdsChanges()) {
+      SimNode leader = leadingNode();
+      if (!current.wasRequested) {
+        current.wasRequested = true;
+        simulation.adversary().beforeMembershipChange(leader.number(), voters);
+      }
+      leader.call(
+          id -> new Input.SetMembers(id, voters, learners),
+          reply -> current.isCommitted |= reply.result() == Output.Result.OK);
     }
     return current.isCommitted;
   }

@@ -65,6 +65,10 @@ public final class SimDisk {
     return !cached.isEmpty();
   }
 
+  boolean failsOnlySyncs() {
+    return condition == NodeConditions.Disk.FAILING;
+  }
+
   boolean isFailing() {
     return condition != NodeConditions.Disk.HEALTHY && condition != NodeConditions.Disk.STALLED;
   }

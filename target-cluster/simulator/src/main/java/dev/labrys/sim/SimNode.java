@@ -70,6 +70,7 @@ public final class SimNode {
   private boolean isWorking;
   private boolean isInStep;
   private boolean isInFsync;
+  private boolean hasFailedSync;
   private boolean areTimersStalled;
 
   /// An input that waits for the node.
@@ -101,6 +102,11 @@ public final class SimNode {
 
   public SimDisk disk() {
     return disk;
+  }
+
+  /// Returns whether the running process has been told that a sync has failed.
+  boolean hasFailedSync() {
+    return hasFailedSync;
   }
 
   public SimClock clock() {
@@ -203,6 +209,7 @@ public final class SimNode {
     isPaused = false;
     isInStep = false;
     isInFsync = false;
+    hasFailedSync = false;
     inputs.clear();
     outputs.clear();
     callers.clear();
@@ -352,8 +359,7 @@ public final class SimNode {
       disk.write(survivors);
       return;
     }
-    if (output instanceof Output.Write && disk.isFailing()) {
-      // Nodes get no error codes. They behave like a Raft that exits when a write fails.
+    if (exitsOnDiskError(output)) {
       kill();
       return;
     }
@@ -377,8 +383,7 @@ public final class SimNode {
         timers.remove(id);
       }
       case Output.Write write -> disk.write(write);
-      case Output.Sync(long id, String file) ->
-          disk.sync(file, () -> enqueue(new Input.Synced(id)));
+      case Output.Sync(long id, String file) -> disk.sync(file, () -> completeSync(id));
       case Output.Fsync(String file) -> fsync(file);
       case Output.Crash(String reason) -> {
         crash(reason);
@@ -398,6 +403,23 @@ public final class SimNode {
     if (point != null && point.after().test(output)) {
       crashAndRestart(point);
     }
+  }
+
+  /// A node that has seen an error may exit. One that can't see it behaves as if it did that.
+  private boolean exitsOnDiskError(Output output) {
+    return output instanceof Output.Write
+        ? disk.isFailing() && syncFailure().isEmpty()
+        : hasFailedSync && (output instanceof Output.Crash || output instanceof Output.Abort);
+  }
+
+  private Optional<Input> syncFailure() {
+    return simulation.processes().filter(_ -> disk.failsOnlySyncs()).flatMap(Nodes::syncFailure);
+  }
+
+  private void completeSync(long id) {
+    Optional<Input> failure = syncFailure();
+    hasFailedSync |= failure.isPresent();
+    enqueue(failure.orElse(new Input.Synced(id)));
   }
 
   private void crash(String reason) {

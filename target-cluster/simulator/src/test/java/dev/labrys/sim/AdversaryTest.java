@@ -7,16 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class AdversaryTest {
-  private final ScriptedSystem system = new ScriptedSystem(1);
+  private final ScriptedSystem system = new ScriptedSystem(1, Feature.STATE, Feature.MEMBERS);
 
   private void use(Tactic.Kind... kinds) {
     system.cluster.setTactics(
@@ -139,6 +143,26 @@ final class AdversaryTest {
     send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "stepped down");
 
     assertThat(system.messages()).containsExactly("early", "stepped down");
+  }
+
+  @Test
+  void withholdsTheRetryOfALostChangeUntilItsLeaderIsBack() throws IOException {
+    system.emit(1, new Event.State(1, 1, Event.Role.LEADER, 0));
+    use(Tactic.Kind.LOST_CHANGES);
+    SortedSet<NodeId> voters = new TreeSet<>(List.of(NodeId.numbered(1), NodeId.numbered(2)));
+    system.cluster.members(voters);
+    system.run(SECOND);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "cut off");
+    system.run(2 * SECOND);
+    send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "back");
+    system.cluster.members(voters);
+    assertThat(system.messages()).containsExactly("back");
+    assertThat(system.received(Input.SetMembers.class)).hasSize(1);
+
+    use();
+    system.cluster.members(voters);
+
+    assertThat(system.received(Input.SetMembers.class)).hasSize(2);
   }
 
   @Test

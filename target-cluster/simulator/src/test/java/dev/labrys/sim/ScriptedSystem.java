@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class ScriptedSystem implements SimulatedSystem {
 
   final Simulation simulation;
   final SimCluster cluster;
+  private final Set<Feature> features;
   private final List<Received> received = new ArrayList<>();
   private final Map<Long, List<Output>> scripts = new HashMap<>();
   private BiFunction<Integer, Input, List<Output>> handler = (_, _) -> List.of();
@@ -32,7 +34,8 @@ final class ScriptedSystem implements SimulatedSystem {
   record Received(long nanos, int node, Input input) {}
 
   /// Starts three nodes.
-  ScriptedSystem(long seed) {
+  ScriptedSystem(long seed, Feature... features) {
+    this.features = EnumSet.of(Feature.CHECKSUMS, features);
     try {
       simulation = new Simulation(this, 3, 3, new Seed(seed));
     } catch (IOException e) {
@@ -44,7 +47,7 @@ final class ScriptedSystem implements SimulatedSystem {
 
   @Override
   public Set<Feature> features() {
-    return Set.of(Feature.CHECKSUMS);
+    return features;
   }
 
   @Override

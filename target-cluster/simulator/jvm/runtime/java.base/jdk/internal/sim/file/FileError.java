@@ -12,6 +12,7 @@ public final class FileError extends IOException {
   enum Code {
     EPERM(1, "Operation not permitted"),
     ENOENT(2, "No such file or directory"),
+    EIO(5, "Input/output error"),
     EBADF(9, "Bad file descriptor"),
     EEXIST(17, "File exists"),
     ENOTDIR(20, "Not a directory"),

@@ -83,7 +83,7 @@ public final class OpenFile implements Descriptor {
     volume.commit(new Change.Resize(inode.number, size));
   }
 
-  public void sync() {
+  public void sync() throws IOException {
     volume.sync(inode);
   }
 

@@ -2,6 +2,7 @@ package jdk.internal.sim.file;
 
 import static jdk.internal.sim.file.FileError.Code.EEXIST;
 import static jdk.internal.sim.file.FileError.Code.EINVAL;
+import static jdk.internal.sim.file.FileError.Code.EIO;
 import static jdk.internal.sim.file.FileError.Code.EISDIR;
 import static jdk.internal.sim.file.FileError.Code.ENOENT;
 import static jdk.internal.sim.file.FileError.Code.ENOTDIR;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import jdk.internal.sim.Calls;
 import jdk.internal.sim.Machine;
@@ -188,19 +189,22 @@ public final class Volume {
   }
 
   /// Blocks the calling thread until a file or directory is durable.
-  void sync(Inode inode) {
+  void sync(Inode inode) throws IOException {
     machine.flush();
     Change sync = new Change.Sync(inode.number, journalLength);
     Task task = Task.current();
-    AtomicBoolean isDone = new AtomicBoolean();
-    machine.hardware.sync(() -> {
-      commit(sync);
-      isDone.set(true);
+    AtomicReference<Boolean> result = new AtomicReference<>();
+    machine.hardware.sync(isDurable -> {
+      if (isDurable) {
+        commit(sync);
+      }
+      result.set(isDurable);
       task.wake();
     });
-    while (!isDone.get()) {
+    while (result.get() == null) {
       task.block(Task.Wait.KERNEL, Scheduler.NEVER);
     }
+    EIO.failTransferIf(!result.get());
   }
 
   /// Maps a file up to `end`, and returns the address of its first byte.
@@ -212,8 +216,11 @@ public final class Volume {
     return address;
   }
 
-  public void syncMapping(long address) {
-    mapped.stream().filter(file -> file.maps(address)).findAny().ifPresent(this::sync);
+  public void syncMapping(long address) throws IOException {
+    Optional<Inode> file = mapped.stream().filter(each -> each.maps(address)).findAny();
+    if (file.isPresent()) {
+      sync(file.get());
+    }
   }
 
   /// Adds the stores to mapped files to the journal, so that they survive a kill.

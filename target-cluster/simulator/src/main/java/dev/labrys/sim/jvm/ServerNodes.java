@@ -96,6 +96,11 @@ public final class ServerNodes implements Nodes {
     powerless.add(node);
   }
 
+  @Override
+  public Optional<Input> syncFailure() {
+    return Optional.of(new Input.Synced(Boot.FAILED_SYNC));
+  }
+
   /// Returns whether every node has answered a request since it started.
   public boolean areServing() {
     return servers.values().stream().allMatch(server -> server.hasAnswered);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.record.node.AdapterException;
@@ -68,6 +69,30 @@ final class OperatingSystemTest {
   @Test
   void aSyncOnExt4AlsoCoversDirectoryEntriesAndTruncatedPages() throws IOException {
     assertThat(survivors(Boot.DiskModel.EXT4)).containsExactly("cut", "synced", "unlinked");
+  }
+
+  @Test
+  void aProcessSeesAFailedSyncAndMayThenExit() throws IOException {
+    try (TestCluster cluster = start(1, "failed-sync")) {
+      cluster.await("synced");
+      cluster.simulation.node(1).disk().set(NodeConditions.Disk.FAILING, 0);
+
+      assertThat(cluster.await("failed")).isEqualTo("Input/output error");
+      assertThat(new SimCluster(cluster.simulation).mayHaveDisabledItself(NodeId.numbered(1)))
+          .isTrue();
+      cluster.simulation.run(5 * SECOND);
+      assertThat(cluster.simulation.node(1).isUp()).isFalse();
+      assertThat(cluster.lines).noneMatch(line -> line.startsWith("crash"));
+    }
+  }
+
+  @Test
+  void aFailingDiskExcusesNoCrashBeforeASyncHasFailed() throws IOException {
+    try (TestCluster cluster = start(1, "exception")) {
+      cluster.simulation.node(1).disk().set(NodeConditions.Disk.FAILING, 0);
+
+      assertThat(cluster.await("crash")).contains("broken");
+    }
   }
 
   @Test

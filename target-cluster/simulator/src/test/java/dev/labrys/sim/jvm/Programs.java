@@ -55,6 +55,7 @@ final class Programs {
         System.out.println("passed " + args[1]);
       }
       case "files" -> files();
+      case "failed-sync" -> syncUntilFailure();
       case "stream" -> stream();
       case "flood" -> flood();
       case "race" -> race();
@@ -99,6 +100,20 @@ final class Programs {
       }
     }
     System.out.println("files " + String.join(" ", intact));
+  }
+
+  private static void syncUntilFailure() throws IOException, InterruptedException {
+    try (RandomAccessFile file = new RandomAccessFile("log", "rw")) {
+      while (true) {
+        file.write('x');
+        file.getChannel().force(false);
+        System.out.println("synced");
+      }
+    } catch (IOException e) {
+      System.out.println("failed " + e.getMessage());
+      Thread.sleep(1_000);
+      throw e;
+    }
   }
 
   /// n2 writes to n1, which never reads.

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /// The failures that a correct node may have because of a fault. A fault excuses only what it can
 /// cause:
 ///
-/// - Failing writes excuse an exit of that node, until shortly after they succeed again. A
-///   simulated node never sees a write fail.
+/// - Failing writes excuse an exit of that node, until shortly after they succeed again. The
+///   simulator does not report such an exit as a crash.
 /// - Damage that a node can detect excuses that node until it is repaired. If the system claims to
 ///   tolerate such damage, the node may fail, but must not have different data.
 /// - An undetectable loss of durable data excuses every node from then on, because the others act

@@ -168,10 +168,11 @@ final class Replication {
   }
 
   /// Returns whether running nodes must catch up in the quiet period. A node that stays down does
-  /// not keep the others from it.
+  /// not keep the others from it, and a learner must catch up too.
   boolean isRequired() {
     return events.permanentFaults().stream()
-        .allMatch(fault -> fault.has(FaultEffect.STOPS_PROCESS) && !fault.isFailed());
+        .allMatch(fault ->
+            fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.MAKES_LEARNER) && !fault.isFailed());
   }
 
   /// Returns the violation, if a node did not catch up although it had enough time.

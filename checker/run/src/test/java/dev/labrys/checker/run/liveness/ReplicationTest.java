@@ -179,6 +179,16 @@ final class ReplicationTest {
         .contains("n2 has only applied up to entry 3");
   }
 
+  @ParameterizedTest
+  @CsvSource({"MAKES_LEARNER, 1", "CHANGES_MEMBERSHIP, 0"})
+  void requiresALearnerToCatchUpButNotARemovedNode(FaultEffect effect, int violations) {
+    run.inject("n2", effect);
+    run.phase(Entry.Phase.QUIET);
+    pollLaggingFollower(6);
+
+    assertThat(reasons("replicas")).hasSize(violations);
+  }
+
   @Test
   void ignoresNodeThatReturnsAfterQuietPeriod() {
     long fault = run.inject("n2", FaultEffect.STOPS_PROCESS);

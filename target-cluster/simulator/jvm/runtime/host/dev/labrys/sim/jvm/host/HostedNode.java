@@ -31,7 +31,7 @@ final class HostedNode implements Node, Hardware {
   private static final Pattern ADDRESS = Pattern.compile("[/.]0x[0-9a-f]{16}");
 
   private final int classes;
-  private final Deque<Runnable> syncs = new ArrayDeque<>();
+  private final Deque<Consumer<Boolean>> syncs = new ArrayDeque<>();
   private Consumer<Output> outputs;
   private Machine machine;
   private LineClient client;
@@ -53,7 +53,7 @@ final class HostedNode implements Node, Hardware {
       case Input.Stop _ -> machine.kill();
       case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
       case Input.Request(long id, byte[] line) -> client.send(id, line);
-      case Input.Synced _ -> syncs.remove().run();
+      case Input.Synced(long id) -> syncs.remove().accept(id != Boot.FAILED_SYNC);
       case Input.Timer _ -> timerNanos = Scheduler.NEVER;
       default -> throw new IllegalArgumentException("unexpected input " + input);
     }
@@ -128,7 +128,7 @@ final class HostedNode implements Node, Hardware {
   }
 
   @Override
-  public void sync(Runnable done) {
+  public void sync(Consumer<Boolean> done) {
     syncs.add(done);
     outputs.accept(new Output.Sync(0));
   }
