@@ -128,7 +128,7 @@ public final class Worker implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches("-XX:\\w+=\\d+"))
+        .filter(option -> option.matches("-XX:(\\w+=\\d+|\\+UseTransparentHugePages)"))
         .forEach(command::add);
     command.addAll(ARGUMENTS);
     return command;

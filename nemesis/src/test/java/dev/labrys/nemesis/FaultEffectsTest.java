@@ -92,6 +92,9 @@ final class FaultEffectsTest {
     if (!state.members().equals(Set.copyOf(NODES))) {
       effects.add(FaultEffect.CHANGES_MEMBERSHIP);
     }
+    if (!state.learners().isEmpty()) {
+      effects.add(FaultEffect.MAKES_LEARNER);
+    }
     return effects;
   }
 
