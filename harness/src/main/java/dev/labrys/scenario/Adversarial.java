@@ -118,6 +118,8 @@ final class Adversarial {
                 Tactic.Kind.SHORT_TERMS,
                 Tactic.Kind.REQUESTS,
                 Tactic.Kind.PARTIAL_REPLICATION,
+                Tactic.Kind.LATE_FOLLOWERS,
+                Tactic.Kind.RACING_REQUESTS,
                 Tactic.Kind.SLOW_SNAPSHOTS,
                 Tactic.Kind.LATE_REQUESTS));
     // Unlike a stall, a slow disk also delays the batch that has built up behind the first write.
@@ -145,20 +147,26 @@ final class Adversarial {
 
   /// Draws the steps that start some of these tactics; none if the cluster allows none.
   static List<Step> tactics(RunBuilder run, Tactic.Kind... kinds) {
+    return faults(run, kinds).stream().map(Steps::begin).toList();
+  }
+
+  static List<Fault> faults(RunBuilder run, Tactic.Kind... kinds) {
     Draw draw = run.draw();
     return Stream.of(kinds)
         .filter(tactic -> tactic != Tactic.Kind.HANDOVERS || run.cluster().allows(TRANSFER.on(ONE)))
         .filter(
             tactic -> tactic != Tactic.Kind.LOST_CHANGES || run.cluster().allows(REMOVE.on(ONE)))
-        .map(tactic ->
-            ADVERSARY
-                .on(ALL)
-                .with(TACTIC, tactic)
-                .with(ELECTION_TIMEOUT, draw.duration(1))
-                .with(CHANCE, chance(tactic, draw)))
+        .map(tactic -> tactic(draw, tactic, chance(tactic, draw)))
         .filter(fault -> fault.get(CHANCE).millionths() > 0 && run.cluster().allows(fault))
-        .map(Steps::begin)
         .toList();
+  }
+
+  static Fault tactic(Draw draw, Tactic.Kind kind, Percentage chance) {
+    return ADVERSARY
+        .on(ALL)
+        .with(TACTIC, kind)
+        .with(ELECTION_TIMEOUT, draw.duration(1))
+        .with(CHANCE, chance);
   }
 
   private static Percentage chance(Tactic.Kind tactic, Draw draw) {
@@ -166,6 +174,7 @@ final class Adversarial {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);
       case HIDDEN_COMMITS, STALE_FOLLOWERS -> draw.percentage(0, 0, 50);
+      case RACING_REQUESTS -> draw.percentage(0, 80);
       case LATE_REQUESTS -> draw.percentage(0, 50);
       case LOST_CHANGES -> draw.percentage(0, 60);
       case LATE_FOLLOWERS -> draw.percentage(0, 0, 80);

@@ -21,6 +21,7 @@ import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
+import dev.labrys.record.node.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -94,7 +95,8 @@ final class Churn {
     List<Step> plan = new ArrayList<>();
     run.steps().singleFailover(run.cluster().profile().warmUp).ifPresent(plan::add);
     plan.add(Steps.batch(steps));
-    return run.interrupted(plan, end, nodes.get(1), List.of(), 0);
+    return run.interrupted(
+        plan, end, nodes.get(1), List.of(Situation.MIXED_CONFIGURATIONS), draw.between(6, end));
   }
 
   /// One node is demoted for good, often while it is away. Its promotion would repair a learner

@@ -11,6 +11,7 @@ import static dev.labrys.scenario.Steps.begin;
 import static dev.labrys.scenario.Steps.delay;
 import static dev.labrys.scenario.Steps.inject;
 
+import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
@@ -31,7 +32,7 @@ final class Idle {
       new Scenario(
           "idle",
           "Clients are disconnected from the time of a fault until long after it",
-          new Scenario.Weight(17, 16, 16),
+          new Scenario.Weight(30, 16, 16),
           List.of(Need.tolerance(Tolerance.IDLE_PERIODS), Need.fault(DISCONNECT)),
           Idle::draw);
 
@@ -60,9 +61,20 @@ final class Idle {
                 run.cluster().profile().isSimulated() ? Plan.Ending.UNTIL_RECOVERED : 0)));
   }
 
-  /// Draws a fault and a failover as the last requests arrive, or a quick restart after them.
+  /// Draws an adversary, or a fault and a failover as the last requests arrive, or a quick restart
+  /// after them.
   private static List<Step> faults(RunBuilder run, double start) {
     Draw draw = run.draw();
+    if (run.cluster().profile() == Profile.SIMULATED
+        && run.cluster().nodes() > 2
+        && draw.chance(40)) {
+      List<Fault> tactics = Adversarial.faults(run, Tactic.Kind.values());
+      if (!tactics.isEmpty()) {
+        return tactics.stream()
+            .map(tactic -> inject(tactic, draw.exactly(Steps.MAX_FAILOVER)).at(draw.nanos(start)))
+            .toList();
+      }
+    }
     Fault restart = KILL.on(draw.any(LEADER, LEADER, ALL));
     if (draw.chance(35) && run.cluster().nodes() > 2 && run.cluster().allows(KILL.on(ALL))) {
       return List.of(

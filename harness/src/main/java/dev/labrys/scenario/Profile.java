@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// Simulated runs are cheap, so they are short and many. Real clusters are slow to start and to
 /// recover, so their runs have several phases.
 enum Profile {
-  SIMULATED(1.7, 0, 30, 45, 95),
+  SIMULATED(1.7, 0, 15, 45, 95),
   /// Simulated servers. Like real ones, they are mostly observed through their clients.
   SERVERS(1.7, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.

@@ -34,6 +34,7 @@ public final class Scenarios {
           Adversarial.SCENARIO,
           Adversarial.DIVERGENCE,
           Adversarial.PENDING_WRITES,
+          Snapshots.SCENARIO,
           Storm.SCENARIO,
           Churn.SCENARIO,
           FewVoters.SCENARIO,

@@ -151,11 +151,13 @@ public final class RunEvents {
   }
 
   /// Returns whether a permanent fault explains why `node` does not catch up. Another node that
-  /// stays down does not.
+  /// stays down, or stays a learner, does not.
   public boolean hasPermanentFault(String node) {
     return permanentFaults().stream()
         .anyMatch(fault ->
-            fault.targets(node) || fault.isFailed() || !fault.has(FaultEffect.STOPS_PROCESS));
+            fault.targets(node)
+                || fault.isFailed()
+                || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.MAKES_LEARNER));
   }
 
   /// Returns the faults that outlast the start of the quiet period.

@@ -6,8 +6,7 @@ import dev.labrys.record.FaultEffect;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -32,7 +31,7 @@ final class PlanRun {
   private final Map<String, RandomGenerator> randoms = new HashMap<>();
 
   /// The faults that have been injected and not yet healed.
-  private final SortedSet<Integer> open = new TreeSet<>();
+  private final Map<Integer, Fault> open = new TreeMap<>();
 
   private int steps;
   private int faults;
@@ -113,10 +112,12 @@ final class PlanRun {
               .map(fault -> bind(fault, bindings.isEmpty() ? FINAL_BINDINGS : bindings))
               .toList();
       // A membership that the plan already has must not be reverted in between.
-      permanent.stream().filter(Fault::changesMembers).forEach(environment::begin);
-      open.forEach(environment::end);
+      List<Fault> continued =
+          permanent.stream().filter(Fault::changesMembers).filter(open::containsValue).toList();
+      continued.forEach(environment::begin);
+      open.keySet().forEach(environment::end);
       open.clear();
-      permanent.stream().filter(fault -> !fault.changesMembers()).forEach(environment::begin);
+      permanent.stream().filter(fault -> !continued.contains(fault)).forEach(environment::begin);
       environment.over();
     }
   }
@@ -268,13 +269,13 @@ final class PlanRun {
     }
     int number = environment.begin(bind(fault, node.bindings()));
     if (!fault.isEvent()) {
-      open.add(number);
+      open.put(number, fault);
     }
     return number;
   }
 
   private void end(int number) {
-    if (open.remove(number)) {
+    if (open.remove(number) != null) {
       environment.end(number);
     }
   }

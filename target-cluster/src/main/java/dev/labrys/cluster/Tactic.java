@@ -27,7 +27,9 @@ public record Tactic(Kind kind, long electionNanos, int chanceMillionths) {
     LATE_REQUESTS(
         "resets the connection of a snapshot or an append, and delivers it after later entries"),
     LOST_CHANGES(
-        "cuts off the leader and the subjects of a membership change, and delays its retry");
+        "keeps a membership change from some nodes, cuts off its leader, and delays further"
+            + " changes"),
+    RACING_REQUESTS("sends requests to a leader just as it hears of a later term");
 
     private final String action;
 

@@ -9,6 +9,7 @@ import static dev.labrys.cluster.Tactic.Kind.LATE_FOLLOWERS;
 import static dev.labrys.cluster.Tactic.Kind.LEADER_RESTARTS;
 import static dev.labrys.cluster.Tactic.Kind.LOST_CHANGES;
 import static dev.labrys.cluster.Tactic.Kind.PARTIAL_REPLICATION;
+import static dev.labrys.cluster.Tactic.Kind.RACING_REQUESTS;
 import static dev.labrys.cluster.Tactic.Kind.REQUESTS;
 import static dev.labrys.cluster.Tactic.Kind.SHORT_TERMS;
 import static dev.labrys.cluster.Tactic.Kind.STALE_FOLLOWERS;
@@ -48,6 +49,9 @@ final class Adversary {
   private static final int LEADER_SPEED = 3;
   private static final int CANDIDATE_SPEED = 8;
   private static final double STALE_SPEED = 0.1;
+
+  /// Twice the longest latency of a healthy link.
+  private static final int RACE_NANOS = 2_000_000;
 
   private final Simulation simulation;
   private final Situations situations;
@@ -143,24 +147,36 @@ final class Adversary {
     if (isCutOff(envelope) || isBlocked(envelope.message().to(), message)) {
       drop.run();
     } else {
+      raceWithStepDown(envelope.message().to(), message);
       held.route(envelope, pass, drop, connection == null ? () -> {} : connection::reset);
     }
   }
 
-  /// May keep a change from most nodes, or from those that it concerns while its leader is
-  /// replaced. A prompt retry would repair whatever that leaves behind, so requests are withheld
-  /// for a while.
+  /// A leader that is stepping down must neither act on a request in the new term, nor forget it.
+  private void raceWithStepDown(int receiver, Summary message) {
+    ReplicaState state = situations.state(receiver);
+    if (state.isLeader() && message.term() > state.term() && tactics.takes(RACING_REQUESTS)) {
+      simulation.after(tactics.below(RACE_NANOS), () -> write(receiver));
+      simulation.after(tactics.below(RACE_NANOS), () -> read(receiver));
+    }
+  }
+
+  /// May let a change reach nobody, only the nodes that it concerns, or only the others, before its
+  /// leader is replaced. A prompt retry would repair whatever that leaves behind, so requests are
+  /// withheld for a while.
   void beforeMembershipChange(int leader, List<Integer> voters) {
     if (!tactics.takes(LOST_CHANGES)) {
       return;
     }
     isChangeLost = true;
-    if (tactics.chance(50)) {
+    if (tactics.chance(33)) {
       cutOff.add(leader);
     } else {
       ReplicaState state = situations.state(leader);
+      boolean reachesSubjects = tactics.chance(50);
       nodes.stream()
-          .filter(node -> state.hasVoter(node) != voters.contains(node))
+          .filter(node -> node != leader)
+          .filter(node -> reachesSubjects == (state.hasVoter(node) == voters.contains(node)))
           .forEach(cutOff::add);
       tactics.after(0.05, 0.5, () -> cutOff.add(leader));
     }

@@ -409,7 +409,7 @@ public final class SimNode {
   private boolean exitsOnDiskError(Output output) {
     return output instanceof Output.Write
         ? disk.isFailing() && syncFailure().isEmpty()
-        : hasFailedSync && (output instanceof Output.Crash || output instanceof Output.Abort);
+        : hasFailedSync && output instanceof Output.Crash;
   }
 
   private Optional<Input> syncFailure() {

@@ -74,6 +74,7 @@ public final class ServerNodes implements Nodes {
     Server server = Objects.requireNonNull(servers.get(node));
     server.nowNanos = nowNanos;
     server.outputs = outputs;
+    server.hasFailedSync |= syncFailure().equals(Optional.of(input));
     server.handle(input);
     while (!server.inputs.isEmpty()) {
       host.step(
@@ -146,6 +147,7 @@ public final class ServerNodes implements Nodes {
     private long polls;
     private long pollNanos;
     private boolean hasAnswered;
+    private boolean hasFailedSync;
 
     Server(Input.Start start) {
       this.node = start.node();
@@ -302,7 +304,7 @@ public final class ServerNodes implements Nodes {
     private void exited(int code) {
       String cause = ExitCause.of(List.copyOf(tail));
       outputs.accept(
-          code == 0 || ExitCause.isGapInModel(cause, refusals)
+          (code == 0 && !hasFailedSync) || ExitCause.isGapInModel(cause, refusals)
               ? new Output.Abort("n%d exited with code %d: %s".formatted(node, code, cause))
               : new Output.Crash(cause + "\tthe process exited with code " + code));
     }
