@@ -50,7 +50,10 @@ settings:
   parallel-write: "true"
   follower-reads: "true"
   # single changes one voter at a time. joint uses joint consensus, and auto-leave lets the library end it.
+  # auto does so only for several changes.
   conf-change: single
+  # Sometimes forget the leader, or propose an invalid membership change.
+  extra-calls: "false"
   # A planted bug in the adapter: every node sends its messages before it syncs its log.
   send-before-sync: "false"
 vary:
@@ -73,7 +76,8 @@ vary:
   max-padding: [0, 300]
   parallel-write: ["true", "false"]
   follower-reads: ["true", "false"]
-  conf-change: [single, joint, auto-leave]
+  conf-change: [single, auto, joint, auto-leave]
+  extra-calls: ["true", "false"]
 tolerates:
   - clock-skew
   - idle-periods

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -15,6 +16,14 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 	if !n.isLeader() {
 		n.env.Redirect(id, n.state.Lead)
 		return
+	}
+	if n.extraCalls && n.env.Rand.Intn(2) == 0 {
+		// The library must refuse to nest joint configurations, or to leave a simple one.
+		invalid := n.difference(voters, learners)
+		if invalid == nil || len(n.config.VotersOutgoing) == 0 {
+			invalid = held(&pb.ConfChangeV2{})
+		}
+		_ = n.raw.ProposeConfChange(invalid)
 	}
 	if change := n.nextChange(voters, learners); change != nil && !get(n.config.AutoLeave) {
 		// If the change is dropped, the request fails below and is repeated.
@@ -35,6 +44,10 @@ func (n *node) nextChange(voters, learners []uint64) pb.ConfChangeI {
 	if len(n.config.VotersOutgoing) > 0 {
 		return held(&pb.ConfChangeV2{}) // leaves the joint configuration
 	}
+	return n.difference(voters, learners)
+}
+
+func (n *node) difference(voters, learners []uint64) pb.ConfChangeI {
 	var changes []ConfChangeSingle
 	nodes := slices.Concat(voters, learners, n.config.Voters, n.config.Learners)
 	slices.Sort(nodes)
@@ -52,6 +65,8 @@ func (n *node) nextChange(voters, learners []uint64) pb.ConfChangeI {
 		return nil
 	case n.confChange == "single":
 		return asV1(changes[0])
+	case n.confChange == "auto":
+		return held(&pb.ConfChangeV2{Changes: changes})
 	case n.confChange == "joint":
 		return held(&pb.ConfChangeV2{Transition: set(pb.ConfChangeTransitionJointExplicit), Changes: changes})
 	}
@@ -77,9 +92,29 @@ func (n *node) applyConfChange(entry Entry) {
 	} else {
 		change = unmarshal[pb.ConfChangeV2](entry.Data)
 	}
+	expected := votersAfter(n.config.Voters, change)
 	n.config = held(n.raw.ApplyConfChange(change))
+	if actual := [][]uint64{n.config.Voters, n.config.VotersOutgoing}; !slices.EqualFunc(actual, expected, slices.Equal) {
+		n.env.ReportViolation("Current Voters", fmt.Sprintf("n%d counts the voters %v, but entry %d gives %v", n.env.ID, actual, get(entry.Index), expected))
+	}
 	n.reportVoters()
 	n.observe() // A smaller quorum may commit more entries.
+}
+
+// votersAfter recomputes the new and the outgoing voters. All nodes would agree on a wrong result.
+func votersAfter(before []uint64, change pb.ConfChangeI) [][]uint64 {
+	voters := slices.Clone(before)
+	for _, single := range change.AsV2().Changes {
+		voters = slices.DeleteFunc(voters, func(id uint64) bool { return id == subject(single) })
+		if get(single.Type) == pb.ConfChangeAddNode {
+			voters = append(voters, subject(single))
+		}
+	}
+	slices.Sort(voters)
+	if _, isJoint := change.AsV2().EnterJoint(); isJoint {
+		return [][]uint64{voters, before}
+	}
+	return [][]uint64{voters, nil}
 }
 
 func (n *node) handOverIfRemoved() {

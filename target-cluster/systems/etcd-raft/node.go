@@ -102,6 +102,9 @@ func (n *node) tick() {
 	n.raw.Tick()
 	n.isBusy = n.busyTicks && n.env.Rand.Intn(5) == 0
 	n.handOverIfRemoved()
+	if n.extraCalls && n.env.Rand.Intn(50) == 0 {
+		check(n.raw.ForgetLeader())
+	}
 	for _, id := range slices.Sorted(maps.Keys(n.reads)) {
 		if n.reads[id].ticks++; n.reads[id].ticks == maxReadTicks {
 			delete(n.reads, id)

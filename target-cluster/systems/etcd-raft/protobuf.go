@@ -46,6 +46,8 @@ func unmarshal[T any](data []byte) *T {
 	return message
 }
 
+func subject(change ConfChangeSingle) uint64 { return change.GetNodeId() }
+
 func newChange(kind pb.ConfChangeType, id uint64) ConfChangeSingle {
 	return &pb.ConfChangeSingle{Type: &kind, NodeId: &id}
 }

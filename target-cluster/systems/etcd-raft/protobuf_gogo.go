@@ -39,6 +39,8 @@ func unmarshal[T any](data []byte) (message T) {
 	return message
 }
 
+func subject(change ConfChangeSingle) uint64 { return change.NodeID }
+
 func newChange(kind pb.ConfChangeType, id uint64) ConfChangeSingle {
 	return pb.ConfChangeSingle{Type: kind, NodeID: id}
 }

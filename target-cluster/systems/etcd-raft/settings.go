@@ -18,6 +18,7 @@ const blockingWrites, overlappingWrites, asyncWrites = "blocking", "overlapping"
 type settings struct {
 	writeMode, confChange                                             string
 	parallelWrite, followerReads, retryReads, streams, sendBeforeSync bool
+	extraCalls                                                        bool
 	busyTicks, atomicWrites                                           bool
 	snapshotEntries, trailingEntries, maxPadding                      uint64
 	applyDelay                                                        time.Duration
@@ -26,9 +27,10 @@ type settings struct {
 func readSettings(env *labrys.Env) settings {
 	return settings{
 		writeMode:       choiceSetting(env, "writes", blockingWrites, overlappingWrites, asyncWrites),
-		confChange:      choiceSetting(env, "conf-change", "single", "joint", "auto-leave"),
+		confChange:      choiceSetting(env, "conf-change", "single", "auto", "joint", "auto-leave"),
 		parallelWrite:   boolSetting(env, "parallel-write"),
 		followerReads:   boolSetting(env, "follower-reads"),
+		extraCalls:      boolSetting(env, "extra-calls"),
 		retryReads:      boolSetting(env, "retry-reads"),
 		busyTicks:       boolSetting(env, "busy-ticks"),
 		streams:         boolSetting(env, "streams"),

@@ -38,13 +38,23 @@ settings:
   failed-calls: timed-out
   # Whether the sync of new entries blocks the node, or only its goroutine.
   append-blocks: goroutine
+  other-writes-block: node
   # Without this, the steps of a membership change follow no Barrier, and don't wait for each other.
   serial-changes: "true"
   batch-apply: "false"
   monotonic-log: "false"
   # The number of writes that may fail between two starts of a node.
   storage-errors: 0
+  # The same for creating, writing and receiving snapshots.
+  snapshot-errors: 0
+  batching-fsm: "false"
+  # The capacity of a LogCache, or 0 for none.
+  log-cache: 0
 vary:
+  snapshot-errors: [0, 0, 2]
+  batching-fsm: ["true", "false"]
+  log-cache: [0, 0, 16]
+  other-writes-block: [node, goroutine]
   storage-errors: [0, 0, 2]
   monotonic-log: ["true", "false", "false"]
   batch-apply: ["true", "false"]

@@ -53,6 +53,7 @@ func start(p *goroutines.Process) goroutines.Service {
 	config.SnapshotThreshold = parseNumber(p.Settings["snapshot-threshold"])
 	config.BatchApplyCh = p.Settings["batch-apply"] == "true"
 	n.errorsLeft = parseNumber(p.Settings["storage-errors"])
+	n.snapshotErrorsLeft = parseNumber(p.Settings["snapshot-errors"])
 	config.TrailingLogs = parseNumber(p.Settings["trailing-logs"])
 	if reads := p.Settings["reads"]; reads != "log" && reads != "verify-leader" {
 		panic(fmt.Sprintf("the setting reads must be log or verify-leader, not %q", reads))
@@ -61,7 +62,15 @@ func start(p *goroutines.Process) goroutines.Service {
 		voter.configurePreVote(config)
 	}
 	n.recoverDisk(config)
-	library, err := raft.NewRaft(config, n, n, n, n, n)
+	var machine raft.FSM = n
+	if p.Settings["batching-fsm"] == "true" {
+		machine = batchingMachine{n}
+	}
+	var logs raft.LogStore = n
+	if size := parseNumber(p.Settings["log-cache"]); size > 0 {
+		logs = must(raft.NewLogCache(int(size), n))
+	}
+	library, err := raft.NewRaft(config, machine, logs, n, n, n)
 	if err != nil {
 		fatal(err)
 	}
@@ -223,6 +232,19 @@ func (n *node) Restore(source io.ReadCloser) error {
 	n.ReportRestore(n.applied)
 	n.ReportDigest(n.applied, n.store.Digest())
 	return nil
+}
+
+// batchingMachine is a raft.BatchingFSM.
+type batchingMachine struct{ *node }
+
+func (m batchingMachine) ApplyBatch(entries []*raft.Log) []interface{} {
+	results := make([]interface{}, len(entries))
+	for i, entry := range entries {
+		if entry.Type != raft.LogConfiguration {
+			results[i] = m.Apply(entry)
+		}
+	}
+	return results
 }
 
 // contents is a raft.FSMSnapshot.

@@ -16,15 +16,17 @@ import (
 
 const journalFile = "journal"
 
+var errInjected = errors.New("injected write error")
+
 // disk is the contents of the library's three stores. As in raft-boltdb, each write is atomic and
 // synced, and the log may have gaps.
 type disk struct {
 	values  map[string][]byte
 	entries map[uint64]*raft.Log
 	// The snapshot with the highest index is first.
-	snapshots   []*snapshot
-	isRecovered bool
-	errorsLeft  uint64
+	snapshots                      []*snapshot
+	isRecovered                    bool
+	errorsLeft, snapshotErrorsLeft uint64
 	// Whether the last write removed entries.
 	hasDeleted bool
 }
@@ -110,7 +112,7 @@ func (n *node) save(w write) error {
 	defer n.Unlock()
 	if n.fails(w) {
 		n.errorsLeft--
-		return errors.New("injected write error")
+		return errInjected
 	}
 	n.hasDeleted = w.DeleteTo > 0
 	if n.isRecovered {
@@ -119,7 +121,11 @@ func (n *node) save(w write) error {
 		n.Append(journalFile, labrys.AppendRecord(nil, must(json.Marshal(w))))
 	}
 	n.perform(w)
-	if n.isRecovered && len(w.Entries) > 0 && n.Settings["append-blocks"] == "goroutine" {
+	blocks := n.Settings["append-blocks"]
+	if len(w.Entries) == 0 {
+		blocks = n.Settings["other-writes-block"]
+	}
+	if n.isRecovered && blocks == "goroutine" {
 		n.AwaitSync()
 	} else if n.isRecovered {
 		n.Fsync()
@@ -137,6 +143,17 @@ func (n *node) fails(w write) bool {
 		return n.Rand.Intn(200) == 0
 	}
 	return n.Rand.Intn(8) == 0
+}
+
+// snapshotFails draws whether a step in writing or transferring a snapshot fails.
+func (n *node) snapshotFails() bool {
+	n.Lock()
+	defer n.Unlock()
+	fails := n.snapshotErrorsLeft > 0 && n.Rand.Intn(8) == 0
+	if fails {
+		n.snapshotErrorsLeft--
+	}
+	return fails
 }
 
 // reportWrite reports the changes after the latest snapshot. The library keeps some entries before it.
@@ -233,6 +250,9 @@ func (d *disk) LastIndex() (last uint64, _ error) {
 
 func (n *node) Create(version raft.SnapshotVersion, index, term uint64, configuration raft.Configuration,
 	configurationIndex uint64, _ raft.Transport) (raft.SnapshotSink, error) {
+	if n.snapshotFails() {
+		return nil, errInjected
+	}
 	return &snapshotSink{node: n, meta: raft.SnapshotMeta{
 		Version: version, ID: fmt.Sprint(term, "-", index), Index: index, Term: term,
 		Configuration: configuration, ConfigurationIndex: configurationIndex,
@@ -269,9 +289,17 @@ type snapshotReader struct {
 }
 
 type snapshotSink struct {
-	bytes.Buffer
+	data []byte
 	node *node
 	meta raft.SnapshotMeta
+}
+
+func (s *snapshotSink) Write(data []byte) (int, error) {
+	if s.node.snapshotFails() {
+		return 0, errInjected
+	}
+	s.data = append(s.data, data...)
+	return len(data), nil
 }
 
 func (s *snapshotSink) ID() string { return s.meta.ID }
@@ -279,6 +307,6 @@ func (s *snapshotSink) ID() string { return s.meta.ID }
 func (s *snapshotSink) Cancel() error { return nil }
 
 func (s *snapshotSink) Close() error {
-	s.meta.Size = int64(s.Len())
-	return s.node.save(write{Snapshot: &snapshot{s.meta, s.Bytes()}})
+	s.meta.Size = int64(len(s.data))
+	return s.node.save(write{Snapshot: &snapshot{s.meta, s.data}})
 }

@@ -67,6 +67,9 @@ func (n *node) OnCall(call goroutines.Call) {
 	case r.PreVote != nil:
 		rpc.Command = any(n).(preVoter).decodePreVote(r.PreVote)
 	case r.Install != nil:
+		if n.snapshotFails() {
+			r.Snapshot = r.Snapshot[:len(r.Snapshot)/2]
+		}
 		rpc.Command, rpc.Reader = r.Install, bytes.NewReader(r.Snapshot)
 	default:
 		rpc.Command = r.TimeoutNow

@@ -7,7 +7,7 @@ library:
 adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
-build: [sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}", "{patches}", "{leaders-per-term}"]
+build: [env, "ADAPTER_FEATURES={leaders-per-term}", sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}", "{patches}"]
 simulate: "{build}/node"
 environment:
   LLVM_PROFILE_FILE: "{build}/%m.profraw"
@@ -35,7 +35,12 @@ settings:
   persist: snapshot
   # What the optional save_committed does: synced, unsynced or never.
   save-committed: synced
+  # Sometimes answer an append with PayloadTooLarge or PartialSuccess, and a failed call with an error that causes no backoff.
+  network-limits: "false"
+  # Without this, each membership change is requested twice at once.
+  serial-changes: "true"
   # Fields of the library's Config.
+  purge-batch-size: 1
   max-payload-entries: {default: 300, type: per-node}
   snapshot-entries: {default: 5000, type: per-node}
   snapshot-chunk-size: 3145728
@@ -54,6 +59,9 @@ vary:
   snapshot-entries: [5, 50, 5000, 3/5000/5]
   snapshot-chunk-size: [64, 3145728]
   trailing-entries: [0, 4, 1000, 0/1000/0]
+  purge-batch-size: [1, 1, 4]
+  network-limits: ["true", "false"]
+  serial-changes: ["true", "false"]
 tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
 verify:
   - expect: valid

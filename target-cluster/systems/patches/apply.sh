@@ -6,6 +6,7 @@
 set -eu
 export LC_ALL=C
 command -v git >/dev/null || { echo 'install Git, which applies the known fixes' >&2; exit 69; }
+[ -d "$2" ] || { echo "$2 is not a directory of bugs" >&2; exit 64; }
 
 mkdir library
 tar -c -f - -C "$1" --exclude=.git --exclude=target . | tar -x -f - -C library

@@ -20,6 +20,7 @@ settings:
   library: 0.7.0
   # Fields of the library's Config.
   pre-vote: {default: "true", type: per-node}
+  priority: {default: 0, type: per-node}
   check-quorum: "true"
   batch-append: "false"
   skip-bcast-commit: "false"
@@ -36,6 +37,14 @@ settings:
   # Apply committed entries up to this much later.
   apply-delay-ms: {default: 0, type: per-node}
   snapshot-entries: {default: 1000, type: per-node}
+  # The entries before a snapshot that are kept, also across a restart.
+  trailing-entries: 0
+  # Without this, each entry of a Ready is a write of its own, and the hard state is the last.
+  atomic-writes: "true"
+  # Sometimes send the stored snapshot instead of a fresh one.
+  stale-snapshots: "false"
+  # Sometimes ping, resize a peer's window, report it as unreachable, or propose an invalid membership change.
+  extra-calls: "false"
   # Sometimes answer that a snapshot is temporarily unavailable.
   slow-snapshots: "false"
   # The same for entries, until the next tick.
@@ -47,7 +56,7 @@ settings:
   follower-reads: "true"
   # Repeat an unanswered read_index with the same context.
   retry-reads: "false"
-  # single, joint or auto-leave.
+  # single, auto, joint or auto-leave.
   conf-change: single
   # The library never makes a removed leader step down. The adapter does, after this time.
   removed-leader-ms: 0
@@ -73,7 +82,12 @@ vary:
   snapshot-entries: [5, 50, 1000, 2/1000/5]
   follower-reads: ["true", "false"]
   retry-reads: ["true", "false"]
-  conf-change: [single, joint, auto-leave]
+  conf-change: [single, auto, joint, auto-leave]
+  priority: [0, 0, 1/2/3]
+  trailing-entries: [0, 0, 3, 20]
+  atomic-writes: ["true", "false"]
+  stale-snapshots: ["true", "false"]
+  extra-calls: ["true", "false"]
   removed-leader-ms: [0, 500]
 tolerates:
   - clock-skew

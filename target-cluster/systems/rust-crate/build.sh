@@ -1,9 +1,9 @@
 #!/bin/sh
 # Builds an adapter with a release or a working tree of its library, and copies it to ./node.
 #
-#   build.sh ADAPTER CRATE LIBRARY TARGET_DIRECTORY [COVERAGE [PATCHES [FEATURES]]]
+#   [ADAPTER_FEATURES=LIST] build.sh ADAPTER CRATE LIBRARY TARGET_DIRECTORY [COVERAGE [PATCHES]]
 set -eu
-adapter=$1 crate=$2 library=$3 target=$4 coverage=${5:-} patches=${6:-} features=${7:-}
+adapter=$1 crate=$2 library=$3 target=$4 coverage=${5:-} patches=${6:-} features=${ADAPTER_FEATURES:-}
 
 fail() {
   echo "$1" >&2

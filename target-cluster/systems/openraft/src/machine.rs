@@ -159,12 +159,14 @@ impl RaftStateMachine<Types> for Machine {
     ) -> StorageResult<()> {
         self.shared.jitter().await;
         self.shared.stall(2).await;
-        let (state, last) = (State::decode(data.get_ref()), position(meta.last_log_id));
+        let (applied, members) = (meta.last_log_id, meta.last_membership.clone());
+        let state = State { applied, members, ..State::decode(data.get_ref()) };
+        let (data, last) = (state.encode(), position(applied));
         self.shared.reporter().restore(last, &state.members);
         self.shared.context.report(Event::Digest { index: last.index, hash: state.store.digest() });
         self.offer(&state.to_snapshot(&self.shared.context));
         *self.state() = state;
-        self.persist(data.get_ref()).await;
+        self.persist(&data).await;
         self.shared.context.report(Event::Durable(last));
         Ok(())
     }

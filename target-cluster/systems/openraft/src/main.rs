@@ -46,6 +46,7 @@ struct Shared {
     max_jitter: Duration,
     max_stall_millis: u64,
     syncs_one_file: bool,
+    has_network_limits: bool,
     /// The number of snapshot requests in progress.
     installations: AtomicU32,
 }
@@ -98,6 +99,7 @@ impl Service for Node {
             max_jitter: Duration::from_millis(context.setting("jitter-ms")),
             max_stall_millis: context.setting("stall-ms"),
             syncs_one_file: context.choice("sync-covers", &[("file", true), ("disk", false)]),
+            has_network_limits: context.setting("network-limits"),
             installations: AtomicU32::new(0),
             context: context.clone(),
         });
@@ -149,7 +151,13 @@ impl Service for Node {
                 let Ok(_guard) = self.changing_members.try_lock() else {
                     return Reply::Fail("another change is in progress".into());
                 };
-                self.change_members(voters, learners).await.map_or_else(refuse, done)
+                let (first, _) = tokio::join!(biased; self.change_members(&voters, &learners), async {
+                    if !self.shared.context.setting::<bool>("serial-changes") {
+                        self.shared.jitter().await;
+                        let _ = self.change_members(&voters, &learners).await;
+                    }
+                });
+                first.map_or_else(refuse, done)
             }
             Input::Campaign { .. } => self
                 .raft
@@ -185,16 +193,16 @@ impl Node {
 
     async fn change_members(
         &self,
-        voters: Vec<u64>,
-        learners: Vec<u64>,
+        voters: &[u64],
+        learners: &[u64],
     ) -> Result<(), RaftError<u64, ClientWriteError<u64, EmptyNode>>> {
         let current = self.raft.metrics().borrow().membership_config.clone();
         for id in
-            voters.iter().chain(&learners).filter(|id| current.membership().get_node(id).is_none())
+            voters.iter().chain(learners).filter(|id| current.membership().get_node(id).is_none())
         {
             self.raft.add_learner(*id, EmptyNode {}, false).await?;
         }
-        self.raft.change_membership(voters, !learners.is_empty()).await.map(drop)
+        self.raft.change_membership(voters.to_vec(), !learners.is_empty()).await.map(drop)
     }
 
     async fn compact(&self) -> Result<(), Box<dyn Error + Send + Sync>> {
@@ -214,6 +222,7 @@ fn config(context: &Context) -> Config {
         snapshot_policy: SnapshotPolicy::LogsSinceLast(context.setting("snapshot-entries")),
         snapshot_max_chunk_size: context.setting("snapshot-chunk-size"),
         max_in_snapshot_log_to_keep: context.setting("trailing-entries"),
+        purge_batch_size: context.setting("purge-batch-size"),
         ..Config::default()
     };
     config.validate().expect("valid settings")

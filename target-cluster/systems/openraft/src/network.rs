@@ -5,7 +5,10 @@ use std::sync::Arc;
 
 use labrys::Summary;
 use labrys::tokio::Message;
-use openraft::error::{InstallSnapshotError, RPCError, RaftError, RemoteError, Unreachable};
+use openraft::error::{
+    InstallSnapshotError, NetworkError, PayloadTooLarge, RPCError, RaftError, RemoteError,
+    Unreachable,
+};
 use openraft::network::RPCOption;
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, InstallSnapshotRequest, InstallSnapshotResponse,
@@ -110,12 +113,19 @@ pub struct Client {
 }
 
 impl Client {
+    fn hits_limit(&self) -> bool {
+        self.shared.has_network_limits && self.shared.context.random(4) == 0
+    }
+
     async fn call<T: DeserializeOwned, E: DeserializeOwned + Error>(
         &self,
         request: Request,
     ) -> RpcResult<T, E> {
         let response = self.shared.context.call(self.target, request.to_message()).await;
-        let response = response.map_err(|error| Unreachable::new(&error))?;
+        let response = response.map_err(|error| match self.hits_limit() {
+            true => RPCError::Network(NetworkError::new(&error)),
+            false => RPCError::Unreachable(Unreachable::new(&error)),
+        })?;
         self.shared.jitter().await;
         decode::<Result<T, E>>(&response)
             .map_err(|error| RemoteError::new(self.target, error).into())
@@ -126,10 +136,22 @@ impl Client {
 impl RaftNetwork<Types> for Client {
     async fn append_entries(
         &mut self,
-        rpc: AppendEntriesRequest<Types>,
+        mut rpc: AppendEntriesRequest<Types>,
         _: RPCOption,
     ) -> RpcResult<AppendEntriesResponse<u64>> {
-        self.call(Request::Append(rpc)).await
+        if rpc.entries.len() < 2 || !self.hits_limit() {
+            return self.call(Request::Append(rpc)).await;
+        }
+        let count = self.shared.context.random(rpc.entries.len() as u64);
+        if count > 0 && self.shared.context.random(2) == 0 {
+            return Err(PayloadTooLarge::new_entries_hint(count).into());
+        }
+        rpc.entries.truncate(count as usize);
+        let last = rpc.entries.last().map(|entry| entry.log_id).or(rpc.prev_log_id);
+        Ok(match self.call(Request::Append(rpc)).await? {
+            AppendEntriesResponse::Success => AppendEntriesResponse::PartialSuccess(last),
+            other => other,
+        })
     }
 
     async fn vote(&mut self, rpc: VoteRequest<u64>, _: RPCOption) -> RpcResult<VoteResponse<u64>> {

@@ -25,6 +25,9 @@ use transport::Connections;
 /// The library drops some reads silently, so a node forgets them after this time.
 const READ_TIMEOUT: Duration = Duration::from_secs(1);
 
+/// The size of the largest cluster that a hunt draws.
+const MAX_NODES: u64 = 7;
+
 const TICK_TIMER: u32 = 0;
 const READY_TIMER: u32 = 1;
 const APPLY_TIMER: u32 = 2;
@@ -110,10 +113,16 @@ impl Node {
                     // A request at a random time would rarely cross a snapshot in transit.
                     self.maybe_request_snapshot();
                 }
+                let priority = self.raw.raft.priority;
+                if message.msg_type == MessageType::MsgTimeoutNow && priority != 0 {
+                    // Voters would refuse a transferee of a lower priority.
+                    self.raw.set_priority(i64::MAX);
+                }
                 match self.raw.step(message) {
                     Ok(()) | Err(raft::Error::StepPeerNotFound) => {}
                     Err(error) => self.env.crash(&format!("step failed: {error}")),
                 }
+                self.raw.set_priority(priority);
             }
             Input::Closed { connection, is_complete } => self.on_closed(connection, is_complete),
             Input::Campaign { id } => {
@@ -184,6 +193,9 @@ impl Node {
         // The library draws its timeout from thread_rng, but reads it only in a tick.
         self.raw.raft.set_randomized_election_timeout(self.election_ticks);
         self.raw.tick();
+        if self.settings.extra_calls && self.env.random(8) == 0 {
+            self.make_extra_call();
+        }
         for context in self.raw.store().fetches.take() {
             self.raw.on_entries_fetched(context);
         }
@@ -195,6 +207,17 @@ impl Node {
             if self.settings.retry_reads && read.index.is_none() && is_due {
                 self.raw.read_index(encode_id(*id));
             }
+        }
+    }
+
+    /// Calls one of the functions that an application may call at any time.
+    fn make_extra_call(&mut self) {
+        let peer = 1 + self.env.random(MAX_NODES);
+        match self.env.random(5) {
+            0 => self.raw.ping(),
+            1 => self.raw.raft.maybe_free_inflight_buffers(),
+            2 if peer != self.env.id => self.raw.report_unreachable(peer),
+            _ => self.raw.raft.adjust_max_inflight_msgs(peer, 1 << self.env.random(4)),
         }
     }
 

@@ -112,7 +112,7 @@ impl Node {
             self.env.report(Event::Read(id));
             self.env.reply(id, Reply::Ok(log.store.apply(&read.command)));
         }
-        if applied - log.base.index >= self.settings.snapshot_entries {
+        if applied - log.last_in_snapshot().index >= self.settings.snapshot_entries {
             self.compact();
         }
     }
@@ -146,9 +146,9 @@ impl Node {
 
     pub fn compact(&mut self) {
         let log = self.raw.store();
-        if log.applied.index > log.base.index && self.raw.snap().is_none() {
+        if log.applied.index > log.last_in_snapshot().index && self.raw.snap().is_none() {
             self.raw.mut_store().compact();
-            self.reporter.snapshot(self.raw.store().base);
+            self.reporter.snapshot(self.raw.store().last_in_snapshot());
         }
     }
 }

@@ -25,9 +25,10 @@ impl Reporter {
     /// Reports what a node has recovered.
     pub fn new(env: Arc<Env>, log: &Log) -> Reporter {
         let mut reporter = Reporter { env: env.clone(), ..Reporter::default() };
-        reporter.snapshot(log.base);
-        reporter.entries(&log.entries);
-        env.report(Event::Restore(log.base.index));
+        let last = log.last_in_snapshot();
+        reporter.snapshot(last);
+        reporter.entries(&log.entries[(last.index - log.base.index) as usize..]);
+        env.report(Event::Restore(last.index));
         reporter
     }
 

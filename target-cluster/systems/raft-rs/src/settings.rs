@@ -14,6 +14,7 @@ pub fn config(env: &Env) -> Config {
         id: env.id,
         election_tick: ELECTION_TICKS,
         heartbeat_tick: HEARTBEAT_TICKS,
+        priority: env.setting("priority"),
         pre_vote: env.setting("pre-vote"),
         check_quorum: env.setting("check-quorum"),
         batch_append: env.setting("batch-append"),
@@ -40,6 +41,7 @@ pub struct Settings {
     pub max_padding: u64,
     pub follower_reads: bool,
     pub retry_reads: bool,
+    pub extra_calls: bool,
     /// `None` changes one node at a time, without joint consensus.
     pub transition: Option<ConfChangeTransition>,
     pub removed_leader: Duration,
@@ -50,6 +52,7 @@ impl Settings {
     pub fn new(env: &Env) -> Settings {
         let transitions = [
             ("single", None),
+            ("auto", Some(ConfChangeTransition::Auto)),
             ("joint", Some(ConfChangeTransition::Explicit)),
             ("auto-leave", Some(ConfChangeTransition::Implicit)),
         ];
@@ -61,6 +64,7 @@ impl Settings {
             snapshot_entries: env.setting("snapshot-entries"),
             max_padding: env.setting("max-padding"),
             follower_reads: env.setting("follower-reads"),
+            extra_calls: env.setting("extra-calls"),
             retry_reads: env.setting("retry-reads"),
             transition: env.choice("conf-change", &transitions),
             removed_leader: Duration::from_millis(env.setting("removed-leader-ms")),

@@ -1,7 +1,8 @@
 //! The log and the state machine.
 //!
 //! Each record of the log file holds a snapshot, which may be empty, the hard state and any number
-//! of entries, so a `Ready` is saved completely or not at all. A snapshot starts a new file.
+//! of entries, so a `Ready` is saved completely or not at all, unless writes are split. A snapshot
+//! starts a new file. If it covers the first entry, that entry only marks the base of the log.
 
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -20,10 +21,13 @@ pub struct Log {
     /// The last applied entry, and the configuration at that entry.
     pub applied: SnapshotMetadata,
     pub hard_state: HardState,
+    /// The stored snapshot, which may cover some of `entries`.
+    snapshot: Snapshot,
     /// The entry before `entries`.
     pub base: Position,
     pub entries: Vec<Entry>,
     fetches_async: bool,
+    splits_writes: bool,
     /// The reads of entries that the library has to repeat.
     pub fetches: RefCell<Vec<GetEntriesContext>>,
 }
@@ -33,55 +37,88 @@ impl Log {
     pub fn open(env: Arc<Env>) -> Log {
         // The initial voters start from the same snapshot. Others start empty.
         let fetches_async = env.setting("async-fetch");
-        let mut log = Log { env: env.clone(), fetches_async, ..Log::default() };
+        let splits_writes = !env.setting::<bool>("atomic-writes");
+        let mut log = Log { env: env.clone(), fetches_async, splits_writes, ..Log::default() };
         if env.voters.contains(&env.id) {
             (log.applied.index, log.applied.term, log.hard_state.term) = (1, 1, 1);
             log.applied.mut_conf_state().set_voters(env.voters.clone());
-            log.update(&log.current_snapshot(), &[]);
+            log.restore(&log.current_snapshot());
         }
 
         for record in env.recover_records(FILE) {
             let (fields, _) = split_records(record);
             log.hard_state = HardState::parse_from_bytes(fields[1]).unwrap();
             let entries = fields[2..].iter().map(|field| Entry::parse_from_bytes(field).unwrap());
-            log.update(&Snapshot::parse_from_bytes(fields[0]).unwrap(), &Vec::from_iter(entries));
+            let mut entries = entries.peekable();
+            let snapshot = Snapshot::parse_from_bytes(fields[0]).unwrap();
+            log.restore(&snapshot);
+            if let Some(base) =
+                entries.next_if(|first| first.index <= snapshot.get_metadata().index)
+            {
+                log.base = position(&base);
+            }
+            log.append(&Vec::from_iter(entries));
         }
         log
     }
 
     /// Writes a `Ready` without a sync. A snapshot in it replaces the state machine.
     pub fn save(&mut self, ready: &Ready) {
+        let mut entries = &ready.entries()[..];
+        while self.splits_writes
+            && ready.snapshot().is_empty()
+            && let Some(first) = entries.split_off(..1)
+        {
+            self.env.append(FILE, &self.record(ready.snapshot(), first));
+        }
         if let Some(hard_state) = ready.hs() {
             self.hard_state = hard_state.clone();
         }
-        self.update(ready.snapshot(), ready.entries());
+        self.restore(ready.snapshot());
+        self.append(ready.entries());
         if !ready.snapshot().is_empty() {
-            self.env.replace(FILE, &self.record(ready.snapshot(), ready.entries()));
-        } else if ready.hs().is_some() || !ready.entries().is_empty() {
-            self.env.append(FILE, &self.record(ready.snapshot(), ready.entries()));
+            self.env.replace(FILE, &self.record(ready.snapshot(), entries));
+        } else if ready.hs().is_some() || !entries.is_empty() {
+            self.env.append(FILE, &self.record(ready.snapshot(), entries));
         }
     }
 
-    /// Replaces the applied entries with a snapshot. It needs no sync: the old file is valid too.
+    /// Stores a snapshot, and removes applied entries. It needs no sync: the old file is valid too.
     pub fn compact(&mut self) {
-        self.entries.drain(..(self.applied.index - self.base.index) as usize);
-        self.rebase();
-        self.env.replace(FILE, &self.record(&self.current_snapshot(), &self.entries));
+        let last = self.applied.index.saturating_sub(self.env.setting("trailing-entries"));
+        let count = last.saturating_sub(self.base.index) as usize;
+        self.base = self.entries.drain(..count).next_back().as_ref().map_or(self.base, position);
+        self.set_snapshot(self.current_snapshot());
+        let mut entries = self.entries.clone();
+        if self.base.index < self.applied.index {
+            entries.insert(
+                0,
+                Entry { index: self.base.index, term: self.base.term, ..Entry::default() },
+            );
+        }
+        self.env.replace(FILE, &self.record(&self.snapshot, &entries));
     }
 
     pub fn last(&self) -> Position {
-        self.entries
-            .last()
-            .map_or(self.base, |last| Position { index: last.index, term: last.term })
+        self.entries.last().map_or(self.base, position)
     }
 
-    fn update(&mut self, snapshot: &Snapshot, entries: &[Entry]) {
+    pub fn last_in_snapshot(&self) -> Position {
+        let last = self.snapshot.get_metadata();
+        Position { index: last.index, term: last.term }
+    }
+
+    fn restore(&mut self, snapshot: &Snapshot) {
         if !snapshot.is_empty() {
             self.store = Store::restore(&snapshot.data);
             self.applied = snapshot.get_metadata().clone();
+            self.set_snapshot(snapshot.clone());
             self.entries.clear();
-            self.rebase();
+            self.base = self.last_in_snapshot();
         }
+    }
+
+    fn append(&mut self, entries: &[Entry]) {
         if let Some(first) = entries.first() {
             if !(self.base.index + 1..=self.last().index + 1).contains(&first.index) {
                 self.env.crash("the entries of a Ready are not adjacent to the log");
@@ -91,9 +128,9 @@ impl Log {
         }
     }
 
-    fn rebase(&mut self) {
-        self.base = Position { index: self.applied.index, term: self.applied.term };
-        self.hard_state.commit = self.hard_state.commit.max(self.base.index);
+    fn set_snapshot(&mut self, snapshot: Snapshot) {
+        self.hard_state.commit = self.hard_state.commit.max(snapshot.get_metadata().index);
+        self.snapshot = snapshot;
     }
 
     fn current_snapshot(&self) -> Snapshot {
@@ -106,6 +143,10 @@ impl Log {
         let fields = header.into_iter().chain(entries.iter().map(Entry::write_to_bytes));
         join_records([join_records(fields.map(Result::unwrap))])
     }
+}
+
+fn position(entry: &Entry) -> Position {
+    Position { index: entry.index, term: entry.term }
 }
 
 impl Storage for Log {
@@ -150,13 +191,16 @@ impl Storage for Log {
         Ok(self.last().index)
     }
 
-    /// Returns a fresh snapshot, because a follower rejects one from before it became a member.
+    /// A follower needs a fresh snapshot in the end: it rejects one from before it became a member.
     fn snapshot(&self, request_index: u64, _to: u64) -> raft::Result<Snapshot> {
         if self.applied.index < request_index
             || self.env.setting("slow-snapshots") && self.env.random(4) == 0
         {
             return Err(StorageError::SnapshotTemporarilyUnavailable.into());
         }
-        Ok(self.current_snapshot())
+        let is_stale = self.env.setting("stale-snapshots")
+            && self.last_in_snapshot().index >= request_index
+            && self.env.random(2) == 0;
+        Ok(if is_stale { self.snapshot.clone() } else { self.current_snapshot() })
     }
 }

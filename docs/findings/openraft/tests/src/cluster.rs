@@ -54,6 +54,7 @@ pub struct Cluster {
     is_chunk_lost: Arc<Mutex<Option<ChunkFilter>>>,
     is_cut: Arc<Mutex<Option<Links>>>,
     unreachable: Arc<Mutex<BTreeSet<u64>>>,
+    entry_limits: Arc<Mutex<BTreeMap<(u64, u64), usize>>>,
 }
 
 impl Cluster {
@@ -101,6 +102,16 @@ impl Cluster {
     /// Fails the next append to a node with `Unreachable`, so that its sender backs off for 500 ms.
     pub fn refuse_next_append(&self, target: u64) {
         self.unreachable.lock().unwrap().insert(target);
+    }
+
+    /// Sends only `count` entries of the next append to a node that starts at the index `first`,
+    /// and reports its success as `PartialSuccess`.
+    pub fn shorten_append(&self, target: u64, first: u64, count: usize) {
+        self.entry_limits.lock().unwrap().insert((target, first), count);
+    }
+
+    pub fn has_shortened_append(&self) -> bool {
+        self.entry_limits.lock().unwrap().is_empty()
     }
 
     pub fn heal(&self) {
@@ -152,7 +163,7 @@ impl Connection {
 impl RaftNetwork<Types> for Connection {
     async fn append_entries(
         &mut self,
-        request: AppendEntriesRequest<Types>,
+        mut request: AppendEntriesRequest<Types>,
         _: RPCOption,
     ) -> RpcResult<AppendEntriesResponse<u64>> {
         let peer = self.peer(request.vote).await?;
@@ -162,7 +173,16 @@ impl RaftNetwork<Types> for Connection {
         if self.cluster.unreachable.lock().unwrap().remove(&self.target) {
             return Err(Unreachable::new(&AnyError::error("refused")).into());
         }
-        peer.append_entries(request).await.map_err(|e| NetworkError::new(&e).into())
+        let limit = request.entries.first().and_then(|first| {
+            self.cluster.entry_limits.lock().unwrap().remove(&(self.target, first.log_id.index))
+        });
+        request.entries.truncate(limit.unwrap_or(usize::MAX));
+        let last = request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id);
+        let response = peer.append_entries(request).await.map_err(|e| NetworkError::new(&e))?;
+        if limit.is_some() && response.is_success() {
+            return Ok(AppendEntriesResponse::PartialSuccess(last));
+        }
+        Ok(response)
     }
 
     async fn vote(

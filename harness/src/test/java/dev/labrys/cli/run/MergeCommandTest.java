@@ -9,6 +9,7 @@ import dev.labrys.results.Results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -56,7 +57,10 @@ final class MergeCommandTest {
     for (String name : List.of("summary.json", "junit.xml", "summary.md", "index.html")) {
       assertThat(read("merged", name)).isEqualTo(read("whole", name));
     }
-    Finding finding = Results.read(find("merged", "summary.json")).total().found().getFirst();
+    Finding finding =
+        Results.read(find("merged", "summary.json")).total().found().stream()
+            .max(Comparator.comparingLong(Finding::runs))
+            .orElseThrow();
     assertThat(finding.runs()).isGreaterThan(1);
     assertThat(labrys("replay merged/" + finding.directories().getLast()).exitCode()).isEqualTo(1);
   }

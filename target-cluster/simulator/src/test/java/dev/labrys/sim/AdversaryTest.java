@@ -201,4 +201,17 @@ final class AdversaryTest {
     system.run(SECOND);
     return system.node(1).clock().nowNanos() - before;
   }
+
+  @Test
+  void sendsARequestOnlyToALeaderThatIsAboutToStepDown() {
+    system.emit(1, new Event.State(1, 1, Event.Role.LEADER, 0));
+    use(Tactic.Kind.RACING_REQUESTS, Tactic.Kind.REQUESTS);
+    send(2, 1, Summary.Kind.VOTE_REQUEST, 1, "same term");
+    send(2, 3, Summary.Kind.VOTE_REQUEST, 2, "follower");
+    assertThat(system.received(Input.Request.class)).isEmpty();
+
+    send(2, 1, Summary.Kind.VOTE_REQUEST, 2, "later term");
+
+    assertThat(system.received(Input.Request.class)).hasSize(1);
+  }
 }

@@ -87,6 +87,17 @@ final class OperatingSystemTest {
   }
 
   @Test
+  void aFailedSyncExcusesNoUnsupportedCall() throws IOException {
+    try (TestCluster cluster = start(1, "native-after-failed-sync")) {
+      cluster.simulation.node(1).disk().set(NodeConditions.Disk.FAILING, 0);
+
+      assertThatThrownBy(() -> cluster.simulation.run(10 * SECOND))
+          .isInstanceOf(AdapterException.class)
+          .hasMessageContaining("native code");
+    }
+  }
+
+  @Test
   void aFailingDiskExcusesNoCrashBeforeASyncHasFailed() throws IOException {
     try (TestCluster cluster = start(1, "exception")) {
       cluster.simulation.node(1).disk().set(NodeConditions.Disk.FAILING, 0);

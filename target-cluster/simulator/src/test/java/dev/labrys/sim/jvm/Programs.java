@@ -55,7 +55,8 @@ final class Programs {
         System.out.println("passed " + args[1]);
       }
       case "files" -> files();
-      case "failed-sync" -> syncUntilFailure();
+      case "failed-sync" -> syncUntilFailure(() -> System.exit(0));
+      case "native-after-failed-sync" -> syncUntilFailure(() -> System.loadLibrary("rocksdbjni"));
       case "stream" -> stream();
       case "flood" -> flood();
       case "race" -> race();
@@ -102,7 +103,7 @@ final class Programs {
     System.out.println("files " + String.join(" ", intact));
   }
 
-  private static void syncUntilFailure() throws IOException, InterruptedException {
+  private static void syncUntilFailure(Runnable reaction) throws InterruptedException {
     try (RandomAccessFile file = new RandomAccessFile("log", "rw")) {
       while (true) {
         file.write('x');
@@ -111,8 +112,9 @@ final class Programs {
       }
     } catch (IOException e) {
       System.out.println("failed " + e.getMessage());
+      // In virtual time, so that the test can see the process survive the error.
       Thread.sleep(1_000);
-      throw e;
+      reaction.run();
     }
   }
 
