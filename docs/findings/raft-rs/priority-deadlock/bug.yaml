@@ -1,8 +1,8 @@
-title: A voter with a higher priority and a worse log blocks every election
+title: A node of higher priority that cannot win blocks every election
 effect: outage
 versions: [0.7.0]
 needs: "`priority`"
-found-by: hunt
+found-by: reading
 upstream:
   status: no-report-found
   searched: 2026-12-30
