@@ -46,6 +46,8 @@ type node struct {
 	// The work for the disk and for the state machine. The first write is in progress.
 	writes  []write
 	applies []Message
+	// The configuration changes that were delayed since the state machine last caught up.
+	slowChanges int
 	// Whether the next Ready must wait for a tick.
 	isBusy bool
 

@@ -116,10 +116,14 @@ func (n *node) finishWrite() {
 // batches, the node would never catch up with its clients. A follower is often slow to change its
 // configuration, so that the leader gets further changes ahead.
 func (n *node) scheduleApply() {
-	const maxBacklog = 8
+	const maxBacklog, maxSlowChanges = 8, 2
 	batch, delay := n.applies[0].Entries, n.upTo(n.applyDelay)
 	isBehind := n.state.Commit > get(batch[len(batch)-1].Index)+maxBacklog
-	if !n.isLeader() && slices.ContainsFunc(batch, isConfChange) && n.env.Rand.Intn(2) == 0 {
+	if !isBehind {
+		n.slowChanges = 0
+	}
+	if !n.isLeader() && n.slowChanges < maxSlowChanges && slices.ContainsFunc(batch, isConfChange) && n.env.Rand.Intn(2) == 0 {
+		n.slowChanges++
 		delay = n.applyDelay
 	} else if n.env.Rand.Intn(10) > 0 || isBehind {
 		delay /= 100

@@ -173,8 +173,9 @@ final class Logs {
   private void removing(NodeView node, long keptIndex) {
     Obligations nodeObligations = of(node);
     if (isSuperseded(node)) {
-      nodeObligations.acknowledged =
-          node.log.at(Math.min(nodeObligations.acknowledged.index(), keptIndex));
+      if (keptIndex < nodeObligations.acknowledged.index()) {
+        nodeObligations.acknowledged = node.log.at(keptIndex);
+      }
     } else {
       nodeObligations.committedBeforeRemoval =
           Math.max(

@@ -399,6 +399,25 @@ final class InvariantsTest {
   }
 
   @Test
+  void allowsTheLossOfUnsyncedSnapshotsButNotOfTheEntriesBeforeThem() {
+    String crashed =
+        COMMITTED
+            + """
+            1: entry 2 1 8; entry 3 1 9; durable 3 1
+            3: entry 1 1 7; entry 2 1 8; entry 3 1 9; durable 3 1
+            1: leader 1 1 3
+            2: snapshot-offered 1 1 2 1; snapshot 2 1
+            2: snapshot-offered 1 1 3 1; snapshot 3 1
+            2: crash
+            """;
+
+    assertThatCode(() -> new EventScript().play(crashed + "2: entry 1 1 7; follower 1 1 0"))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(crashed + "2: follower 1 1 0"))
+        .hasMessageContaining("acknowledged entry 1 (term 1)");
+  }
+
+  @Test
   void allowsAnotherLeaderInATermThatASoleVoterLedOnlyInMemory() {
     assertThatCode(() -> leadAgain("crash", "follower 0 0 0", "grant 2 1"))
         .doesNotThrowAnyException();
