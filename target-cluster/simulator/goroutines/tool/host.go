@@ -44,40 +44,59 @@ type process struct {
 	printed []byte
 }
 
-// host relays the simulator's inputs to one process per node. It turns their standard output and
+// relay passes the simulator's inputs to one process per node. It turns their standard output and
 // standard error into "print" outputs, and their exits into crashes.
-func host(program string) {
-	runtime.GOMAXPROCS(1)
+type relay struct {
+	program   string
+	processes map[uint64]*process
+	out       wire.Output
+}
+
+// newRelay returns a relay whose output is the first line of the protocol.
+func newRelay(program string) *relay {
 	debug.SetGCPercent(800)
+	r := &relay{program: program, processes: map[uint64]*process{}}
 	probe, hello := launch(program, 0)
 	if hello == nil {
-		fail("the node %s", probe.describeExit())
+		fail("the node ended before it could be started: %s", probe.describeExit())
 	}
 	probe.stop()
+	r.out.Begin(string(bytes.TrimSpace(hello)))
+	return r
+}
+
+func (r *relay) step(line string) {
+	words := wire.Input{Rest: line[:len(line)-1]}
+	node, _, kind := words.Number(), words.Word(), words.Word()
+	if kind == "start" {
+		r.processes[node], _ = launch(r.program, words.Number())
+	}
+	if kind == "stop" {
+		r.processes[node].stop()
+		delete(r.processes, node)
+	} else {
+		r.processes[node].step(line, &r.out)
+	}
+}
+
+// host serves the simulator over its pipes.
+func host(program string) {
+	runtime.GOMAXPROCS(1)
+	r := newRelay(program)
 	inputs, outputs, err := wire.Connect()
 	check(err)
 	in := bufio.NewReaderSize(inputs, 1<<16)
-	out := new(wire.Output).Begin(string(bytes.TrimSpace(hello)))
-	processes := map[uint64]*process{}
-	for outputs.Send(out.Take()) == nil {
+	for outputs.Send(r.out.Take()) == nil {
 		line, err := in.ReadString('\n')
 		if err != nil {
 			break
 		}
-		words := wire.Input{Rest: line[:len(line)-1]}
-		node, _, kind := words.Number(), words.Word(), words.Word()
-		if kind == "start" {
-			processes[node], _ = launch(program, words.Number())
-		}
-		if kind == "stop" {
-			processes[node].stop()
-			delete(processes, node)
-		} else {
-			processes[node].step(line, out)
-		}
-		out.Begin("done")
+		r.step(line)
+		r.out.Begin("done")
 	}
 }
+
+func nodeBeside(file string) string { return filepath.Join(filepath.Dir(file), "node") }
 
 // environment returns the variables of a process that runs in virtual time.
 func environment(program string, seed uint64) []string {
@@ -93,14 +112,15 @@ func environment(program string, seed uint64) []string {
 // launch starts a node in an empty directory, and returns its first line; nil if it has exited.
 func launch(program string, seed uint64) (*process, []byte) {
 	stdin, stdout := pipe(), pipe()
-	defer syscall.Close(stdin[0])
-	defer syscall.Close(stdout[1])
 	p := &process{stdin: wire.Pipe(stdin[1]), stdout: wire.Pipe(stdout[0]), dir: must(os.MkdirTemp(filepath.Dir(program), "node"))}
 	p.in = bufio.NewReaderSize(p.stdout, 1<<14)
 	files := []uintptr{uintptr(stdin[0]), uintptr(stdout[1]), uintptr(stdout[1])}
 	p.pid = must(syscall.ForkExec(program, []string{"node"}, &syscall.ProcAttr{
 		Dir: p.dir, Env: environment(program, seed), Files: files,
 	}))
+	// While these are open, the exit of the node goes unnoticed.
+	check(syscall.Close(stdin[0]))
+	check(syscall.Close(stdout[1]))
 	return p, p.readOutputs()
 }
 

@@ -14,7 +14,7 @@ const usage = `usage:
   tool test TEST   run the tests in the program TEST; see -help
   tool adapter DIR [PACKAGE | PREFIX/...]...
                    build the adapter in DIR as ./node, and instrument these packages
-  tool host NODE   serve the simulator with processes of the program NODE`
+  tool [host NODE] serve the simulator with processes of NODE, by default the node beside this tool`
 
 func main() {
 	switch args := os.Args[1:]; {
@@ -22,6 +22,8 @@ func main() {
 		buildLab(args[1])
 	case len(args) >= 2 && args[0] == "adapter":
 		buildAdapter(args[1], args[2:])
+	case len(args) == 0:
+		host(nodeBeside(must(os.Executable())))
 	case len(args) == 2 && args[0] == "host":
 		host(args[1])
 	case len(args) == 2 && args[0] == "lab-tests":

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -46,6 +47,58 @@ var patchesBeforeGo122 = []patch{
 	{"alg.go", `getRandomData\((.*)\)`, "labrysFill($1)"},
 }
 
+const mapsDir = "../internal/runtime/maps/"
+
+// Addresses depend on the timing of threads, so they must not determine the order of a map.
+var patchesSinceGo126 = []patch{
+	{mapsDir + "map.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+	{mapsDir + "runtime.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+	{mapsDir + "runtime_fast64.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+	{mapsDir + "table.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+}
+
+const mapsAddition = `package maps
+
+import (
+	"internal/abi"
+	"unsafe"
+)
+
+// LabrysIdentify is set before any other package is initialized.
+var LabrysIdentify func(unsafe.Pointer) uintptr
+
+func labrysHash(typ *abi.MapType, key unsafe.Pointer, seed uintptr) uintptr {
+	if kind := typ.Key.Kind(); LabrysIdentify != nil && (kind == abi.Pointer || kind == abi.Chan) {
+		identity := LabrysIdentify(*(*unsafe.Pointer)(key))
+		return typ.Hasher(abi.NoEscape(unsafe.Pointer(&identity)), seed)
+	}
+	return typ.Hasher(key, seed)
+}
+`
+
+// Objects are numbered when they are first hashed. They stay alive, so that no address is reused.
+const identityAddition = `package runtime
+
+import (
+	"internal/runtime/maps"
+	"unsafe"
+)
+
+var labrysIdentities = map[unsafe.Pointer]uintptr{nil: 0}
+
+func init() {
+	maps.LabrysIdentify = func(object unsafe.Pointer) uintptr {
+		if spanOfHeap(uintptr(object)) == nil {
+			return uintptr(object)
+		}
+		if next := uintptr(len(labrysIdentities)); labrysIdentities[object] == 0 {
+			labrysIdentities[object] = next
+		}
+		return labrysIdentities[object]
+	}
+}
+`
+
 const runtimeAddition = `package runtime
 
 var labrysState uint64
@@ -73,6 +126,17 @@ func labrysFill(data []byte) {
 }
 `
 
+func (w *workspace) patches() []patch {
+	if w.minorVersion < 22 {
+		return append(commonPatches, patchesBeforeGo122...)
+	}
+	patches := append(commonPatches, patchesSinceGo122...)
+	if w.minorVersion >= 26 {
+		patches = append(patches, patchesSinceGo126...)
+	}
+	return patches
+}
+
 // writeOverlay writes a build overlay that makes the runtime deterministic, and returns its path. It
 // returns false if this toolchain can't be patched.
 func (w *workspace) writeOverlay() (string, bool) {
@@ -81,13 +145,12 @@ func (w *workspace) writeOverlay() (string, bool) {
 	if w.minorVersion < minExactVersion || w.minorVersion > maxExactVersion || isDownloaded {
 		return "", false
 	}
-	patches := append(commonPatches, patchesSinceGo122...)
-	if w.minorVersion < 22 {
-		patches = append(commonPatches, patchesBeforeGo122...)
-	}
 	runtime := filepath.Join(w.goroot, "src", "runtime")
 	texts := map[string]string{"labrys.go": runtimeAddition}
-	for _, p := range patches {
+	if w.minorVersion >= 26 {
+		texts[mapsDir+"labrys.go"], texts["labrys_identity.go"] = mapsAddition, identityAddition
+	}
+	for _, p := range w.patches() {
 		if texts[p.file] == "" {
 			texts[p.file] = string(must(os.ReadFile(filepath.Join(runtime, p.file))))
 		}
@@ -99,8 +162,8 @@ func (w *workspace) writeOverlay() (string, bool) {
 	}
 	replacements := map[string]string{}
 	for name, text := range texts {
-		w.write("labrys/overlay/"+name, text)
-		replacements[filepath.Join(runtime, name)] = filepath.Join(w.gopath, "src/labrys/overlay", name)
+		w.write(path.Join("labrys/overlay/runtime", name), text)
+		replacements[filepath.Join(runtime, name)] = filepath.Join(w.gopath, "src/labrys/overlay/runtime", name)
 	}
 	w.write("labrys/overlay.json", string(must(json.Marshal(map[string]interface{}{"Replace": replacements}))))
 	return filepath.Join(w.gopath, "src/labrys/overlay.json"), true

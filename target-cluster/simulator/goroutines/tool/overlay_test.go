@@ -22,13 +22,6 @@ func installedToolchain(t *testing.T) *workspace {
 	return w
 }
 
-func patchesFor(w *workspace) []patch {
-	if w.minorVersion < 22 {
-		return append(patchesBeforeGo122, commonPatches...)
-	}
-	return append(patchesSinceGo122, commonPatches...)
-}
-
 func readRuntime(goroot, name string) string {
 	return string(must(os.ReadFile(filepath.Join(goroot, "src", "runtime", name))))
 }
@@ -41,7 +34,7 @@ func writeFile(name, text string) string {
 
 // copyRuntime copies the files that are patched to another GOROOT, and makes the workspace use it.
 func copyRuntime(w *workspace, goroot string) {
-	for _, p := range patchesFor(w) {
+	for _, p := range w.patches() {
 		writeFile(filepath.Join(goroot, "src", "runtime", p.file), readRuntime(w.goroot, p.file))
 	}
 	w.goroot = goroot
@@ -49,10 +42,10 @@ func copyRuntime(w *workspace, goroot string) {
 
 func TestEveryPatchMatchesTheInstalledRuntime(t *testing.T) {
 	w := installedToolchain(t)
-	for _, p := range patchesFor(w) {
+	for _, p := range w.patches() {
 		matches := regexp.MustCompile(p.pattern).FindAllString(readRuntime(w.goroot, p.file), -1)
-		// Only the hash keys are initialized in more than one place.
-		if len(matches) == 0 || len(matches) > 1 && p.file != "alg.go" {
+		// Only hashes are seeded and computed in more than one place.
+		if len(matches) == 0 || len(matches) > 1 && p.file != "alg.go" && !strings.HasPrefix(p.file, mapsDir) {
 			t.Errorf("%s matches %d times in %s", p.pattern, len(matches), p.file)
 		}
 	}
@@ -66,7 +59,7 @@ func TestPatchedRuntimeParsesAndKeepsLineNumbers(t *testing.T) {
 	}
 	var overlay struct{ Replace map[string]string }
 	check(json.Unmarshal(must(os.ReadFile(path)), &overlay))
-	for _, p := range patchesFor(w) {
+	for _, p := range w.patches() {
 		original := readRuntime(w.goroot, p.file)
 		patched := string(must(os.ReadFile(overlay.Replace[filepath.Join(w.goroot, "src", "runtime", p.file)])))
 		if _, err := parser.ParseFile(token.NewFileSet(), p.file, patched, 0); err != nil {
@@ -81,7 +74,7 @@ func TestPatchedRuntimeParsesAndKeepsLineNumbers(t *testing.T) {
 func TestRuntimeIsNotPatchedIfAnyPatternIsMissing(t *testing.T) {
 	w := installedToolchain(t)
 	copyRuntime(w, t.TempDir())
-	for _, p := range patchesFor(w) {
+	for _, p := range w.patches() {
 		file, original := filepath.Join(w.goroot, "src", "runtime", p.file), readRuntime(w.goroot, p.file)
 		writeFile(file, regexp.MustCompile(p.pattern).ReplaceAllString(original, "changed"))
 		if _, isExact := w.writeOverlay(); isExact {

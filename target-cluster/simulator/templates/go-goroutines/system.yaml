@@ -10,7 +10,7 @@ build:
   - adapter
   - "{here}"
   # The packages whose goroutines Labrys may delay, such as example.com/raft/...@PACKAGES@
-simulate: ["{build}/tool", host, "{build}/node"]
+simulate: ["{build}/tool"]
 # A panic in these functions is an error of the adapter. Any other is a bug in the library.
 adapter-functions: 'main\.(?!fatal\()'
 # The maximum election timeout, in virtual time.
