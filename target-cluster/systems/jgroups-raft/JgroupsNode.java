@@ -201,6 +201,13 @@ final class JgroupsNode implements StateMachine, KeyValues.Replica {
     }
   }
 
+  /// A change always goes through the log, even if there is nothing to change.
+  @Override
+  public void setMember(String name, boolean isMember) throws Exception {
+    requireLeader();
+    (isMember ? raft.addServer(name) : raft.removeServer(name)).get();
+  }
+
   @Override
   public void snapshot() throws Exception {
     raft.snapshot();

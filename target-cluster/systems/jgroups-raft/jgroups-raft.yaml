@@ -33,7 +33,9 @@ start:
 addresses: ip
 election-timeout: "{failover-time}ms"
 status: true
-admin: [snapshot]
+admin: [members, snapshot]
+cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]
+tolerates: [membership-changes]
 settings:
   version: 1.1.4.Final
   reads: log

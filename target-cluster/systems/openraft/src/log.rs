@@ -150,8 +150,7 @@ impl RaftLogStorage<Types> for Log {
     async fn save_vote(&mut self, vote: &Vote) -> StorageResult<()> {
         self.shared.reporter().vote(*vote);
         self.write(Record::Vote(*vote));
-        self.shared.sync(FILE).await;
-        Ok(())
+        self.shared.sync(FILE).await
     }
 
     async fn read_vote(&mut self) -> StorageResult<Option<Vote>> {
@@ -164,7 +163,7 @@ impl RaftLogStorage<Types> for Log {
             self.write(Record::Committed(committed));
         }
         if self.save_committed == Saving::Synced {
-            self.shared.sync(FILE).await;
+            self.shared.sync(FILE).await?;
         }
         Ok(())
     }
@@ -185,7 +184,9 @@ impl RaftLogStorage<Types> for Log {
         let (log, last) = (self.clone(), self.contents().last());
         tokio::spawn(async move {
             if !log.skips_sync {
-                log.shared.sync(FILE).await;
+                if let Err(error) = log.shared.sync(FILE).await {
+                    return callback.log_io_completed(Err(std::io::Error::other(error)));
+                }
                 log.shared.context.report(Event::Durable(position(last)));
             }
             callback.log_io_completed(Ok(()));
@@ -196,8 +197,7 @@ impl RaftLogStorage<Types> for Log {
     async fn truncate(&mut self, first: LogId) -> StorageResult<()> {
         self.shared.reporter().truncate(first);
         self.write(Record::Truncate(first.index));
-        self.shared.sync(FILE).await;
-        Ok(())
+        self.shared.sync(FILE).await
     }
 
     async fn purge(&mut self, last: LogId) -> StorageResult<()> {
@@ -205,7 +205,6 @@ impl RaftLogStorage<Types> for Log {
         self.shared.reporter().snapshot(position(last));
         self.contents().update(Record::Purge(last));
         self.shared.context.replace(FILE, &self.contents().compacted());
-        self.shared.sync(FILE).await;
-        Ok(())
+        self.shared.sync(FILE).await
     }
 }

@@ -101,9 +101,9 @@ impl Machine {
         is_newest
     }
 
-    async fn persist(&self, data: &[u8]) {
+    async fn persist(&self, data: &[u8]) -> StorageResult<()> {
         self.shared.context.replace(FILE, data);
-        self.shared.sync(FILE).await;
+        self.shared.sync(FILE).await
     }
 }
 
@@ -117,7 +117,7 @@ impl RaftSnapshotBuilder<Types> for Builder {
         self.machine.shared.jitter().await;
         self.machine.shared.stall(4).await;
         if self.machine.offer(&self.snapshot) && !self.machine.is_durable {
-            self.machine.persist(self.snapshot.snapshot.get_ref()).await;
+            self.machine.persist(self.snapshot.snapshot.get_ref()).await?;
         }
         Ok(self.snapshot.clone())
     }
@@ -139,7 +139,7 @@ impl RaftStateMachine<Types> for Machine {
         let results = entries.into_iter().map(|entry| self.execute(entry)).collect();
         if self.is_durable {
             let data = self.state().encode();
-            self.persist(&data).await;
+            self.persist(&data).await?;
         }
         Ok(results)
     }
@@ -166,7 +166,7 @@ impl RaftStateMachine<Types> for Machine {
         self.shared.context.report(Event::Digest { index: last.index, hash: state.store.digest() });
         self.offer(&state.to_snapshot(&self.shared.context));
         *self.state() = state;
-        self.persist(&data).await;
+        self.persist(&data).await?;
         self.shared.context.report(Event::Durable(last));
         Ok(())
     }

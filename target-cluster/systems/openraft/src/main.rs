@@ -15,7 +15,9 @@ use std::time::Duration;
 use labrys::tokio::{Context, Message, Service};
 use labrys::{Event, Input, Reply, Store};
 use openraft::error::{ClientWriteError, ForwardToLeader, RaftError};
-use openraft::{Config, EmptyNode, Raft, ServerState, SnapshotPolicy, TryAsRef};
+use openraft::{
+    AnyError, Config, EmptyNode, Raft, ServerState, SnapshotPolicy, StorageIOError, TryAsRef,
+};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -68,12 +70,16 @@ impl Shared {
         }
     }
 
-    async fn sync(&self, file: &str) {
+    async fn sync(&self, file: &str) -> StorageResult<()> {
         if self.syncs_one_file {
             self.context.sync_file(file).await
         } else {
             self.context.sync().await
         }
+        if self.context.has_failed_sync() {
+            return Err(StorageIOError::write(AnyError::error("the disk has failed")).into());
+        }
+        Ok(())
     }
 }
 
@@ -91,7 +97,7 @@ fn main() -> std::io::Result<()> {
 }
 
 impl Service for Node {
-    const FEATURES: &str = "state log apply durable messages members learners campaign snapshot read-index always-replies";
+    const FEATURES: &str = "state log apply durable messages members learners campaign snapshot read-index always-replies disk-errors";
 
     async fn start(context: Arc<Context>) -> Node {
         let shared = Arc::new(Shared {

@@ -30,6 +30,9 @@ pub enum Input {
 }
 
 impl Input {
+    /// The ID in [`Input::Synced`] if the oldest sync has failed (feature `disk-errors`).
+    pub const FAILED_SYNC: u64 = i64::MAX as u64;
+
     pub(crate) fn parse(kind: &str, mut words: Words) -> Input {
         let id = words.number();
         match kind {

@@ -1,6 +1,7 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::io;
 use std::ops::Deref;
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -13,6 +14,9 @@ pub struct Context {
     pub(crate) env: Arc<Env>,
     /// The calls and syncs in progress.
     pending: Mutex<BTreeMap<u64, oneshot::Sender<Option<Vec<u8>>>>>,
+    /// The IDs of those syncs, which complete in order.
+    syncs: Mutex<VecDeque<u64>>,
+    has_failed_sync: AtomicBool,
 }
 
 /// The request or the response of a call.
@@ -42,7 +46,12 @@ impl Deref for Context {
 
 impl Context {
     pub(crate) fn new(env: Arc<Env>) -> Context {
-        Context { env, pending: Mutex::default() }
+        Context {
+            env,
+            pending: Mutex::default(),
+            syncs: Mutex::default(),
+            has_failed_sync: false.into(),
+        }
     }
 
     /// Calls [`Service::call`](super::Service::call) on another node. The call has its own
@@ -62,12 +71,17 @@ impl Context {
 
     /// Waits until all earlier writes are durable. The node's other tasks keep running.
     pub async fn sync(&self) {
-        self.wait(|id| self.env.sync(id)).await;
+        self.wait(|id| self.env.sync(self.queue_sync(id))).await;
     }
 
     /// Like [`Context::sync`], but covers only one file, as on a real disk.
     pub async fn sync_file(&self, file: &str) {
-        self.wait(|id| self.env.sync_file(id, file)).await;
+        self.wait(|id| self.env.sync_file(self.queue_sync(id), file)).await;
+    }
+
+    /// With the feature `disk-errors`, check this after each sync. Once one has failed, all do.
+    pub fn has_failed_sync(&self) -> bool {
+        self.has_failed_sync.load(Relaxed)
     }
 
     /// Sometimes lets other tasks overtake this one, and rarely for up to `max`. Call it wherever
@@ -100,6 +114,18 @@ impl Context {
         }
         begin(id);
         receiver.await.expect("the sender is kept while the receiver waits")
+    }
+
+    fn queue_sync(&self, id: u64) -> u64 {
+        self.syncs.lock().unwrap().push_back(id);
+        id
+    }
+
+    pub(crate) fn complete_sync(&self, has_failed: bool) {
+        self.has_failed_sync.fetch_or(has_failed, Relaxed);
+        if let Some(id) = self.syncs.lock().unwrap().pop_front() {
+            self.complete(id, None);
+        }
     }
 
     pub(crate) fn complete(&self, id: u64, result: Option<Vec<u8>>) {

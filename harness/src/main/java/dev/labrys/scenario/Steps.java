@@ -122,7 +122,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
     // Without a leader, the next messages and writes are those of the election.
     Target voters = draw.any(ONE, FOLLOWERS, FOLLOWERS);
     Fault failure =
-        cluster.profile() == Profile.SERVERS && draw.chance(40)
+        cluster.profile().isSimulated() && draw.chance(40)
             ? DISK_ERROR.on(ONE)
             : new FaultMix(draw, cluster).crashAfterMessage(voters);
     return mayRestart && draw.chance(60) && cluster.allows(failure)

@@ -88,6 +88,11 @@ record BugCase(
     return new Experiment.ClusterPlan(system, Deployment.SIMULATION, 3, settings);
   }
 
+  /// Returns the cluster whose runs this case can share with others.
+  Experiment.ClusterPlan sharedCluster() {
+    return hasProbe() ? cluster().with(3, settings.with(Fixes.SETTING, Fixes.WATCHED)) : cluster();
+  }
+
   /// Returns whether a violation is attributed to this bug or, without a probe, has its symptoms.
   ///
   /// @param reachedNanos when the run first showed the faulty condition

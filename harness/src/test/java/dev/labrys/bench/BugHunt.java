@@ -15,18 +15,22 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// Performs the runs of `labrys hunt` on one thread, until they have detected all its cases.
+///
+/// The patched cases of a library share each run that does not depend on their fixes. A case is
+/// charged the time of those runs and of its own.
 final class BugHunt implements Observer {
   /// The unit of the times in `/proc`.
   private static final double TICKS_PER_SECOND = 100;
@@ -38,7 +42,12 @@ final class BugHunt implements Observer {
   /// When the current run first showed each bug's faulty condition.
   private final Map<String, Long> reachedNanos = new HashMap<>();
 
-  /// @param cases cases that share a cluster
+  private double lastSeconds;
+
+  /// What a run has shown, and the CPU time that it took.
+  private record Outcome(Set<String> reached, Set<BugCase> detected, double seconds) {}
+
+  /// @param cases cases with the same [BugCase#sharedCluster]
   /// @param progress gets a line for each violation, so that it can be traced
   BugHunt(List<BugCase> cases, Drivers drivers, PrintWriter progress) {
     this.cases = cases;
@@ -47,42 +56,55 @@ final class BugHunt implements Observer {
   }
 
   List<BugResult> perform(long seed, int seconds) throws IOException {
-    List<BugCase> pending = new ArrayList<>(cases);
     // This builds the system, which is not measured.
-    Swarm swarm =
-        Swarm.of(pending.getFirst().cluster(), OptionalInt.empty(), KnownFindings.NONE, drivers);
-
-    Iterator<Swarm.Slot> slots = swarm.slots(new Seed(seed)).iterator();
-    Map<String, Double> reached = new HashMap<>();
-    List<BugResult> results = new ArrayList<>();
-    double start = cpuSeconds();
-    try (HuntRuns runs = new HuntRuns(drivers, swarm)) {
+    Swarm shared = swarm(cases.getFirst().sharedCluster());
+    Map<BugCase, Swarm> pending = new LinkedHashMap<>();
+    Map<BugCase, BugResult> results = new LinkedHashMap<>();
+    for (BugCase each : cases) {
+      pending.put(each, swarm(each.cluster()));
+      results.put(each, new BugResult(each.id(), seed, BugResult.NEVER, BugResult.NEVER, 0, 0));
+    }
+    Iterator<Swarm.Slot> slots = shared.slots(new Seed(seed)).iterator();
+    lastSeconds = cpuSeconds();
+    try (HuntRuns runs = new HuntRuns(drivers, shared)) {
       while (!pending.isEmpty()) {
         Swarm.Slot slot = slots.next();
-        Experiment experiment = swarm.draw(slot);
-        reachedNanos.clear();
-        Optional<Trial> trial = runs.perform(slot, experiment, this);
-        double spent = cpuSeconds() - start;
-        reachedNanos.keySet().forEach(bug -> reached.putIfAbsent(bug, spent));
-        Set<BugCase> detected =
-            trial.isPresent()
-                ? detectedBy(slot, trial.get(), experiment, runs.triage())
-                : new LinkedHashSet<>();
-        detected.retainAll(pending);
-        for (BugCase each : List.copyOf(spent >= seconds ? pending : detected)) {
-          results.add(
-              new BugResult(
-                  each.id(),
-                  seed,
-                  reached.getOrDefault(each.name(), BugResult.NEVER),
-                  detected.contains(each) ? spent : BugResult.NEVER,
-                  slot.number(),
-                  spent));
-          pending.remove(each);
+        Optional<Outcome> common =
+            pending.size() > 1 ? Optional.of(run(runs, shared, slot)) : Optional.empty();
+        for (Map.Entry<BugCase, Swarm> entry : pending.entrySet()) {
+          BugCase each = entry.getKey();
+          boolean differs =
+              common.isEmpty() || (each.hasProbe() && common.get().reached().contains(each.name()));
+          Outcome own = differs ? run(runs, entry.getValue(), slot) : common.orElseThrow();
+          results.computeIfPresent(
+              each,
+              (_, result) ->
+                  result.after(
+                      own.seconds(),
+                      own.reached().contains(each.name()),
+                      own.detected().contains(each)));
         }
+        pending
+            .keySet()
+            .removeIf(each -> Objects.requireNonNull(results.get(each)).covers(seconds));
       }
     }
-    return results;
+    return List.copyOf(results.values());
+  }
+
+  private Swarm swarm(Experiment.ClusterPlan cluster) throws IOException {
+    return Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
+  }
+
+  private Outcome run(HuntRuns runs, Swarm swarm, Swarm.Slot slot) throws IOException {
+    double start = lastSeconds;
+    Experiment experiment = swarm.draw(slot);
+    reachedNanos.clear();
+    Optional<Trial> trial = runs.perform(slot, experiment, this);
+    Set<BugCase> detected =
+        trial.isPresent() ? detectedBy(slot, trial.get(), experiment, runs.triage()) : Set.of();
+    lastSeconds = cpuSeconds();
+    return new Outcome(Set.copyOf(reachedNanos.keySet()), detected, lastSeconds - start);
   }
 
   private Set<BugCase> detectedBy(
@@ -104,8 +126,11 @@ final class BugHunt implements Observer {
                       reachedNanos.getOrDefault(each.name(), Long.MAX_VALUE)))
               .toList();
       progress.printf(
-          "  run %d %s: %s%n",
-          slot.number(), candidates.stream().map(BugCase::name).toList(), violation.describe());
+          "  run %d (%s) %s: %s%n",
+          slot.number(),
+          slot.scenario(),
+          candidates.stream().map(BugCase::name).toList(),
+          violation.describe());
       candidates.stream().filter(BugCase::isTraced).forEach(detected::add);
     }
     return detected;

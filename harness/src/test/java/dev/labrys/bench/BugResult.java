@@ -40,6 +40,18 @@ record BugResult(String id, long seed, double reached, double detected, long run
         Double.parseDouble(fields[5]));
   }
 
+  /// Adds a run.
+  BugResult after(double seconds, boolean isReached, boolean isDetected) {
+    double total = spent + seconds;
+    return new BugResult(
+        id,
+        seed,
+        isReached ? Math.min(reached, total) : reached,
+        isDetected ? total : NEVER,
+        runs + 1,
+        total);
+  }
+
   String line() {
     return String.format(
         Locale.ROOT, "%s\t%d\t%.1f\t%.1f\t%d\t%.1f\n", id, seed, reached, detected, runs, spent);

@@ -29,8 +29,8 @@ record BugScores(SequencedMap<BugCase, List<BugResult>> results, int seconds) {
 
             ![The share of the cases that were reached and detected, over CPU time](plot.svg)
 
-            A dash is a miss. Once most seeds have missed a case, the others are skipped. Old releases have no probes, so only a log
-            line can show that their bugs were reached.
+            A dash is a miss. Once most seeds agree, the others are skipped, and the worst time stands for the median.
+            Old releases have no probes, so only a log line can show that their bugs were reached.
 
             | Case | Found by | Reached after | Detected after | Median |
             |---|---|--:|--:|--:|

@@ -69,21 +69,23 @@ final class BugsRun implements Callable<Integer> {
     Collection<List<BugCase>> groups =
         cases.stream()
             .collect(
-                Collectors.groupingBy(BugCase::cluster, LinkedHashMap::new, Collectors.toList()))
+                Collectors.groupingBy(
+                    BugCase::sharedCluster, LinkedHashMap::new, Collectors.toList()))
             .values();
     SequencedMap<BugCase, List<BugResult>> results = new LinkedHashMap<>();
     cases.forEach(each -> results.put(each, new ArrayList<>()));
-    Set<BugCase> missed = new HashSet<>();
+    Set<BugCase> decided = new HashSet<>();
     for (long seed = 1; seed <= seeds; seed++) {
       for (List<BugCase> group : groups) {
-        measure(group.stream().filter(each -> !missed.contains(each)).toList(), seed, log);
+        measure(group.stream().filter(each -> !decided.contains(each)).toList(), seed, log);
       }
       Map<String, BugResult> done = BugResult.read(log, seed, seconds);
       results.forEach((each, hunts) -> {
         Optional.ofNullable(done.get(each.id())).ifPresent(hunts::add);
-        // Further seeds can't change the median, and misses take most of the time.
-        if (2 * hunts.stream().filter(hunt -> hunt.detected() > seconds).count() > seeds) {
-          missed.add(each);
+        // Further seeds can't move the median across the time limit.
+        long misses = hunts.stream().filter(hunt -> hunt.detected() > seconds).count();
+        if (2 * Math.max(misses, hunts.size() - misses) > seeds) {
+          decided.add(each);
         }
       });
     }

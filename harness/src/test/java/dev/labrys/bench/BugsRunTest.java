@@ -2,19 +2,32 @@ package dev.labrys.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
+import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFinding;
+import dev.labrys.experiment.spec.KnownFindings;
+import dev.labrys.record.node.Observer;
+import dev.labrys.scenario.Scenarios;
+import dev.labrys.scenario.Swarm;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.system.file.Fixes;
 import dev.labrys.system.file.Systems;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +109,48 @@ final class BugsRunTest {
     BugResult result = BugResult.parse(Files.readAllLines(log).getLast());
     assertThat(result.detected()).isFinite();
     assertThat(result.reached()).isFinite();
+  }
+
+  @Test
+  @Tag("full")
+  void runIsTheSameWithoutTheFixesThatItDoesNotAskFor() throws IOException {
+    try (Drivers drivers = new Drivers(Registry.ofUser())) {
+      Set<String> asked = new HashSet<>();
+      List<Long> steps = stepsOfFewVoters(Fixes.WATCHED, asked, drivers);
+
+      assertThat(asked).isNotEmpty().hasSizeLessThan(Systems.named("etcd-raft").bugs().size());
+      assertThat(stepsOfFewVoters(String.join("+", asked), new HashSet<>(), drivers))
+          .isEqualTo(steps);
+      assertThat(stepsOfFewVoters("none", new HashSet<>(), drivers)).isNotEqualTo(steps);
+    }
+  }
+
+  private static List<Long> stepsOfFewVoters(String fixes, Set<String> probes, Drivers drivers)
+      throws IOException {
+    Experiment.ClusterPlan cluster =
+        new Experiment.ClusterPlan(
+            "etcd-raft", Deployment.SIMULATION, 3, Settings.NONE.with(Fixes.SETTING, fixes));
+    Swarm swarm = Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
+    List<Long> steps = new ArrayList<>();
+    Observer observer =
+        new Observer() {
+          @Override
+          public void output(long nanos, int node, Output output) {
+            if (output instanceof Output.Probe(String bug)) {
+              probes.add(bug);
+            } else {
+              steps.add(nanos);
+            }
+          }
+        };
+    for (int seed = 1; seed <= 3; seed++) {
+      Trial _ =
+          Trial.observed(
+              swarm.draw(Scenarios.named("few-voters"), seed),
+              drivers,
+              simulation -> simulation.observe(observer));
+    }
+    return steps;
   }
 
   @Test

@@ -120,8 +120,10 @@ final class LibraryMutantsRun implements Callable<Integer> {
             trial.flatMap(each -> each.violations().stream().findFirst()).map(Violation::describe);
         violation
             .or(() -> trial.flatMap(Trial::adapterFailure))
-            .ifPresent(
-                text -> spec.commandLine().getErr().printf("  run %d: %s%n", slot.number(), text));
+            .ifPresent(text ->
+                spec.commandLine()
+                    .getErr()
+                    .printf("  run %d (%s): %s%n", slot.number(), slot.scenario(), text));
         if (violation.isPresent() || spent >= seconds) {
           drivers.of(cluster).simulated().orElseThrow().stopIdleProcesses();
           return new BugResult(

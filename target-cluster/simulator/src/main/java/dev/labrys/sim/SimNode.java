@@ -8,6 +8,7 @@ import dev.labrys.record.node.Limit;
 import dev.labrys.record.node.LimitException;
 import dev.labrys.record.node.Observer;
 import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
@@ -104,7 +105,7 @@ public final class SimNode {
     return disk;
   }
 
-  /// Returns whether the running process has been told that a sync has failed.
+  /// Returns whether the running process has had a write or a sync fail.
   boolean hasFailedSync() {
     return hasFailedSync;
   }
@@ -359,6 +360,10 @@ public final class SimNode {
       disk.write(survivors);
       return;
     }
+    if (output instanceof Output.Write && losesWrites()) {
+      hasFailedSync = true;
+      return;
+    }
     if (exitsOnDiskError(output)) {
       kill();
       return;
@@ -408,18 +413,24 @@ public final class SimNode {
   /// A node that has seen an error may exit. One that can't see it behaves as if it did that.
   private boolean exitsOnDiskError(Output output) {
     return output instanceof Output.Write
-        ? disk.isFailing() && syncFailure().isEmpty()
-        : hasFailedSync && output instanceof Output.Crash;
+        ? disk.isFailing() && !failsOnlySyncs()
+        : hasFailedSync && (output instanceof Output.Crash || output instanceof Output.Fsync);
   }
 
-  private Optional<Input> syncFailure() {
-    return simulation.processes().filter(_ -> disk.failsOnlySyncs()).flatMap(Nodes::syncFailure);
+  private boolean losesWrites() {
+    return (hasFailedSync || disk.isFailing())
+        && simulation.features().contains(Feature.DISK_ERRORS);
+  }
+
+  /// The driver of a server decides what such a sync loses.
+  private boolean failsOnlySyncs() {
+    return disk.failsOnlySyncs() && simulation.processes().isPresent();
   }
 
   private void completeSync(long id) {
-    Optional<Input> failure = syncFailure();
-    hasFailedSync |= failure.isPresent();
-    enqueue(failure.orElse(new Input.Synced(id)));
+    boolean hasFailed = failsOnlySyncs() || losesWrites();
+    hasFailedSync |= hasFailed;
+    enqueue(new Input.Synced(hasFailed ? Input.Synced.FAILED : id));
   }
 
   private void crash(String reason) {

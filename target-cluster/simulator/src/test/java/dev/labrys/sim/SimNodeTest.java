@@ -8,8 +8,10 @@ import static dev.labrys.sim.ScriptedSystem.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.cluster.NodeConditions;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.LimitException;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import java.util.HashSet;
@@ -166,5 +168,36 @@ final class SimNodeTest {
     system.run(2 * SECOND);
 
     assertThat(system.received(Input.Timer.class)).hasSize(110_000);
+  }
+
+  @Test
+  void nodeThatHandlesDiskErrorsLosesItsWritesUntilItRestarts() {
+    ScriptedSystem handling = new ScriptedSystem(1, Feature.DISK_ERRORS);
+    SimNode failing = handling.node(1);
+    handling.emit(1, ScriptedSystem.append("log", "kept"), new Output.Sync(1));
+    handling.run(SECOND);
+    failing.disk().set(NodeConditions.Disk.FULL, 0);
+    handling.emit(1, ScriptedSystem.append("log", "lost"));
+    failing.disk().set(NodeConditions.Disk.HEALTHY, 0);
+    handling.emit(1, ScriptedSystem.append("log", "later"), new Output.Sync(2));
+    handling.run(SECOND);
+    handling.emit(1, new Output.Crash("the disk has failed"));
+
+    assertThat(handling.received(Input.Synced.class))
+        .map(ScriptedSystem.Received::input)
+        .containsExactly(new Input.Synced(1), new Input.Synced(Input.Synced.FAILED));
+    assertThat(failing.crashReason()).isEmpty();
+
+    failing.start();
+    assertThat(handling.recoveredFiles()).containsEntry("log", "kept");
+  }
+
+  @Test
+  void failingDiskDoesNotExcuseANodeThatHasNotUsedIt() {
+    ScriptedSystem handling = new ScriptedSystem(1, Feature.DISK_ERRORS);
+    handling.node(1).disk().set(NodeConditions.Disk.FULL, 0);
+
+    assertThatThrownBy(() -> handling.emit(1, new Output.Crash("a bug")))
+        .hasMessage("n1 crashed: a bug");
   }
 }

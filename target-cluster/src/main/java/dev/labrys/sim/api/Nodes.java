@@ -26,11 +26,6 @@ public interface Nodes extends AutoCloseable {
   /// Notes that a stopped node has lost power, with `Feature.PROCESS`.
   default void losePower(int node) {}
 
-  /// Returns the input that tells a node that its oldest sync has failed, if nodes can learn that.
-  default Optional<Input> syncFailure() {
-    return Optional.empty();
-  }
-
   /// Releases the resources of the run. Every node has been stopped, unless the run failed.
   @Override
   default void close() {}

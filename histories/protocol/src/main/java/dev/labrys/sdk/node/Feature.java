@@ -37,6 +37,9 @@ public enum Feature {
   READ_INDEX,
   /// Answers every client and admin request in the end, unless the node stops.
   ALWAYS_REPLIES,
+  /// Keeps running when a write fails. That write and all later ones are lost, each [Output.Sync]
+  /// ends with [Input.Synced#FAILED], and the node may crash. It is restarted with a healthy disk.
+  DISK_ERRORS,
   /// Handles [Input.TakeSnapshot].
   SNAPSHOT,
   /// Detects corruption in files whose names start with `log`, `snapshot` or `vote`, and then

@@ -35,7 +35,10 @@ public sealed interface Input {
   record Timer(int id) implements Input {}
 
   /// An [Output.Sync] has completed. Syncs complete in order.
-  record Synced(long id) implements Input {}
+  record Synced(long id) implements Input {
+    /// Stands for the ID of a sync that has failed; see [Feature#DISK_ERRORS].
+    public static final long FAILED = Long.MAX_VALUE;
+  }
 
   /// A client request in ASCII: `get KEY`, `put KEY VALUE` or `cas KEY OLD NEW`. It is delivered at
   /// most once, and its `id` is unique within the run. `OLD` is `-` if the key must not exist.

@@ -23,9 +23,6 @@ public record Boot(
   /// The only timer that the host uses.
   public static final int TIMER = 0;
 
-  /// The ID with which the host learns that its oldest sync has failed. Its own are all 0.
-  public static final long FAILED_SYNC = 1;
-
   // The host reports these by appending to files that never reach the disk.
   public static final String EVENTS = "events";
   public static final String EXIT_CODE = "exit-code";

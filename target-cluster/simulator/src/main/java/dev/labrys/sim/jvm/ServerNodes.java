@@ -74,7 +74,7 @@ public final class ServerNodes implements Nodes {
     Server server = Objects.requireNonNull(servers.get(node));
     server.nowNanos = nowNanos;
     server.outputs = outputs;
-    server.hasFailedSync |= syncFailure().equals(Optional.of(input));
+    server.hasFailedSync |= input instanceof Input.Synced(long id) && id == Input.Synced.FAILED;
     server.handle(input);
     while (!server.inputs.isEmpty()) {
       host.step(
@@ -95,11 +95,6 @@ public final class ServerNodes implements Nodes {
   @Override
   public void losePower(int node) {
     powerless.add(node);
-  }
-
-  @Override
-  public Optional<Input> syncFailure() {
-    return Optional.of(new Input.Synced(Boot.FAILED_SYNC));
   }
 
   /// Returns whether every node has answered a request since it started.

@@ -90,7 +90,7 @@ record DescribedSimulation(
   @Override
   public Map<String, String> settings() {
     Map<String, String> settings = new TreeMap<>(values.values());
-    if (isPatched()) {
+    if (isPatched() && !values.text(Fixes.SETTING).equals(Fixes.WATCHED)) {
       settings.put(Fixes.SETTING, Fixes.of(values, file.bugs()).toString());
     }
     return settings;

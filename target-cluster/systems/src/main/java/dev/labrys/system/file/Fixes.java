@@ -19,6 +19,11 @@ public record Fixes(SortedMap<String, List<Long>> startNanos) {
   public static final String SETTING = "fixes";
   public static final String ALL = "all";
   public static final String ALL_BUT = "all-but:";
+
+  /// Like [#ALL], but nodes report a probe whenever they ask whether a bug is fixed. A run without
+  /// a bug's probe would therefore be the same without its fix.
+  public static final String WATCHED = "watched";
+
   private static final String NONE = "none";
 
   static final Setting DECLARATION =
@@ -41,12 +46,13 @@ public record Fixes(SortedMap<String, List<Long>> startNanos) {
     List<String> available = bugs.stream().filter(BugFolder::hasFix).map(BugFolder::name).toList();
     String text = settings.values().getOrDefault(SETTING, NONE);
     SortedMap<String, List<Long>> fixes = new TreeMap<>();
-    if (text.equals(ALL) || text.startsWith(ALL_BUT)) {
+    boolean isAll = text.equals(ALL) || text.equals(WATCHED);
+    if (isAll || text.startsWith(ALL_BUT)) {
       available.forEach(bug -> fixes.put(bug, List.of()));
     }
     if (text.startsWith(ALL_BUT)) {
       fixes.keySet().removeAll(parseList(text.substring(ALL_BUT.length()), available).keySet());
-    } else if (!text.equals(ALL) && !text.equals(NONE)) {
+    } else if (!isAll && !text.equals(NONE)) {
       fixes.putAll(parseList(text, available));
     }
     return new Fixes(fixes);

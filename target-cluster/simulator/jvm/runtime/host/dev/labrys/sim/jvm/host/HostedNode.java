@@ -53,7 +53,7 @@ final class HostedNode implements Node, Hardware {
       case Input.Stop _ -> machine.kill();
       case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
       case Input.Request(long id, byte[] line) -> client.send(id, line);
-      case Input.Synced(long id) -> syncs.remove().accept(id != Boot.FAILED_SYNC);
+      case Input.Synced(long id) -> syncs.remove().accept(id != Input.Synced.FAILED);
       case Input.Timer _ -> timerNanos = Scheduler.NEVER;
       default -> throw new IllegalArgumentException("unexpected input " + input);
     }

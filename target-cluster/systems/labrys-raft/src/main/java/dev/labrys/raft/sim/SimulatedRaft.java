@@ -24,6 +24,7 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
                   Feature.VOTES,
                   Feature.READ_INDEX,
                   Feature.ALWAYS_REPLIES,
+                  Feature.DISK_ERRORS,
                   Feature.UNORDERED,
                   Feature.LEARNERS,
                   Feature.CAMPAIGN,
