@@ -41,6 +41,8 @@ settings:
   other-writes-block: node
   # Without this, the steps of a membership change follow no Barrier, and don't wait for each other.
   serial-changes: "true"
+  # Request invalid membership changes before each valid one.
+  extra-calls: "false"
   batch-apply: "false"
   monotonic-log: "false"
   # The number of writes that may fail between two starts of a node.
@@ -71,6 +73,7 @@ vary:
   trailing-logs: [0, 0, 4, 10240, 0/10240/4]
   transfer-attempts: [1, 3]
   pre-vote: ["true", "true", "false", true/false]
+  extra-calls: ["true", "false"]
 tolerates:
   - idle-periods
   - membership-changes

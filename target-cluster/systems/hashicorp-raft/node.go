@@ -3,8 +3,10 @@ package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
+	"math"
 	"strconv"
 	"sync"
 	"time"
@@ -96,7 +98,13 @@ func (n *node) OnRequest(id uint64, command string) {
 		return
 	}
 	future := n.raft.Apply([]byte(fmt.Sprint(id, " ", command)), enqueueTimeout)
-	n.reply(id, future.Error(), func() string { return future.Response().(string) })
+	n.reply(id, future.Error(), func() string {
+		result, isResult := future.Response().(string)
+		if !isResult {
+			fatal(errors.New("a command has succeeded without the response of the FSM"))
+		}
+		return result
+	})
 }
 
 // verifyLeader prepares a read as Consul does: one barrier in each term, and VerifyLeader for each read.
@@ -123,6 +131,9 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 		return
 	}
 	defer n.changingMembers.Unlock()
+	if n.Settings["extra-calls"] == "true" {
+		n.makeInvalidChanges()
+	}
 	if n.Settings["serial-changes"] == "false" {
 		n.submitChanges(voters, learners)
 	}
@@ -143,6 +154,17 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 		}
 	}
 	n.reply(id, err, noResult)
+}
+
+// makeInvalidChanges requests changes that the library must refuse in every role.
+func (n *node) makeInvalidChanges() {
+	self := raft.Server{ID: serverID(n.ID), Address: address(n.ID)}
+	if contains(n.Voters, n.ID) && n.raft.BootstrapCluster(raft.Configuration{Servers: []raft.Server{self}}).Error() == nil {
+		fatal(errors.New("a node was bootstrapped twice"))
+	}
+	if n.raft.RemoveServer(self.ID, math.MaxUint64, enqueueTimeout).Error() == nil {
+		fatal(errors.New("a change has succeeded despite a wrong previous index"))
+	}
 }
 
 // submitChanges requests all additions or all removals at once, which the library must perform one at a time.

@@ -208,17 +208,32 @@ final class Logs {
     node.log.compact(snapshot);
   }
 
-  void durable(NodeView node, Position end) {
+  void durable(NodeView node, Position written) {
     if (!features.contains(Feature.LOG)) {
       throw new AdapterException(
           "%s reported a durable entry without the feature 'log'".formatted(node));
     }
     // A write may complete after its entries were replaced in memory, even by a snapshot.
+    Position end = keptPrefix(node, written);
     Event.Entry agreed =
         end.index() < node.log.snapshot().index() ? committed.entry(end.index()) : null;
     if (node.log.covers(end) && (agreed == null || agreed.term() == end.term())) {
       node.durableIndex = Math.max(node.durableIndex, end.index());
     }
+  }
+
+  /// Returns `entry` or, if `node` has removed it, its last predecessor that remains after the
+  /// snapshot, if there is one.
+  private Position keptPrefix(NodeView node, Position entry) {
+    Position end = entry;
+    while (!node.log.covers(end)) {
+      Origin origin = origins.get(end);
+      if (origin == null || end.index() - 1 <= node.log.snapshot().index()) {
+        return entry;
+      }
+      end = new Position(end.index() - 1, origin.previousTerm);
+    }
+    return end;
   }
 
   void received(NodeView node, int from, Summary message) {

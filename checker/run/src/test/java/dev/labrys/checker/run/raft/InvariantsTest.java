@@ -399,6 +399,25 @@ final class InvariantsTest {
   }
 
   @Test
+  void syncOfAReplacedEntryCoversItsPredecessorsButNotItsReplacement() {
+    String synced =
+        APPENDED
+            + """
+            1: entry 2 1 8
+            2: entry 1 1 7; entry 2 1 8
+            3: entry 1 1 7; durable 1 1; candidate 2 3 0
+            2: follower 2 3 0; grant 3 2
+            3: leader 2 3 0; entry 2 2 9
+            2: entry 2 2 9; durable 2 1
+            """;
+
+    assertThatCode(() -> new EventScript().play(synced + "2: ack 3 2 1"))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(synced + "2: ack 3 2 2"))
+        .hasMessageContaining("has stored only the entries up to 1");
+  }
+
+  @Test
   void allowsTheLossOfUnsyncedSnapshotsButNotOfTheEntriesBeforeThem() {
     String crashed =
         COMMITTED
