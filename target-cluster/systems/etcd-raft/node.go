@@ -158,6 +158,10 @@ func (n *node) propose(id uint64, command string, done func(result string)) {
 }
 
 func (n *node) OnTransfer(id, target uint64) {
+	if status := n.raw.BasicStatus(); n.extraCalls && status.RaftState == raft.StateLeader && status.LeadTransferee == raft.None {
+		// The library must ignore this.
+		n.raw.TransferLeader(n.env.ID)
+	}
 	n.raw.TransferLeader(target)
 	n.process()
 	n.env.OK(id, "")

@@ -32,6 +32,8 @@ type node struct {
 
 	store   labrys.Store
 	applied uint64
+	// The index of the last entry that has reached the FSM.
+	lastCommand uint64
 	// The last term in which this node has applied a barrier as the leader.
 	barrierTerm uint64
 
@@ -204,8 +206,12 @@ func (n *node) OnTransfer(id, target uint64) {
 }
 
 func (n *node) OnSnapshot(id uint64) {
+	hasNewState := n.lastCommand > n.snapshotIndex()
 	err := n.raft.Snapshot().Error()
 	if err == raft.ErrNothingNewToSnapshot {
+		if hasNewState {
+			fatal(err)
+		}
 		err = nil
 	}
 	n.reply(id, err, noResult)
@@ -238,6 +244,7 @@ func (n *node) Apply(entry *raft.Log) interface{} {
 	n.report()
 	n.reportSkipped(entry.Index - 1)
 	n.reportApplied(entry)
+	n.lastCommand = entry.Index
 	_, command, _ := bytes.Cut(entry.Data, []byte(" "))
 	result := n.store.Apply(string(command))
 	n.ReportDigest(entry.Index, n.store.Digest())

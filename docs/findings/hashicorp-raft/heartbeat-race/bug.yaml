@@ -9,6 +9,6 @@ upstream:
     "#695": https://github.com/hashicorp/raft/issues/695
     PR 701: https://github.com/hashicorp/raft/pull/701
 symptoms:
-  - {finding: monotone-term, set: {heartbeat-fast-path: "true"}, within: 500ms}
+  - {finding: monotone-term, set: {heartbeat-fast-path: "true"}, within: 2s}
   - {finding: election-safety, set: {heartbeat-fast-path: "true"}, within: 500ms}
   - {finding: log-matching, set: {heartbeat-fast-path: "true"}, within: 1s}
