@@ -53,6 +53,7 @@ const mapsDir = "../internal/runtime/maps/"
 var patchesSinceGo126 = []patch{
 	{mapsDir + "map.go", `typ\.Hasher\(`, "labrysHash(typ, "},
 	{mapsDir + "runtime.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+	{mapsDir + "runtime_fast32.go", `typ\.Hasher\(`, "labrysHash(typ, "},
 	{mapsDir + "runtime_fast64.go", `typ\.Hasher\(`, "labrysHash(typ, "},
 	{mapsDir + "table.go", `typ\.Hasher\(`, "labrysHash(typ, "},
 }

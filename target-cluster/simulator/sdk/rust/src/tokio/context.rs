@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use crate::{Env, Event, Summary};
+use crate::{Env, Event, Input, Summary};
 use tokio::sync::oneshot;
 
 /// An [`Env`] with asynchronous calls and syncs. The driver owns the timers and messages of that
@@ -121,10 +121,13 @@ impl Context {
         id
     }
 
-    pub(crate) fn complete_sync(&self, has_failed: bool) {
+    pub(crate) fn complete_sync(&self, id: u64) {
+        let has_failed = id == Input::FAILED_SYNC;
         self.has_failed_sync.fetch_or(has_failed, Relaxed);
-        if let Some(id) = self.syncs.lock().unwrap().pop_front() {
-            self.complete(id, None);
+        let mut syncs = self.syncs.lock().unwrap();
+        if let Some(&oldest) = syncs.front().filter(|oldest| has_failed || **oldest == id) {
+            syncs.pop_front();
+            self.complete(oldest, None);
         }
     }
 

@@ -95,7 +95,7 @@ impl<S: Service> crate::Node for Driver<S> {
         self.received += u64::from(is_counted);
         match input {
             Input::Timer(_) => self.deadline = None,
-            Input::Synced(id) => self.context.complete_sync(id == Input::FAILED_SYNC),
+            Input::Synced(id) => self.context.complete_sync(id),
             Input::Closed { connection, .. } => self.context.complete(connection, None),
             Input::Message { data, .. } if Frame::parse(&data).kind == Kind::Response => {
                 let frame = Frame::parse(&data);

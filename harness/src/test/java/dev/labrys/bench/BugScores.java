@@ -29,7 +29,7 @@ record BugScores(SequencedMap<BugCase, List<BugResult>> results, int seconds) {
 
             ![The share of the cases that were reached and detected, over CPU time](plot.svg)
 
-            A dash is a miss. Once most seeds agree, the others are skipped, and the worst time stands for the median.
+            A dash is a miss. Once most seeds agree, the others are skipped. Of two times, the worse counts.
             Old releases have no probes, so only a log line can show that their bugs were reached.
 
             | Case | Found by | Reached after | Detected after | Median |

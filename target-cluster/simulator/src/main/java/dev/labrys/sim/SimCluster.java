@@ -199,7 +199,7 @@ public final class SimCluster implements Cluster {
 
   @Override
   public boolean mayHaveDisabledItself(NodeId id) {
-    return machine(id).node().hasFailedSync();
+    return machine(id).node().hasDiskError();
   }
 
   @Override

@@ -72,6 +72,7 @@ public final class SimNode {
   private boolean isInStep;
   private boolean isInFsync;
   private boolean hasFailedSync;
+  private boolean hasLostWrite;
   private boolean areTimersStalled;
 
   /// An input that waits for the node.
@@ -106,8 +107,8 @@ public final class SimNode {
   }
 
   /// Returns whether the running process has had a write or a sync fail.
-  boolean hasFailedSync() {
-    return hasFailedSync;
+  boolean hasDiskError() {
+    return hasFailedSync || hasLostWrite;
   }
 
   public SimClock clock() {
@@ -211,6 +212,7 @@ public final class SimNode {
     isInStep = false;
     isInFsync = false;
     hasFailedSync = false;
+    hasLostWrite = false;
     inputs.clear();
     outputs.clear();
     callers.clear();
@@ -361,7 +363,7 @@ public final class SimNode {
       return;
     }
     if (output instanceof Output.Write && losesWrites()) {
-      hasFailedSync = true;
+      hasLostWrite = true;
       return;
     }
     if (exitsOnDiskError(output)) {
@@ -414,11 +416,12 @@ public final class SimNode {
   private boolean exitsOnDiskError(Output output) {
     return output instanceof Output.Write
         ? disk.isFailing() && !failsOnlySyncs()
-        : hasFailedSync && (output instanceof Output.Crash || output instanceof Output.Fsync);
+        : (hasFailedSync && output instanceof Output.Crash)
+            || (hasLostWrite && output instanceof Output.Fsync);
   }
 
   private boolean losesWrites() {
-    return (hasFailedSync || disk.isFailing())
+    return (hasDiskError() || disk.isFailing())
         && simulation.features().contains(Feature.DISK_ERRORS);
   }
 

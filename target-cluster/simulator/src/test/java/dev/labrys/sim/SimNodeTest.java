@@ -193,9 +193,10 @@ final class SimNodeTest {
   }
 
   @Test
-  void failingDiskDoesNotExcuseANodeThatHasNotUsedIt() {
+  void failingDiskDoesNotExcuseANodeThatHasNotSeenAnError() {
     ScriptedSystem handling = new ScriptedSystem(1, Feature.DISK_ERRORS);
     handling.node(1).disk().set(NodeConditions.Disk.FULL, 0);
+    handling.emit(1, ScriptedSystem.append("log", "lost"));
 
     assertThatThrownBy(() -> handling.emit(1, new Output.Crash("a bug")))
         .hasMessage("n1 crashed: a bug");

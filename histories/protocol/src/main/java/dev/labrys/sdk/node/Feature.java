@@ -38,7 +38,7 @@ public enum Feature {
   /// Answers every client and admin request in the end, unless the node stops.
   ALWAYS_REPLIES,
   /// Keeps running when a write fails. That write and all later ones are lost, each [Output.Sync]
-  /// ends with [Input.Synced#FAILED], and the node may crash. It is restarted with a healthy disk.
+  /// ends with [Input.Synced#FAILED], and the node may then crash. [Output.Fsync] kills it.
   DISK_ERRORS,
   /// Handles [Input.TakeSnapshot].
   SNAPSHOT,

@@ -78,7 +78,7 @@ public final class CrashPlace {
             .stream().distinct().limit(MAX_FUNCTIONS).collect(Collectors.joining(" < "));
     String message =
         lines.isEmpty() ? "" : constantWords(isReversed ? lines.getLast() : lines.getFirst());
-    return stack.isEmpty() ? message : stack + ": " + message;
+    return stack.isEmpty() || message.isEmpty() ? stack + message : stack + ": " + message;
   }
 
   /// Returns whether a function only raises a failure for its caller.

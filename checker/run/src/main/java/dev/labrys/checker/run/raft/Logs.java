@@ -74,6 +74,9 @@ final class Logs {
 
     /// The last entry of the latest snapshot that it has received.
     private Position offeredSnapshot = Position.ZERO;
+
+    /// For each entry that it has removed since it started, the prefix that it has kept ever since.
+    private final Map<Position, Long> keptBefore = new HashMap<>();
   }
 
   Logs(Set<Feature> features, Elections elections, CommittedLog committed) {
@@ -165,6 +168,9 @@ final class Logs {
       nodeObligations.removedAsLeader = node.log.at(index);
       nodeObligations.ledTerm = node.state.term();
     }
+    for (long removed = index; removed <= node.log.lastIndex(); removed++) {
+      nodeObligations.keptBefore.putIfAbsent(node.log.at(removed), index - 1);
+    }
     removing(node, index - 1);
     node.log.truncate(index);
   }
@@ -183,6 +189,7 @@ final class Logs {
     }
     nodeObligations.acknowledgedIndex = Math.min(nodeObligations.acknowledgedIndex, keptIndex);
     node.durableIndex = Math.min(node.durableIndex, keptIndex);
+    nodeObligations.keptBefore.replaceAll((_, kept) -> Math.min(kept, keptIndex));
   }
 
   /// Returns whether a node has received a snapshot whose last entry is not in its log. It may then
@@ -214,26 +221,16 @@ final class Logs {
           "%s reported a durable entry without the feature 'log'".formatted(node));
     }
     // A write may complete after its entries were replaced in memory, even by a snapshot.
-    Position end = keptPrefix(node, written);
+    long kept = of(node).keptBefore.getOrDefault(written, 0L);
+    Position end =
+        !node.log.covers(written) && kept > node.log.snapshot().index()
+            ? node.log.at(kept)
+            : written;
     Event.Entry agreed =
         end.index() < node.log.snapshot().index() ? committed.entry(end.index()) : null;
     if (node.log.covers(end) && (agreed == null || agreed.term() == end.term())) {
       node.durableIndex = Math.max(node.durableIndex, end.index());
     }
-  }
-
-  /// Returns `entry` or, if `node` has removed it, its last predecessor that remains after the
-  /// snapshot, if there is one.
-  private Position keptPrefix(NodeView node, Position entry) {
-    Position end = entry;
-    while (!node.log.covers(end)) {
-      Origin origin = origins.get(end);
-      if (origin == null || end.index() - 1 <= node.log.snapshot().index()) {
-        return entry;
-      }
-      end = new Position(end.index() - 1, origin.previousTerm);
-    }
-    return end;
   }
 
   void received(NodeView node, int from, Summary message) {
@@ -413,6 +410,7 @@ final class Logs {
   /// Notes what a node must recover, before its view is reset.
   void starting(NodeView node) {
     Obligations nodeObligations = of(node);
+    nodeObligations.keptBefore.clear();
     // A node that crashed while it was recovering has not reported its whole log.
     if (!node.isRecovering) {
       nodeObligations.logAtCrash = node.log;
