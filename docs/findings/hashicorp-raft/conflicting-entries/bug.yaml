@@ -11,6 +11,6 @@ upstream:
     PR 704: https://github.com/hashicorp/raft/pull/704
     PR 735: https://github.com/hashicorp/raft/pull/735
 symptoms:
-  - {finding: log-matching, within: 5s}
+  - {finding: log-matching, within: 1s}
   - {finding: stuck-replica, within: 5s}
   - {finding: no-recovery, within: 5s}
