@@ -16,9 +16,6 @@ func TestLabrysRegressions(t *testing.T) {
 	if _, err := os.Stat("labrys/testdata/labrys"); os.IsNotExist(err) || testing.Short() {
 		t.Skip("no regression tests, or -short")
 	}
-	if _, err := os.Stat("labrys/.labrys/sdk"); err != nil {
-		t.Fatal("install Labrys and run 'labrys systems check labrys/labrys.yaml' once, or use -short")
-	}
 	command := exec.Command("go", "test", "-timeout=0", "-v", "./...")
 	command.Dir = "labrys"
 	command.Env = append(os.Environ(), "GOWORK=")

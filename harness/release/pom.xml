@@ -18,7 +18,7 @@
     <release.processor>x64</release.processor>
     <release.name>labrys-${project.version}-${release.system}-${release.processor}</release.name>
     <!-- Includes the modules that Java systems under test need, and the compiler for adapters. -->
-    <release.java-modules>java.se,jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</release.java-modules>
+    <release.java-modules>java.se,jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jdwp.agent,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</release.java-modules>
   </properties>
   <dependencies>
     <dependency>

@@ -2,9 +2,9 @@
 name: example
 needs:
   go: "install Go; see https://go.dev/dl"
-# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: sources
-build: [sh, -c, 'cd "$0" && GOWORK= go build -trimpath -buildvcs=false -o "$1" .', "{here}", "{build}/node"]
+# Keeps the copy of the SDK in .labrys up to date.
+vendor-sdk: go
+build: [env, GOWORK=, sh, "{labrys-simulator}/goroutines/stepped.sh", "{here}"]
 simulate: "{build}/node"
 # A panic in these functions is an error of the adapter. Any other is a bug in the library.
 adapter-functions: 'main\.'

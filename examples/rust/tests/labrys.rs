@@ -9,10 +9,6 @@ fn labrys_regressions() {
     if !adapter.join("testdata/labrys").exists() {
         return;
     }
-    assert!(
-        adapter.join(".labrys/sdk").exists(),
-        "install Labrys and run 'labrys systems check labrys/labrys.yaml' once, or use '-- --skip labrys'"
-    );
     let status = Command::new(env!("CARGO"))
         .args(["test", "--", "--nocapture"])
         .current_dir(adapter)

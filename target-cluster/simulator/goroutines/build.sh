@@ -8,7 +8,7 @@ tool=$PWD/tool
   export GO111MODULE=on GOWORK=off GOFLAGS='-trimpath -buildvcs=false'
   CGO_ENABLED=0 go build -o "$tool" .
   # The shared library only makes hunts faster, and needs a C compiler.
-  [ "$1" = lab-tests ] ||
+  [ "$1" = lab-tests ] || [ -n "${LABRYS_BUILD:-}" ] ||
     CGO_ENABLED=1 go build -tags=shared -buildmode=c-shared -ldflags=-w -o "$tool.so" . 2>/dev/null ||
     rm -f "$tool.so"
 )

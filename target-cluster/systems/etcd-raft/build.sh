@@ -7,8 +7,8 @@ library=$(sh "$here/../go-module/prepare.sh" "$here" go.etcd.io/raft/v3 "$1" "${
 grep -q google.golang.org/protobuf "$library/raftpb/raft.pb.go" && tags='' || tags=gogo
 # Go writes counters only if the main package has some too.
 [ "${2:-}" != true ] || GOFLAGS=-coverpkg=.,go.etcd.io/raft/v3/...
-go -C adapter build -tags="$tags" -trimpath -buildvcs=false -o ../node .
+sh "$here/../../simulator/goroutines/stepped.sh" "$PWD/adapter" -tags="$tags"
 # The shared library only makes hunts faster, and needs a C compiler.
-[ "${2:-}" = true ] ||
+[ "${2:-}" = true ] || [ -n "${LABRYS_BUILD:-}" ] ||
   CGO_ENABLED=1 go -C adapter build -tags="shared,$tags" -trimpath -buildvcs=false -buildmode=c-shared -o ../node.so . ||
   rm -f node.so

@@ -5,7 +5,7 @@ library:
   name: go.etcd.io/raft/v3
   versions: ["3.6", "3.7"]
 # The exceptions only raise errors of the library.
-adapter-functions: 'main\.(?!check\(|quietLogger)'
+adapter-functions: 'main\.(?!check\(|logger\.)'
 needs:
   go: "install Go 1.26 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}", "{patches}"]
@@ -18,6 +18,7 @@ election-timeout: 200ms
 status: true
 workload: cas-register
 settings:
+  log-level: {default: info, values: [info, debug]}
   library: 3.7.0
   pre-vote: {default: "true", type: per-node}
   check-quorum: "true"

@@ -61,7 +61,8 @@ func (n *node) observe() {
 		// The library has discarded its whole log, even if that contained the snapshot's last entry.
 		n.terms = nil
 		n.env.ReportTruncate(n.snapshotIndex + 1)
-		n.reportVoters()
+		config := snapshot.Metadata.ConfState
+		n.checkVoters(config.Voters, config.VotersOutgoing, "its new snapshot")
 	}
 	n.reportEntries(*n.unstableEntries)
 

@@ -94,11 +94,25 @@ func (n *node) applyConfChange(entry Entry) {
 	}
 	expected := votersAfter(n.config.Voters, change)
 	n.config = held(n.raw.ApplyConfChange(change))
-	if actual := [][]uint64{n.config.Voters, n.config.VotersOutgoing}; !slices.EqualFunc(actual, expected, slices.Equal) {
-		n.env.ReportViolation("Current Voters", fmt.Sprintf("n%d counts the voters %v, but entry %d gives %v", n.env.ID, actual, get(entry.Index), expected))
-	}
-	n.reportVoters()
+	n.checkVoters(expected[0], expected[1], fmt.Sprint("entry ", get(entry.Index)))
 	n.observe() // A smaller quorum may commit more entries.
+}
+
+// checkVoters reports the library's voters, which must be those that their source gives.
+func (n *node) checkVoters(voters, outgoing []uint64, source string) {
+	n.reportVoters()
+	used := n.raw.Status().Config.Voters
+	if !slices.Equal(used[0].Slice(), voters) || !slices.Equal(used[1].Slice(), outgoing) {
+		n.env.ReportViolation("Current Voters", fmt.Sprintf("n%d counts the voters %s, but %s gives %s",
+			n.env.ID, describeVoters(used[0].Slice(), used[1].Slice()), source, describeVoters(voters, outgoing)))
+	}
+}
+
+func describeVoters(voters, outgoing []uint64) string {
+	if len(outgoing) == 0 {
+		return fmt.Sprint(voters)
+	}
+	return fmt.Sprint(voters, " jointly with ", outgoing)
 }
 
 // votersAfter recomputes the new and the outgoing voters. All nodes would agree on a wrong result.

@@ -3,8 +3,6 @@ package main
 
 import (
 	"encoding/binary"
-	"io"
-	"log"
 	"maps"
 	"slices"
 	"strings"
@@ -66,8 +64,6 @@ type read struct {
 }
 
 const features = "state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index"
-
-func init() { raft.SetLogger(quietLogger{&raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}}) }
 
 func main() { labrys.Serve(features, start) }
 
@@ -192,13 +188,3 @@ func check(err error) {
 		panic(err)
 	}
 }
-
-// quietLogger saves the cost of formatting messages that are discarded.
-type quietLogger struct{ *raft.DefaultLogger }
-
-func (quietLogger) Infof(string, ...interface{}) {}
-
-// Fatal and Fatalf panic, because an exit would lose the message and the stack.
-func (l quietLogger) Fatal(values ...interface{}) { l.Panic(values...) }
-
-func (l quietLogger) Fatalf(format string, values ...interface{}) { l.Panicf(format, values...) }

@@ -45,6 +45,7 @@ func readSettings(env *labrys.Env) settings {
 
 func (n *node) libraryConfig() *raft.Config {
 	return &raft.Config{
+		Logger:                    newLogger(n.env),
 		ID:                        n.env.ID,
 		ElectionTick:              electionTicks,
 		HeartbeatTick:             heartbeatTicks,

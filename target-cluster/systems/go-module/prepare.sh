@@ -34,6 +34,10 @@ go list -mod=mod -deps . >/dev/null ||
 source=$(go list -mod=mod -f '{{.Dir}}' "$module")
 if [ -n "$patches" ]; then
   (cd .. && sh "$here/../patches/apply.sh" "$source" "$patches")
-  go mod edit "-replace=$module=../library"
+elif [ "${LABRYS_BUILD:-}" = profile ] && [ ! -d "$library" ]; then
+  # Code in the module cache can't be instrumented.
+  cp -R "$source" ../library
+  chmod -R u+w ../library
 fi
+[ ! -d ../library ] || go mod edit "-replace=$module=../library"
 echo "$source"

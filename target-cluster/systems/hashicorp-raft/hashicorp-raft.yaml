@@ -22,6 +22,7 @@ workload: cas-register
 # Each node is a process, so large clusters are slow.
 cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5]
 settings:
+  log-level: {default: info, values: [warn, info, debug, trace]}
   library: 1.7.3
   pre-vote: {default: "true", type: per-node}
   goroutine-delays: short

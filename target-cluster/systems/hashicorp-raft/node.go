@@ -49,7 +49,7 @@ func start(p *goroutines.Process) goroutines.Service {
 	p.UsesConnections = p.Settings["failed-calls"] == "refused"
 	config := raft.DefaultConfig()
 	config.LocalID = serverID(p.ID)
-	config.LogOutput, config.LogLevel = logWriter{p}, "INFO"
+	config.LogOutput, config.LogLevel = logWriter{p}, p.Settings["log-level"]
 	config.ShutdownOnRemove = false
 	config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout
 	config.CommitTimeout, config.SnapshotInterval = 200*time.Millisecond, time.Second

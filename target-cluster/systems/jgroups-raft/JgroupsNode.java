@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.FRAG4;
@@ -31,6 +33,7 @@ import org.jgroups.raft.util.CommitTable;
 /// A key/value node built on JGroups-raft. The stack has no `REDIRECT`, so only the leader accepts
 /// requests.
 final class JgroupsNode implements StateMachine, KeyValues.Replica {
+  private static final Logger LIBRARY_LOG = Logger.getLogger("org.jgroups");
 
   /// Marks a read that is not in the log. The library passes both kinds to `apply`.
   private static final String UNLOGGED = "unlogged ";
@@ -86,6 +89,13 @@ final class JgroupsNode implements StateMachine, KeyValues.Replica {
   ///   expected time of a failover in milliseconds, the resend mode, the maximum log size in bytes,
   ///   and `NAME=HOST:PORT` for each node
   static void main(String... args) throws Exception {
+    Logger.getLogger("").getHandlers()[0].setLevel(Level.ALL);
+    LIBRARY_LOG.setLevel(
+        switch (System.getProperty("log-level")) {
+          case "trace" -> Level.FINER;
+          case "debug" -> Level.FINE;
+          default -> Level.INFO;
+        });
     // The library's threads would keep the process alive after a failed start.
     Thread.currentThread()
         .setUncaughtExceptionHandler((_, e) -> {

@@ -4,6 +4,7 @@ maven:
   - org.jgroups:jgroups-raft:{version}
 build:
   - "{java-home}/bin/javac"
+  - -g
   - -proc:none
   - -d
   - "{build}"
@@ -17,6 +18,7 @@ start:
   - -XX:TieredStopAtLevel=1
   - -Djava.net.preferIPv4Stack=true
   - -Djgroups.use.jdk_logger=true
+  - "-Dlog-level={log-level}"
   - "-Djava.util.logging.SimpleFormatter.format=%1$tT.%1$tL %4$s %5$s%6$s%n"
   - -cp
   - "{classpath}:{build}:{labrys-sim-jar}"
@@ -37,6 +39,7 @@ admin: [members, snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]
 tolerates: [membership-changes]
 settings:
+  log-level: {default: info, values: [info, debug, trace]}
   version: 1.1.4.Final
   reads: log
   # With idle, the library's own behavior, a follower does not catch up under load.

@@ -5,6 +5,7 @@ maven:
   - org.slf4j:slf4j-simple:1.7.36
 build:
   - "{java-home}/bin/javac"
+  - -g
   - -d
   - "{build}"
   - -cp
@@ -20,6 +21,7 @@ start:
   # Releases before 1.4.1 access the array of an ArrayList, and the cause of a Throwable.
   - --add-opens=java.base/java.util=ALL-UNNAMED
   - --add-opens=java.base/java.lang=ALL-UNNAMED
+  - "-Dorg.slf4j.simpleLogger.defaultLogLevel={log-level}"
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - "-Dbatch-bytes={batch-bytes}"
@@ -52,6 +54,7 @@ status: true
 admin: [members, transfer, snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]
 settings:
+  log-level: {default: info, values: [warn, info, debug, trace]}
   version: 1.4.1
   reads: linearizable
   # In milliseconds. The minimum is half of it.

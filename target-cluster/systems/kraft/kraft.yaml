@@ -8,6 +8,8 @@ library:
 adapter-functions: '(?!Journal\.(appendAsFollower|read|truncateTo)\()[A-Z]'
 maven:
   - org.apache.kafka:kafka-raft:{library-version}
+  - org.slf4j:slf4j-simple:1.7.36
+  - org.slf4j:slf4j-api:1.7.36
 build:
   - sh
   - "{here}/../java-library/build.sh"
@@ -24,6 +26,9 @@ simulate:
   - -Xmx256m
   - -XX:+UseSerialGC
   - --sun-misc-unsafe-memory-access=allow
+  - "-Dorg.slf4j.simpleLogger.defaultLogLevel={log-level}"
+  - -Dorg.slf4j.simpleLogger.showThreadName=false
+  - -Dorg.slf4j.simpleLogger.showShortLogName=true
   - -cp
   - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-sim-jar}"
   - KRaftNode
@@ -36,6 +41,7 @@ coverage:
 election-timeout: 400ms
 status: true
 settings:
+  log-level: {default: warn, values: [warn, info, debug, trace]}
   library: 4.4.0
   # Whether the voters are stored in the log and can change (kraft.version=1).
   dynamic-quorum: "true"

@@ -8,6 +8,7 @@ simulate: "{build}/node"
 election-timeout: 330ms
 status: true
 settings:
+  log-level: {default: info, values: [info, debug]}
   # The absolute path of a source tree or an installation prefix. "system" is the installed library.
   library: system
   pre-vote: "false"

@@ -600,6 +600,12 @@ static unsigned positive_setting(const char *name)
     return (unsigned)value;
 }
 
+static void print_trace(struct raft_tracer *tracer, const char *file, int line, const char *message)
+{
+    (void)tracer;
+    labrys_print("%s:%d %s", file, line, message);
+}
+
 static void configure(struct raft *raft)
 {
     raft_set_election_timeout(raft, ELECTION_TIMEOUT_MILLIS);
@@ -626,6 +632,10 @@ static void *on_start(int id, const struct labrys_nodes *initial_voters)
     bool is_empty = storage_last_index(&node->storage) == 0;
     struct address address = address_of((raft_id)id);
     int error = raft_init(&node->raft, &node->io, &node->fsm, (raft_id)id, address.text);
+    if (strcmp(labrys_setting("log-level"), "debug") == 0) {
+        static struct raft_tracer tracer = {.enabled = true, .emit = print_trace};
+        node->raft.tracer = &tracer;
+    }
     if (error == 0 && is_empty && labrys_contains(initial_voters, id)) {
         error = bootstrap(node, initial_voters);
     }

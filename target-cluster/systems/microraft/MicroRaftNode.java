@@ -36,8 +36,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /// Runs a MicroRaft node in the simulator, as its executor, clock and transport.
 final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
@@ -45,10 +43,6 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
   private static final int SPEEDUP = 20;
 
   private static final Instant BOOT_TIME = Instant.parse("2025-01-01T00:00:00Z");
-  private static final Logger ROOT_LOGGER = Logger.getLogger("");
-
-  /// The node that is taking a step.
-  private static MicroRaftNode current;
 
   private final Reporter out = new Reporter();
   private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -61,13 +55,6 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
   private record Endpoint(Integer getId) implements RaftEndpoint, Serializable {}
 
   public static void main(String[] args) throws IOException {
-    // MicroRaft catches and logs the exceptions of its tasks. Put its warnings into the trace.
-    ROOT_LOGGER.setLevel(Level.WARNING);
-    ROOT_LOGGER.getHandlers()[0].setFilter(log -> {
-      String cause = log.getThrown() == null ? "" : ": " + log.getThrown();
-      current.out.accept(new Output.Print(log.getMessage() + cause));
-      return false;
-    });
     ProtocolServer.serve(
         MicroRaftNode::new,
         EnumSet.of(
@@ -84,7 +71,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
 
   @Override
   public void step(long nowNanos, Input input, Consumer<Output> outputs) {
-    current = this;
+
     this.nowNanos = nowNanos;
     out.outputs = outputs;
     switch (input) {

@@ -8,7 +8,7 @@ library:
 adapter-functions: '(?!MicroRaftNode\.send\()[A-Z]'
 maven:
   - io.microraft:microraft:{library-version}
-  - org.slf4j:slf4j-jdk14:2.0.17
+  - org.slf4j:slf4j-simple:2.0.17
   - org.slf4j:slf4j-api:2.0.17
   # The library's sources need these annotations to compile.
   - com.google.code.findbugs:annotations:3.0.1
@@ -28,6 +28,9 @@ simulate:
   - -Xmx256m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
+  - "-Dorg.slf4j.simpleLogger.defaultLogLevel={log-level}"
+  - -Dorg.slf4j.simpleLogger.showThreadName=false
+  - -Dorg.slf4j.simpleLogger.showShortLogName=true
   - -cp
   - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-sim-jar}"
   - MicroRaftNode
@@ -40,6 +43,7 @@ coverage:
 election-timeout: 200ms
 status: true
 settings:
+  log-level: {default: warn, values: [warn, info, debug, trace]}
   library: "0.9"
   # log, or a QueryPolicy. Only log and linearizable are meant to be linearizable.
   reads: linearizable
@@ -54,4 +58,4 @@ vary:
   max-pending-entries: ["10", "100"]
   snapshots-from-followers: ["true", "false"]
 # Not membership-changes: a removed node terminates, and can't rejoin under the same identity.
-tolerates: [idle-periods, partial-partitions]
+tolerates: [idle-periods, partial-partitions, new-nodes, replacements]

@@ -3,13 +3,14 @@ name: openraft
 description: the async Rust library openraft, in simulation (Linux only)
 library:
   name: openraft
-  versions: ["0.9"]
+  versions: ["0.9", "0.10"]
 adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
-build: [env, "ADAPTER_FEATURES={leaders-per-term}", sh, "{here}/../rust-crate/build.sh", "{here}", openraft, "{library}", "{cache}", "{coverage}", "{patches}"]
+build: [sh, "{here}/build.sh", "{leaders-per-term}", "{library}", "{cache}", "{coverage}", "{patches}"]
 simulate: "{build}/node"
 environment:
+  LOG_LEVEL: "{log-level}"
   LLVM_PROFILE_FILE: "{build}/%m.profraw"
 coverage:
   report: [sh, "{here}/../rust-crate/coverage.sh", openraft, "{report}"]
@@ -18,8 +19,9 @@ election-timeout: 750ms
 status: true
 workload: cas-register
 settings:
-  library: 0.9.26
-  # one builds with the feature single-term-leader. With many, the library's leader T2-N3 is shown as term 203.
+  library: 0.10.2
+  log-level: {default: "off", values: ["off", warn, info, debug, trace]}
+  # one selects the leader IDs of standard Raft. With many, the library's leader T2-N3 is shown as term 203.
   leaders-per-term: one
   # The longest delay of a task in a call to the storage or the network.
   jitter-ms: {default: 1, type: per-node}
@@ -45,6 +47,12 @@ settings:
   snapshot-entries: {default: 5000, type: per-node}
   snapshot-chunk-size: 3145728
   trailing-entries: {default: 1000, type: per-node}
+  # Further fields, which 0.9 lacks. channel-size is that of all three channels.
+  pre-vote: {default: "false", type: per-node}
+  relaxed-reads: "false"
+  leader-restore: "true"
+  early-broadcast: "false"
+  channel-size: 1024
   # A planted bug in the adapter: it reports appended entries as flushed without a sync.
   skip-sync: "false"
 vary:
@@ -62,6 +70,11 @@ vary:
   purge-batch-size: [1, 1, 4]
   network-limits: ["true", "false"]
   serial-changes: ["true", "false"]
+  pre-vote: ["true", "false", true/false]
+  relaxed-reads: ["true", "false", "false"]
+  leader-restore: ["true", "true", "false"]
+  early-broadcast: ["true", "false"]
+  channel-size: [1, 1024, 1024]
 tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
 verify:
   - expect: valid

@@ -17,6 +17,7 @@ election-timeout: 200ms
 status: true
 workload: cas-register
 settings:
+  log-level: {default: info, values: [warn, info, debug, trace]}
   library: 0.7.0
   # Fields of the library's Config.
   pre-vote: {default: "true", type: per-node}

@@ -8,6 +8,7 @@ maven:
   - org.slf4j:slf4j-simple:2.0.18
 build:
   - "{java-home}/bin/javac"
+  - -g
   - -d
   - "{build}"
   - -cp
@@ -18,6 +19,7 @@ start:
   - -Xmx256m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
+  - "-Dorg.slf4j.simpleLogger.defaultLogLevel={log-level}"
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - "-Dbarriers={barriers}"
@@ -50,6 +52,7 @@ cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 3, 4, 5]
 tolerates:
   - membership-changes: {pre-vote: true}
 settings:
+  log-level: {default: info, values: [warn, info, debug, trace]}
   version: 3.3.0
   reads: log
   # In milliseconds. The minimum is half of it.

@@ -62,7 +62,7 @@ if [ -n "$patches" ]; then
   depend_on "path = \"library/$member\""
 fi
 # CI jobs often turn off debug information, but a panic is identified by its inlined frames too.
-unset CARGO_PROFILE_DEV_DEBUG
+[ "${LABRYS_BUILD:-}" = debug ] || unset CARGO_PROFILE_DEV_DEBUG
 cargo build --offline --features "$features" --message-format short --target-dir "$target"
 cp "$output/debug/node" node
 for shared in "$output/debug/libnode.so" "$output/debug/libnode.dylib"; do

@@ -8,6 +8,7 @@ maven:
   - org.xerial.snappy:snappy-java:1.1.10.5
 build:
   - "{java-home}/bin/javac"
+  - -g
   - -d
   - "{build}"
   - -cp
@@ -18,6 +19,7 @@ start:
   - -Xmx256m
   - -XX:+UseSerialGC
   - -XX:TieredStopAtLevel=1
+  - "-Dorg.slf4j.simpleLogger.defaultLogLevel={log-level}"
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - -Dzookeeper.cnxTimeout=1000
@@ -48,6 +50,7 @@ status: true
 admin: [snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5]
 settings:
+  log-level: {default: info, values: [warn, info, debug, trace]}
   version: 3.10.0
   reads: linearizable
   # The approximate maximum of transactions between snapshots.

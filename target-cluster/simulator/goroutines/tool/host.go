@@ -65,13 +65,18 @@ func newRelay(program string) *relay {
 	return r
 }
 
-func (r *relay) step(line string) {
+// prepare returns the node and the kind of an input, and launches a process for a start.
+func (r *relay) prepare(line string) (node uint64, kind string) {
 	words := wire.Input{Rest: line[:len(line)-1]}
-	node, _, kind := words.Number(), words.Word(), words.Word()
-	if kind == "start" {
+	node, _, kind = words.Number(), words.Word(), words.Word()
+	if kind == "start" && r.processes[node] == nil {
 		r.processes[node], _ = launch(r.program, words.Number())
 	}
-	if kind == "stop" {
+	return node, kind
+}
+
+func (r *relay) step(line string) {
+	if node, kind := r.prepare(line); kind == "stop" {
 		r.processes[node].stop()
 		delete(r.processes, node)
 	} else {
@@ -90,6 +95,11 @@ func host(program string) {
 		line, err := in.ReadString('\n')
 		if err != nil {
 			break
+		}
+		if strings.HasPrefix(line, wire.Debug) {
+			node, _ := r.prepare(line[len(wire.Debug):])
+			r.out.Begin("delve").Number(uint64(r.processes[node].pid))
+			continue
 		}
 		r.step(line)
 		r.out.Begin("done")
@@ -214,9 +224,9 @@ func (p *process) describeExit() string {
 }
 
 // isUserCode returns whether a file is in neither the SDK nor the standard library, whose panics are
-// the fault of their callers.
+// the fault of their callers. In a build for a debugger, only such files have absolute paths.
 func (p *process) isUserCode(file string) bool {
-	return !isWithin(file, sdkModule) && isDir(filepath.Join(p.dir, "../gopath/src", path.Dir(file)))
+	return filepath.IsAbs(file) || !isWithin(file, sdkModule) && isDir(filepath.Join(p.dir, "../gopath/src", path.Dir(file)))
 }
 
 func (p *process) wait() (status syscall.WaitStatus) {

@@ -82,6 +82,9 @@ func (w *workspace) site(s *source, node ast.Node) int {
 
 // instrument adds the calls that delay goroutines and detect busy loops.
 func (w *workspace) instrument(s *source) {
+	if isForProfile {
+		s.profile()
+	}
 	ast.Inspect(s.tree, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.BlockStmt:

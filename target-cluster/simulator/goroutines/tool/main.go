@@ -14,7 +14,8 @@ const usage = `usage:
   tool test TEST   run the tests in the program TEST; see -help
   tool adapter DIR [PACKAGE | PREFIX/...]...
                    build the adapter in DIR as ./node, and instrument these packages
-  tool [host NODE] serve the simulator with processes of NODE, by default the node beside this tool`
+  tool profile DIR write overlay.json, with which the stepped adapter in DIR reports the code that runs
+  tool             serve the simulator with processes of the node beside this tool`
 
 func main() {
 	switch args := os.Args[1:]; {
@@ -24,8 +25,8 @@ func main() {
 		buildAdapter(args[1], args[2:])
 	case len(args) == 0:
 		host(nodeBeside(must(os.Executable())))
-	case len(args) == 2 && args[0] == "host":
-		host(args[1])
+	case len(args) == 2 && args[0] == "profile":
+		writeProfileOverlay(args[1])
 	case len(args) == 2 && args[0] == "lab-tests":
 		buildLabTests(args[1])
 	case len(args) >= 2 && args[0] == "test":
@@ -38,6 +39,13 @@ func main() {
 func fail(format string, args ...interface{}) {
 	fmt.Fprintf(os.Stderr, format+"\n", args...)
 	os.Exit(1)
+}
+
+// warn has Labrys show a message whenever it uses this build, or if the build fails.
+func warn(format string, args ...interface{}) {
+	message := fmt.Sprintf(format+"\n", args...)
+	fmt.Fprint(os.Stderr, message)
+	check(os.WriteFile("warnings.txt", []byte(message), 0o644))
 }
 
 func must[T any](value T, err error) T {

@@ -2,15 +2,15 @@ package main
 
 import (
 	"encoding/json"
+	"go/build"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
-	"strings"
 )
 
 // The versions of Go for which the patches are known to give exact replay.
-const minExactVersion, maxExactVersion = 19, 26
+const minExactVersion, maxExactVersion = 19, 27
 
 // patch replaces all matches of a pattern in a file of the runtime.
 type patch struct{ file, pattern, replacement string }
@@ -32,6 +32,9 @@ var commonPatches = []patch{
 	// Two readings of the wall clock always differ, because programs use them as seeds.
 	{"time_fake.go", `return faketime / 1e9, int32\(faketime % 1e9\), faketime`,
 		"labrysReadings++; wall := faketime + labrysReadings; return wall / 1e9, int32(wall % 1e9), faketime"},
+	// Programs use the process ID as a seed too. No real process has this one.
+	{"../syscall/zsyscall_" + build.Default.GOOS + "_" + build.Default.GOARCH + ".go", `func Getpid\(\) \(pid int\) \{`,
+		`$0 if seed, ok := Getenv("LABRYS_SEED"); ok { for _, digit := range seed { pid = (10*pid + int(digit)) % (1 << 22) }; return 1<<22 + pid };`},
 	{"select.go", `(fast|cheap)randn\(uint32\(norder \+ 1\)\)`, "uint32(labrysRandom() % uint64(norder+1))"},
 }
 
@@ -141,9 +144,7 @@ func (w *workspace) patches() []patch {
 // writeOverlay writes a build overlay that makes the runtime deterministic, and returns its path. It
 // returns false if this toolchain can't be patched.
 func (w *workspace) writeOverlay() (string, bool) {
-	// Go refuses overlays in the module cache, where downloaded toolchains are.
-	isDownloaded := strings.Contains(filepath.ToSlash(w.goroot), "/golang.org/toolchain@")
-	if w.minorVersion < minExactVersion || w.minorVersion > maxExactVersion || isDownloaded {
+	if w.minorVersion < minExactVersion || w.minorVersion > maxExactVersion {
 		return "", false
 	}
 	runtime := filepath.Join(w.goroot, "src", "runtime")

@@ -96,14 +96,6 @@ func TestUnknownVersionsAreNotPatched(t *testing.T) {
 	}
 }
 
-func TestDownloadedToolchainsAreNotPatched(t *testing.T) {
-	w := installedToolchain(t)
-	copyRuntime(w, filepath.Join(t.TempDir(), "golang.org", "toolchain@v0.0.1-go1.22.0.linux-amd64"))
-	if _, isExact := w.writeOverlay(); isExact {
-		t.Error("a toolchain in the module cache was patched")
-	}
-}
-
 func TestMinorVersion(t *testing.T) {
 	for text, want := range map[string]int{"go1.19": 19, "go1.21.11\n": 21, "go1.23rc1": 23, "devel go1.24-3f1.5": 24, "": 0} {
 		if got := minorVersion(text); got != want {

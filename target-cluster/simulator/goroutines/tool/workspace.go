@@ -82,6 +82,11 @@ func (w *workspace) add(importPath, dir string, withTests bool) {
 		file := parse(filepath.Join(dir, name))
 		file.resolveRelativeImports(importPath)
 		w.edit(dir, file)
+		if isForDebugger {
+			// A debugger then shows the original, and not this copy.
+			line := file.files.Position(file.tree.Package).Line
+			file.replace(file.tree.Package, file.tree.Package, fmt.Sprintf("/*line %s:%d:1*/", file.name, line))
+		}
 		w.write(path.Join(importPath, name), file.edited())
 	}
 	for _, pattern := range append(append(found.SFiles, found.HFiles...), found.EmbedPatterns...) {
@@ -149,23 +154,35 @@ func (w *workspace) compile(verb string, args ...string) {
 	flags := []string{verb, "-trimpath", "-tags=faketime"}
 	if overlay, isExact := w.writeOverlay(); isExact {
 		flags = []string{verb, "-trimpath", "-tags=faketime,labrysexact", "-overlay=" + overlay}
+	} else {
+		warn("runs will not replay exactly with this build of Go 1.%d; use a release from 1.%d to 1.%d",
+			w.minorVersion, minExactVersion, maxExactVersion)
 	}
-	// Timers changed in Go 1.23, and loop variables in Go 1.22. Both depend on go.mod.
-	debug := "randseednop=0,asynctimerchan=1"
-	if languageVersion(w.origin) >= 23 {
-		debug = "randseednop=0,asynctimerchan=0"
+	// Timers changed in Go 1.23, and loop variables in Go 1.22. Both depend on go.mod, but Go 1.27 has only the new timers.
+	debug := "randseednop=0"
+	if w.minorVersion < 27 && languageVersion(w.origin) < 23 {
+		debug += ",asynctimerchan=1"
+	} else if w.minorVersion < 27 {
+		debug += ",asynctimerchan=0"
 	}
 	check(os.WriteFile("godebug", []byte(debug), 0o644))
 	var replacements []string
 	for _, importPath := range w.packages() {
 		dir := w.originals[importPath]
-		if version := languageVersion(dir); version >= 22 && version <= w.minorVersion {
-			flags = append(flags, fmt.Sprintf("-gcflags=%s=-lang=go1.%d", importPath, version))
+		compiler := "-gcflags=" + importPath + "="
+		if isForDebugger {
+			compiler += "-N -l "
 		}
+		if version := languageVersion(dir); version >= 22 && version <= w.minorVersion {
+			compiler += fmt.Sprint("-lang=go1.", version)
+		}
+		flags = append(flags, compiler)
 		replacements = append(replacements, path.Join("gopath/src", importPath)+"/", dir+"/")
 	}
 	command := exec.Command(filepath.Join(w.goroot, "bin", "go"), append(flags, args...)...)
 	command.Env = append(os.Environ(), "GOROOT="+w.goroot, "GOPATH="+w.gopath, "GO111MODULE=off", "GOFLAGS=", "CGO_ENABLED=0")
+	// Go refuses overlays in the module cache, where downloaded toolchains are.
+	command.Env = append(command.Env, "GOTOOLCHAIN=local", "GOMODCACHE="+filepath.Join(w.gopath, "pkg/mod"))
 	if w.minorVersion >= 26 && w.minorVersion <= maxExactVersion {
 		// The order of a map whose keys are pointers depends on their addresses.
 		command.Env = append(command.Env, "GOEXPERIMENT=norandomizedheapbase64")

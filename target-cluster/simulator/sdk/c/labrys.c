@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* The header of an allocation, which links it to the others of its node. */
 struct block {
@@ -715,7 +716,12 @@ int labrys_main(const struct labrys_handlers *handlers)
     while (fflush(out) == 0 && (length = getline(&line, &capacity, in)) > 0 &&
            line[length - 1] == '\n') {
         line[length - 1] = '\0';
+        if (strncmp(line, "debug ", strlen("debug ")) == 0) {
+            fprintf(out, "gdb %ld\n", (long)getpid());
+            continue;
+        }
         dispatch(handlers, line);
+        fflush(stdout);
         fputs("done\n", out);
     }
     free(line);

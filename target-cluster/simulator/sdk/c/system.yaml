@@ -1,8 +1,7 @@
 name: @SYSTEM@
 needs:
   gcc: "install Debian's package gcc"
-# No shell is involved. For wildcards, use: [sh, -c, 'gcc -o {build}/node {here}/*.c']
-build: "gcc -O2 -g -Wall -Wextra -o {build}/node {here}/node.c {here}/labrys.c"
+build: [sh, -c, 'cd "$0" && gcc -O2 -g -Wall -Wextra $CFLAGS -o "$1" node.c labrys.c', "{here}", "{build}/node"]
 simulate: "{build}/node"
 # The maximum election timeout of your Raft, in virtual time.
 election-timeout: 300ms

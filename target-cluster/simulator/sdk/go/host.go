@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"labrys.invalid/labrys/labrys-go/internal/wire"
+	"labrys.invalid/labrys/labrys-go/profile"
 )
 
 // Serve connects to Labrys and hosts all nodes until the connection closes. The features are
@@ -34,7 +35,12 @@ func Serve(features string, start func(*Env) Node) {
 		if err != nil {
 			return
 		}
+		if strings.HasPrefix(line, wire.Debug) {
+			host.out.Begin("delve").Number(uint64(os.Getpid()))
+			continue
+		}
 		host.Step(strings.TrimSuffix(line, "\n"))
+		profile.Report(host.out)
 		host.out.Begin("done")
 	}
 }
@@ -52,7 +58,10 @@ func NewHost(features string, start func(*Env) Node) *Host {
 }
 
 // TakeOutputs returns the lines since its last call. They are valid until the next output.
-func (h *Host) TakeOutputs() []byte { return h.out.Take() }
+func (h *Host) TakeOutputs() []byte {
+	profile.Report(h.out)
+	return h.out.Take()
+}
 
 // Step handles one input. A panic crashes the node, but not the program.
 func (h *Host) Step(line string) {

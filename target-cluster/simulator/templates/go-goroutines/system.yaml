@@ -2,8 +2,8 @@
 name: @SYSTEM@
 needs:
   go: "install Go 1.19 or later; see https://go.dev/dl"
-# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: sources
+# Keeps the copy of the SDK in .labrys up to date.
+vendor-sdk: go
 build:
   - sh
   - "{labrys-simulator}/goroutines/build.sh"

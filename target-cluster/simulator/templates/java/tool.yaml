@@ -1,5 +1,5 @@
-# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: jar
+# Keeps the copy of the SDK in .labrys up to date.
+vendor-sdk: java
 # Compiles the working tree, and writes the value of {classpath}. It must not run the tests.
 build:
   - sh

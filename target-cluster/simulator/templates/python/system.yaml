@@ -1,8 +1,8 @@
 # docs/reference/system-file.md in Labrys describes all fields.
 name: @SYSTEM@
 needs: {python3: install Python 3.8 or newer}
-# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: sources
+# Keeps the copy of the SDK in .labrys up to date.
+vendor-sdk: python
 simulate: python3 -B {here}/node.py
 environment:
   PYTHONPATH: "{here}/.labrys/sdk/python/src@PROJECT@"

@@ -8,7 +8,6 @@ SDK = HERE / ".labrys/sdk/python/src"
 
 class RegressionTest(unittest.TestCase):
     def test_kept_bugs_stay_fixed(self):
-        self.assertTrue(SDK.is_dir(), f"first run: labrys systems check {HERE}/@NAME@.yaml")
         sys.path.insert(0, str(SDK))
         from labrys.testing import run_regression_tests
 

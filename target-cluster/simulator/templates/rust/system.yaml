@@ -2,8 +2,8 @@
 name: @SYSTEM@
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
-# Keeps .labrys, which Git ignores, linked to the installation of Labrys that is running.
-link-sdk: sources
+# Keeps the copy of the SDK in .labrys up to date.
+vendor-sdk: rust
 # {cache} survives between commands, so only what you have changed is compiled again.
 build: [sh, -c, 'cd "$0" && cargo build --message-format short --target-dir "$1" && cp "$1/debug/adapter" "$2"', "{here}", "{cache}", "{build}"]
 simulate: "{build}/adapter"

@@ -5,12 +5,12 @@ use std::ops::RangeBounds;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use labrys::{Event, join_records};
-use openraft::storage::{LogFlushed, RaftLogStorage};
+use openraft::storage::RaftLogStorage;
 use openraft::{EntryPayload, LogState, RaftLogReader};
 use serde::{Deserialize, Serialize};
 
 use crate::report::position;
-use crate::{Entry, LogId, Shared, StorageResult, Types, Vote, decode, encode};
+use crate::{Entry, Flushed, LogId, Shared, StorageResult, Types, Vote, complete, decode, encode};
 
 const FILE: &str = "log";
 
@@ -116,6 +116,13 @@ impl Log {
         self.contents.lock().unwrap()
     }
 
+    /// Removes all entries after the first `count`.
+    async fn keep(&self, count: u64) -> StorageResult<()> {
+        self.shared.reporter().truncate(count + 1);
+        self.write(Record::Truncate(count));
+        self.shared.sync(FILE).await
+    }
+
     fn write(&self, record: Record) {
         self.shared.context.append(FILE, &join_records([encode(&record)]));
         self.contents().update(record);
@@ -123,6 +130,12 @@ impl Log {
 }
 
 impl RaftLogReader<Types> for Log {
+    #[cfg(not(feature = "v0_9"))]
+    async fn read_vote(&mut self) -> StorageResult<Option<Vote>> {
+        self.shared.jitter().await;
+        Ok(self.contents().vote)
+    }
+
     async fn try_get_log_entries<R: RangeBounds<u64> + Send>(
         &mut self,
         range: R,
@@ -150,9 +163,13 @@ impl RaftLogStorage<Types> for Log {
     async fn save_vote(&mut self, vote: &Vote) -> StorageResult<()> {
         self.shared.reporter().vote(*vote);
         self.write(Record::Vote(*vote));
-        self.shared.sync(FILE).await
+        self.shared.sync(FILE).await?;
+        // The library counts on writes to complete in order, even if their callbacks are late.
+        self.shared.context.report(Event::Durable(position(self.last())));
+        Ok(())
     }
 
+    #[cfg(feature = "v0_9")]
     async fn read_vote(&mut self) -> StorageResult<Option<Vote>> {
         Ok(self.contents().vote)
     }
@@ -172,7 +189,7 @@ impl RaftLogStorage<Types> for Log {
         Ok(self.contents().committed)
     }
 
-    async fn append<I>(&mut self, entries: I, callback: LogFlushed<Types>) -> StorageResult<()>
+    async fn append<I>(&mut self, entries: I, callback: Flushed) -> StorageResult<()>
     where
         I: IntoIterator<Item = Entry> + Send,
     {
@@ -185,19 +202,23 @@ impl RaftLogStorage<Types> for Log {
         tokio::spawn(async move {
             if !log.skips_sync {
                 if let Err(error) = log.shared.sync(FILE).await {
-                    return callback.log_io_completed(Err(std::io::Error::other(error)));
+                    return complete(callback, Err(error));
                 }
                 log.shared.context.report(Event::Durable(position(last)));
             }
-            callback.log_io_completed(Ok(()));
+            complete(callback, Ok(()));
         });
         Ok(())
     }
 
+    #[cfg(feature = "v0_9")]
     async fn truncate(&mut self, first: LogId) -> StorageResult<()> {
-        self.shared.reporter().truncate(first);
-        self.write(Record::Truncate(first.index));
-        self.shared.sync(FILE).await
+        self.keep(first.index).await
+    }
+
+    #[cfg(not(feature = "v0_9"))]
+    async fn truncate_after(&mut self, last: Option<LogId>) -> StorageResult<()> {
+        self.keep(position(last).index).await
     }
 
     async fn purge(&mut self, last: LogId) -> StorageResult<()> {

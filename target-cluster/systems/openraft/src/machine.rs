@@ -6,12 +6,21 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 use labrys::{Env, Event, Store};
 use openraft::storage::RaftStateMachine;
-use openraft::{EmptyNode, EntryPayload, RaftSnapshotBuilder, Snapshot, SnapshotMeta};
+use openraft::{EntryPayload, RaftSnapshotBuilder};
+#[cfg(not(feature = "v0_9"))]
+use {
+    futures_util::{Stream, TryStreamExt},
+    openraft::storage::EntryResponder,
+};
 
 use crate::report::{hash, position};
-use crate::{Entry, LogId, Members, Shared, StorageResult, Types, decode, encode};
+use crate::{
+    Entry, LogId, Members, Shared, Snapshot, SnapshotMeta, StorageResult, Types, decode, encode,
+};
 
 const FILE: &str = "snapshot";
+
+pub type SnapshotData = Box<Cursor<Vec<u8>>>;
 
 #[derive(Default)]
 struct State {
@@ -30,10 +39,12 @@ impl State {
         State { applied, members, store: Store::restore(&store) }
     }
 
-    fn to_snapshot(&self, env: &Env) -> Snapshot<Types> {
+    #[cfg_attr(not(feature = "v0_9"), expect(unused_variables))]
+    fn to_snapshot(&self, env: &Env) -> Snapshot {
         let meta = SnapshotMeta {
             last_log_id: self.applied,
             last_membership: self.members.clone(),
+            #[cfg(feature = "v0_9")]
             snapshot_id: env.random(u64::MAX).to_string(),
         };
         Snapshot { meta, snapshot: Box::new(Cursor::new(self.encode())) }
@@ -45,7 +56,7 @@ pub struct Machine {
     shared: Arc<Shared>,
     is_durable: bool,
     state: Arc<Mutex<State>>,
-    snapshot: Arc<Mutex<Option<Snapshot<Types>>>>,
+    snapshot: Arc<Mutex<Option<Snapshot>>>,
 }
 
 impl Machine {
@@ -74,6 +85,19 @@ impl Machine {
         self.state.lock().unwrap()
     }
 
+    async fn execute_all(
+        &self,
+        entries: impl IntoIterator<Item = Entry>,
+    ) -> StorageResult<Vec<String>> {
+        self.shared.jitter().await;
+        let results = entries.into_iter().map(|entry| self.execute(entry)).collect();
+        if self.is_durable {
+            let data = self.state().encode();
+            self.persist(&data).await?;
+        }
+        Ok(results)
+    }
+
     fn execute(&self, entry: Entry) -> String {
         let (mut state, index) = (self.state(), position(entry.log_id).index);
         self.shared.context.report(Event::Apply { index, hash: hash(&entry) });
@@ -91,7 +115,7 @@ impl Machine {
     }
 
     /// Makes a snapshot the current one, and returns false if there is a newer one.
-    fn offer(&self, snapshot: &Snapshot<Types>) -> bool {
+    fn offer(&self, snapshot: &Snapshot) -> bool {
         let mut current = self.snapshot.lock().unwrap();
         let is_newest =
             current.as_ref().is_none_or(|old| old.meta.last_log_id <= snapshot.meta.last_log_id);
@@ -109,11 +133,14 @@ impl Machine {
 
 pub struct Builder {
     machine: Machine,
-    snapshot: Snapshot<Types>,
+    snapshot: Snapshot,
 }
 
 impl RaftSnapshotBuilder<Types> for Builder {
-    async fn build_snapshot(&mut self) -> StorageResult<Snapshot<Types>> {
+    #[cfg(not(feature = "v0_9"))]
+    type SnapshotData = SnapshotData;
+
+    async fn build_snapshot(&mut self) -> StorageResult<Snapshot> {
         self.machine.shared.jitter().await;
         self.machine.shared.stall(4).await;
         if self.machine.offer(&self.snapshot) && !self.machine.is_durable {
@@ -125,37 +152,49 @@ impl RaftSnapshotBuilder<Types> for Builder {
 
 impl RaftStateMachine<Types> for Machine {
     type SnapshotBuilder = Builder;
+    #[cfg(not(feature = "v0_9"))]
+    type SnapshotData = SnapshotData;
 
     async fn applied_state(&mut self) -> StorageResult<(Option<LogId>, Members)> {
         let state = self.state();
         Ok((state.applied, state.members.clone()))
     }
 
+    #[cfg(feature = "v0_9")]
     async fn apply<I>(&mut self, entries: I) -> StorageResult<Vec<String>>
     where
         I: IntoIterator<Item = Entry> + Send,
     {
-        self.shared.jitter().await;
-        let results = entries.into_iter().map(|entry| self.execute(entry)).collect();
-        if self.is_durable {
-            let data = self.state().encode();
-            self.persist(&data).await?;
+        self.execute_all(entries).await
+    }
+
+    #[cfg(not(feature = "v0_9"))]
+    async fn apply<S>(&mut self, entries: S) -> StorageResult<()>
+    where
+        S: Stream<Item = StorageResult<EntryResponder<Types>>> + Unpin + Send,
+    {
+        let (entries, responders): (Vec<_>, Vec<_>) = entries.try_collect().await?;
+        for (result, responder) in self.execute_all(entries).await?.into_iter().zip(responders) {
+            if let Some(responder) = responder {
+                responder.send(result);
+            }
         }
-        Ok(results)
+        Ok(())
     }
 
     async fn get_snapshot_builder(&mut self) -> Builder {
         Builder { machine: self.clone(), snapshot: self.state().to_snapshot(&self.shared.context) }
     }
 
-    async fn begin_receiving_snapshot(&mut self) -> StorageResult<Box<Cursor<Vec<u8>>>> {
+    #[cfg(feature = "v0_9")]
+    async fn begin_receiving_snapshot(&mut self) -> StorageResult<SnapshotData> {
         Ok(Box::default())
     }
 
     async fn install_snapshot(
         &mut self,
-        meta: &SnapshotMeta<u64, EmptyNode>,
-        data: Box<Cursor<Vec<u8>>>,
+        meta: &SnapshotMeta,
+        data: SnapshotData,
     ) -> StorageResult<()> {
         self.shared.jitter().await;
         self.shared.stall(2).await;
@@ -171,7 +210,7 @@ impl RaftStateMachine<Types> for Machine {
         Ok(())
     }
 
-    async fn get_current_snapshot(&mut self) -> StorageResult<Option<Snapshot<Types>>> {
+    async fn get_current_snapshot(&mut self) -> StorageResult<Option<Snapshot>> {
         self.shared.jitter().await;
         Ok(self.snapshot.lock().unwrap().clone())
     }

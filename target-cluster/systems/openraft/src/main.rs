@@ -2,43 +2,41 @@
 
 mod log;
 mod machine;
-mod network;
 mod report;
+#[cfg_attr(feature = "v0_9", path = "v0_9/mod.rs")]
+#[cfg_attr(not(feature = "v0_9"), path = "v0_10/mod.rs")]
+mod version;
 
 use std::collections::BTreeSet;
 use std::error::Error;
-use std::io::Cursor;
+use std::fmt::{self, Display, Formatter};
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use labrys::tokio::{Context, Message, Service};
-use labrys::{Event, Input, Reply, Store};
-use openraft::error::{ClientWriteError, ForwardToLeader, RaftError};
-use openraft::{
-    AnyError, Config, EmptyNode, Raft, ServerState, SnapshotPolicy, StorageIOError, TryAsRef,
-};
+use labrys::{Input, Reply, Store};
+use openraft::{Config, EmptyNode, ServerState, SnapshotPolicy, TryAsRef};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use tracing_subscriber::filter::LevelFilter;
 
 use log::Log;
 use machine::Machine;
-use network::{Network, Request};
 use report::Reporter;
-
-openraft::declare_raft_types!(pub Types: D = Command, R = String, NodeId = u64, Node = EmptyNode,
-    Entry = Entry, SnapshotData = Cursor<Vec<u8>>, AsyncRuntime = openraft::TokioRuntime);
-
-type Entry = openraft::Entry<Types>;
-type LogId = openraft::LogId<u64>;
-type Members = openraft::StoredMembership<u64, EmptyNode>;
-type Vote = openraft::Vote<u64>;
-type StorageResult<T> = Result<T, openraft::StorageError<u64>>;
+use version::network::{Network, Request};
+use version::*;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Command {
     request: u64,
     text: String,
+}
+
+impl Display for Command {
+    fn fmt(&self, out: &mut Formatter) -> fmt::Result {
+        out.write_str(&self.text)
+    }
 }
 
 /// What the storage and the network of a node share.
@@ -56,6 +54,10 @@ struct Shared {
 impl Shared {
     fn reporter(&self) -> MutexGuard<'_, Reporter> {
         self.reporter.lock().unwrap()
+    }
+
+    fn hits_limit(&self) -> bool {
+        self.has_network_limits && self.context.random(4) == 0
     }
 
     async fn jitter(&self) {
@@ -77,7 +79,7 @@ impl Shared {
             self.context.sync().await
         }
         if self.context.has_failed_sync() {
-            return Err(StorageIOError::write(AnyError::error("the disk has failed")).into());
+            return Err(write_error("the disk has failed"));
         }
         Ok(())
     }
@@ -85,7 +87,7 @@ impl Shared {
 
 struct Node {
     shared: Arc<Shared>,
-    raft: Raft<Types>,
+    raft: Raft,
     log: Log,
     machine: Machine,
     uses_read_index: bool,
@@ -93,11 +95,16 @@ struct Node {
 }
 
 fn main() -> std::io::Result<()> {
+    let level = std::env::var("LOG_LEVEL").ok().and_then(|level| level.parse().ok());
+    tracing_subscriber::fmt()
+        .without_time()
+        .with_max_level(level.unwrap_or(LevelFilter::OFF))
+        .init();
     labrys::tokio::serve::<Node>()
 }
 
 impl Service for Node {
-    const FEATURES: &str = "state log apply durable messages members learners campaign snapshot read-index always-replies disk-errors";
+    const FEATURES: &str = FEATURES;
 
     async fn start(context: Arc<Context>) -> Node {
         let shared = Arc::new(Shared {
@@ -138,11 +145,11 @@ impl Service for Node {
 
     async fn call(&self, _: u64, data: &[u8]) -> Option<Message> {
         let request = decode::<Request>(data);
-        let snapshots = u32::from(matches!(request, Request::Snapshot(_)));
+        let snapshots = u32::from(matches!(request, Request::Snapshot(..)));
         self.shared.installations.fetch_add(snapshots, Relaxed);
         let response = request.handle(&self.raft).await;
         self.shared.installations.fetch_sub(snapshots, Relaxed);
-        Some(response)
+        response
     }
 
     async fn request(&self, request: Input) -> Reply {
@@ -168,7 +175,17 @@ impl Service for Node {
             Input::Campaign { .. } => self
                 .raft
                 .trigger()
-                .elect()
+                .elect(
+                    #[cfg(not(feature = "v0_9"))]
+                    self.shared.context.setting("pre-vote"),
+                )
+                .await
+                .map_or_else(|error| Reply::Fail(error.to_string()), done),
+            #[cfg(not(feature = "v0_9"))]
+            Input::Transfer { target, .. } => self
+                .raft
+                .trigger()
+                .transfer_leader(target)
                 .await
                 .map_or_else(|error| Reply::Fail(error.to_string()), done),
             Input::Snapshot { .. } => {
@@ -180,29 +197,16 @@ impl Service for Node {
 }
 
 impl Node {
-    async fn read(&self, id: u64, command: &str) -> Reply {
-        if let Err(error) = self.raft.ensure_linearizable().await {
-            return refuse(error);
-        }
-        self.shared.context.report(Event::Read(id));
-        Reply::Ok(self.machine.read(command))
-    }
-
     async fn write(&self, request: u64, text: String) -> Reply {
         match self.raft.client_write(Command { request, text }).await {
             Ok(response) => Reply::Ok(response.data),
-            // ForwardToLeader also means that the entry was removed here. Others may still have it.
-            Err(error) if self.log.has_appended(request) => Reply::Unknown(error.to_string()),
+            Err(error) if self.may_commit(request, &error) => Reply::Unknown(error.to_string()),
             Err(error) => refuse(error),
         }
     }
 
-    async fn change_members(
-        &self,
-        voters: &[u64],
-        learners: &[u64],
-    ) -> Result<(), RaftError<u64, ClientWriteError<u64, EmptyNode>>> {
-        let current = self.raft.metrics().borrow().membership_config.clone();
+    async fn change_members(&self, voters: &[u64], learners: &[u64]) -> Result<(), RaftError> {
+        let current = metrics(&self.raft).membership_config;
         for id in
             voters.iter().chain(learners).filter(|id| current.membership().get_node(id).is_none())
         {
@@ -212,7 +216,7 @@ impl Node {
     }
 
     async fn compact(&self) -> Result<(), Box<dyn Error + Send + Sync>> {
-        let applied = self.raft.metrics().borrow().last_applied.ok_or("nothing is applied")?;
+        let applied = metrics(&self.raft).last_applied.ok_or("nothing is applied")?;
         self.raft.trigger().snapshot().await?;
         let wait = self.raft.wait(Some(Duration::from_secs(1)));
         wait.metrics(|metrics| metrics.snapshot >= Some(applied), "snapshot").await?;
@@ -229,17 +233,17 @@ fn config(context: &Context) -> Config {
         snapshot_max_chunk_size: context.setting("snapshot-chunk-size"),
         max_in_snapshot_log_to_keep: context.setting("trailing-entries"),
         purge_batch_size: context.setting("purge-batch-size"),
-        ..Config::default()
+        ..version::config(context)
     };
     config.validate().expect("valid settings")
 }
 
 /// Reports what only the metrics show: a fatal error, a leader that has left the cluster, and
 /// voters other than those in the log.
-async fn watch(raft: Raft<Types>, shared: Arc<Shared>, log: Log) {
+async fn watch(raft: Raft, shared: Arc<Shared>, log: Log) {
     let mut receiver = raft.metrics();
     while receiver.changed().await.is_ok() {
-        let metrics = receiver.borrow();
+        let metrics = metrics(&raft);
         if let Err(error) = &metrics.running_state {
             shared.context.crash(&format!("the library has stopped: {error}"));
         } else if metrics.state == ServerState::Learner {
@@ -254,7 +258,7 @@ async fn watch(raft: Raft<Types>, shared: Arc<Shared>, log: Log) {
     }
 }
 
-fn refuse<E: Error + TryAsRef<ForwardToLeader<u64, EmptyNode>>>(error: RaftError<u64, E>) -> Reply {
+fn refuse<E: Error + TryAsRef<ForwardToLeader>>(error: RaftError<E>) -> Reply {
     match error.forward_to_leader() {
         Some(forward) => Reply::Redirect(forward.leader_id),
         None => Reply::Fail(error.to_string()),

@@ -6,32 +6,25 @@ use std::sync::Arc;
 
 use labrys::tokio::Context;
 use labrys::{Event, Position, Role};
-use openraft::{CommittedLeaderId, EntryPayload};
+use openraft::EntryPayload;
 
-use crate::{Entry, LogId, Members, Vote, encode};
+use crate::{Entry, LogId, Members, Vote, encode, term_of, voted_for};
 
 /// One set of voters, or the old and the new one.
 type Voters = Vec<BTreeSet<u64>>;
 
-/// Returns the Raft term of the library's term and leader. Where several nodes may lead one term,
+/// Returns the Raft term of the leader that created an entry. Where several nodes may lead one term,
 /// in the order of their IDs, each of them gets a term of its own.
-fn term(leader: CommittedLeaderId<u64>) -> u64 {
+fn term(LogId { leader_id: leader, .. }: LogId) -> u64 {
     #[cfg(not(feature = "one"))]
-    return 100 * leader.term + leader.node_id;
+    return if leader.term == 0 { 0 } else { 100 * leader.term + leader.node_id };
     #[cfg(feature = "one")]
     leader.term
 }
 
-pub fn term_of(vote: Vote) -> u64 {
-    let leader = vote.leader_id;
-    term(CommittedLeaderId::new(leader.term, leader.voted_for().unwrap_or_default()))
-}
-
 /// Converts a log ID, whose indexes start at 0.
 pub fn position(id: impl Into<Option<LogId>>) -> Position {
-    id.into()
-        .map(|id| Position { index: id.index + 1, term: term(id.leader_id) })
-        .unwrap_or_default()
+    id.into().map(|id| Position { index: id.index + 1, term: term(id) }).unwrap_or_default()
 }
 
 pub fn hash(entry: &Entry) -> u64 {
@@ -43,6 +36,7 @@ pub struct Reporter {
     vote: Vote,
     has_stepped_down: bool,
     commit: u64,
+    sent_commit: u64,
     snapshot: u64,
     /// The configurations in the log, by index.
     configs: BTreeMap<u64, Voters>,
@@ -50,13 +44,23 @@ pub struct Reporter {
 
 impl Reporter {
     pub fn new(context: Arc<Context>) -> Reporter {
-        let (vote, configs) = Default::default();
-        Reporter { context, vote, has_stepped_down: false, commit: 0, snapshot: 0, configs }
+        let (vote, configs) = (Vote::new(0, 0), BTreeMap::new());
+        Reporter {
+            context,
+            vote,
+            has_stepped_down: false,
+            commit: 0,
+            sent_commit: 0,
+            snapshot: 0,
+            configs,
+        }
     }
 
     /// Notes the recovered state, which [`Reporter::restore`] reports.
     pub fn recover(&mut self, vote: Option<Vote>, committed: Option<LogId>) {
-        (self.vote, self.commit) = (vote.unwrap_or_default(), position(committed).index);
+        (self.vote, self.commit) = (vote.unwrap_or(self.vote), position(committed).index);
+        // Since 0.10, a restarted leader does not resume its term.
+        self.has_stepped_down = !cfg!(feature = "v0_9");
     }
 
     pub fn entry(&mut self, entry: &Entry) {
@@ -74,8 +78,7 @@ impl Reporter {
         }
     }
 
-    pub fn truncate(&mut self, first: LogId) {
-        let index = position(first).index;
+    pub fn truncate(&mut self, index: u64) {
         self.context.report(Event::Truncate(index));
         if !self.configs.split_off(&index).is_empty() {
             self.voters();
@@ -107,8 +110,17 @@ impl Reporter {
     }
 
     pub fn commit(&mut self, index: u64) {
-        self.commit = index;
+        self.commit = index.max(self.sent_commit);
         self.state();
+    }
+
+    /// A leader may send its commit index before it passes that to the storage.
+    #[cfg(not(feature = "v0_9"))]
+    pub fn send_commit(&mut self, vote: Vote, index: u64) {
+        if vote == self.vote && index > self.commit {
+            self.sent_commit = index;
+            self.commit(index);
+        }
     }
 
     /// A leader that has removed itself keeps its vote.
@@ -153,7 +165,7 @@ impl Reporter {
     }
 
     fn state(&self) {
-        let voted_for = self.vote.leader_id.voted_for().filter(|&node| node != 0);
+        let voted_for = voted_for(self.vote).filter(|&node| node != 0);
         let role = match voted_for == Some(self.context.id) && !self.has_stepped_down {
             true if self.vote.committed => Role::Leader,
             true => Role::Candidate,

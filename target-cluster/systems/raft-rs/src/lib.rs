@@ -1,5 +1,6 @@
 //! A key/value store on the `RawNode` of raft-rs, for the simulator.
 
+mod logger;
 mod members;
 mod ready;
 mod report;
@@ -68,7 +69,7 @@ impl labrys::Node for Node {
     fn start(env: Arc<Env>) -> Node {
         let log = Log::open(env.clone());
         let config = Config { applied: log.applied.index, ..settings::config(&env) };
-        let logger = slog::Logger::root(slog::Discard, slog::o!());
+        let logger = logger::of(&env);
         let mut node = Node {
             reporter: Reporter::new(env.clone(), &log),
             raw: RawNode::new(&config, log, &logger).expect("valid settings"),

@@ -260,6 +260,11 @@ func (p *Process) Attribute(number uint64) {
 
 // Respond sends the response to a call. The caller must hold the lock.
 func (p *Process) Respond(call Call, response []byte, summary labrys.Summary) {
+	// Reports could not tell otherwise which of several pending calls this answers.
+	if _, isInspector := p.service.(Inspector); !isInspector {
+		p.ReportCause(call.Number)
+		defer p.ReportCause(0)
+	}
 	p.Send(call.From, withHeader(responseTag, call.id, response), summary)
 }
 

@@ -169,7 +169,13 @@ impl<N: Node> Host<N> {
     fn serve_nodes(&mut self) -> io::Result<bool> {
         let (mut nodes, mut line) = (BTreeMap::new(), String::new());
         while self.inputs.read_line(&mut line)? > 0 {
+            if line.starts_with("debug ") {
+                writeln!(self.outputs, "gdb {}", std::process::id())?;
+                line.clear();
+                continue;
+            }
             Self::handle(&mut nodes, &line);
+            io::stdout().flush()?;
             emit!("done");
             output::flush(&mut self.outputs)?;
             if nodes.is_empty() {

@@ -15,6 +15,9 @@ import (
 // Pipe uses raw system calls. Otherwise, the Go scheduler wakes other threads for each input.
 type Pipe int
 
+// Debug precedes an input that the simulator announces for debugging.
+const Debug = "debug "
+
 // Connect opens the pipes from and to the simulator.
 func Connect() (inputs, outputs Pipe, err error) {
 	if inputs, err = open("LABRYS_INPUT", syscall.O_RDONLY); err == nil {

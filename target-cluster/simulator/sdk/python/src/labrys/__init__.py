@@ -7,7 +7,10 @@ self.random instead of the modules time and random, and don't use threads, socke
 import base64
 import hashlib
 import os
+import pdb
 import random
+import socket
+import sys
 import traceback
 from urllib.parse import unquote
 
@@ -153,6 +156,9 @@ def serve(node_class, features=()):
         print("labrys 1", *features, file=outputs, flush=True)
         for line in inputs:
             number, now, kind, *words = line[:-1].split(" ")
+            if number == "debug":
+                _await_debugger(outputs)
+                continue
             try:
                 if kind == "start":
                     nodes[number] = node_class()
@@ -166,11 +172,20 @@ def serve(node_class, features=()):
                 frames = traceback.extract_tb(error.__traceback__)[:-4:-1]
                 places = "".join(f"\tat {f.name}({os.path.basename(f.filename)}:{f.lineno})" for f in frames)
                 _outputs.append(f"crash {error!r}{places}".replace("\n", " "))
+            sys.stdout.flush()
             print(*_outputs, "done", sep="\n", file=outputs, flush=True)
             _outputs.clear()
 
 
 _outputs = []
+
+
+def _await_debugger(outputs):
+    """Serves pdb on a socket, because standard input and output are not the user's."""
+    with socket.create_server(("127.0.0.1", int(os.environ["LABRYS_DEBUG_PORT"]))) as server:
+        print("pdb", os.getpid(), file=outputs, flush=True)
+        client = server.accept()[0]
+    pdb.Pdb(stdin=client.makefile("r"), stdout=client.makefile("w")).set_trace()
 
 
 def _dispatch(node, kind, words):

@@ -92,7 +92,10 @@ impl<S: Service> crate::Node for Driver<S> {
 
     fn handle(&mut self, input: Input) {
         let is_counted = matches!(input, Input::Message { .. } | Input::Request { .. });
-        self.received += u64::from(is_counted);
+        if is_counted {
+            self.received += 1;
+            self.context.report(Event::Cause(self.received));
+        }
         match input {
             Input::Timer(_) => self.deadline = None,
             Input::Synced(id) => self.context.complete_sync(id),

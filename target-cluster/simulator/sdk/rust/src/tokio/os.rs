@@ -18,6 +18,9 @@ const MAX_YIELDS: u32 = 100;
 /// Libraries subtract timeouts from the current time, which must not underflow.
 const CLOCK_ORIGIN: Duration = Duration::from_secs(1_700_000_000);
 
+/// Simulated process IDs are higher, so that a signal to one of them reaches no real process.
+const MAX_REAL_PID: libc::pid_t = 1 << 22;
+
 thread_local! {
     /// The running node, or null.
     static NODE: Cell<*const Env> = const { Cell::new(ptr::null()) };
@@ -119,6 +122,10 @@ intercept! {
         let now = CLOCK_ORIGIN + env.now();
         time.write(timespec { tv_sec: now.as_secs() as _, tv_nsec: now.subsec_nanos().into() });
         Some(0)
+    }
+
+    fn getpid(env) -> libc::pid_t {
+        Some(MAX_REAL_PID + env.id as libc::pid_t)
     }
 
     fn getrandom(env, buffer: *mut u8, length: usize, flags: c_uint) -> isize {

@@ -10,6 +10,7 @@ import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 /// @param source the line of code that the violation names
 public record Reproduction(
     Experiment experiment, RunFolder folder, Story story, Optional<SourceLines.Location> source) {
+  private static final String STORY_FILE = "story.txt";
   private static final String NOT_REPEATED =
       "The saved run repeats the seed, but does not show this violation: the system is not"
           + " deterministic. See 'labrys systems check'.";
@@ -38,7 +40,7 @@ public record Reproduction(
               : each);
     }
     Files.writeString(
-        folder.path().resolve("story.txt"),
+        folder.path().resolve(STORY_FILE),
         stories.stream().map(StoryText::of).collect(Collectors.joining("\n")));
     // The violation's times and values differ after shrinking, and on a real cluster it may not
     // recur.
@@ -55,6 +57,15 @@ public record Reproduction(
             .map(Story::withoutContext)
             .orElseGet(() -> Story.of(violation).withNotes(List.of(NOT_REPEATED))),
         story.map(Story::violation).flatMap(lines::origin));
+  }
+
+  /// Adds notes to the story, also in its file.
+  Reproduction withNotes(List<String> notes) throws IOException {
+    Files.writeString(
+        folder.path().resolve(STORY_FILE),
+        "\n" + String.join("\n", notes) + "\n",
+        StandardOpenOption.APPEND);
+    return new Reproduction(experiment, folder, story.withNotes(notes), source);
   }
 
   /// Returns the commands that repeat this run.

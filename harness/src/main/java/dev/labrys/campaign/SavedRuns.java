@@ -1,9 +1,11 @@
 package dev.labrys.campaign;
 
+import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +98,41 @@ public final class SavedRuns {
                 finding.key(), Reproduction.write(trials, smallest.get(), finding.violation()));
             attach(finding);
           }
+        });
+  }
+
+  /// Adds hints to the story of a finding, and saves a second run of it if that looks different.
+  public void addHints(Finding finding, Hints hints, Deadline deadline) {
+    List<Reproduction> runs = runs(finding);
+    // A step that never ends reports no code.
+    if (runs.isEmpty() || finding.violation().kind() == Violation.Kind.HANG) {
+      return;
+    }
+    attempt(
+        "no hints",
+        () -> {
+          Reproduction run = runs.getLast();
+          Hints.Result result =
+              hints.of(
+                  run.experiment(), finding.violation().id(), campaign.examples(finding), deadline);
+          List<String> notes = new ArrayList<>(result.notes());
+          if (result.outlier().isPresent()) {
+            Reproduction second =
+                Reproduction.write(trials, result.outlier().get(), finding.violation());
+            second.withNotes(
+                hints
+                    .of(second.experiment(), finding.violation().id(), List.of(), deadline)
+                    .notes());
+            notes.add(
+                "Another run has this symptom, but ran other code, and may have another cause. Its story is in %s."
+                    .formatted(second.folder().name()));
+          }
+          Reproduction hinted = run.withNotes(notes);
+          if (shrunk.replace(finding.key(), hinted) == null) {
+            originals.computeIfPresent(
+                finding.key(), (_, original) -> new Original(hinted, original.time()));
+          }
+          attach(finding);
         });
   }
 

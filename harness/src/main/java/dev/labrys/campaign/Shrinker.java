@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,14 +35,15 @@ import java.util.stream.IntStream;
 /// has more faults than the original run injected. What the user has pinned is kept, and a new
 /// violation is never replaced by a known one.
 ///
-/// A smaller run behaves differently, so each candidate is tried several times: in simulation with
-/// different seeds, and on a real cluster twice as often as the violation has needed on average.
+/// A smaller run behaves differently, so each candidate is tried several times: on a real cluster
+/// twice as often as the violation has needed on average. In simulation, rounds with one attempt
+/// first make the run cheap, and then one thorough round tries further seeds.
 public final class Shrinker {
-  /// The simulated time to spend on each candidate.
-  private static final long MAX_SIMULATED_SECONDS = 120;
+  /// The simulated time to spend on each candidate of the thorough round.
+  private static final Duration MAX_SIMULATED_TIME = Duration.ofSeconds(20);
 
-  private static final int MIN_ATTEMPTS = 10;
-  private static final int MAX_ATTEMPTS = 60;
+  private static final int MIN_ATTEMPTS = 2;
+  private static final int MAX_ATTEMPTS = 30;
 
   /// The number of attempts on a real cluster until the violation has been reproduced once.
   private static final int INITIAL_REAL_ATTEMPTS = 5;
@@ -67,6 +69,7 @@ public final class Shrinker {
 
   private final String name;
   private final int maxFaults;
+  private final boolean endsRun;
   private final AtomicLong runs = new AtomicLong();
   private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
 
@@ -76,6 +79,8 @@ public final class Shrinker {
   private volatile Experiment best;
   private volatile Sample sample;
   private int accepted;
+  private boolean isThorough;
+
   private final AtomicLong attemptsLeft = new AtomicLong(Long.MAX_VALUE);
   private int attemptsOfAccepted;
 
@@ -126,6 +131,8 @@ public final class Shrinker {
         Sample.of(failing, original, id)
             .orElseThrow(() -> new IllegalArgumentException("the run has no violation " + id));
     this.known = match(original);
+    Violation.Kind kind = original.violation(id).orElseThrow().kind();
+    this.endsRun = kind == Violation.Kind.INVARIANT || kind == Violation.Kind.CRASH;
     this.cause = trials.triage().cause(failing, original, id);
     this.maxFaults = sample.injected().size();
   }
@@ -174,20 +181,38 @@ public final class Shrinker {
       }
       return Optional.empty();
     }
-    boolean isSmaller = true;
-    while (isSmaller && !isStopped()) {
-      // A real run ends at its first violation, which may precede the one that was reported.
-      isSmaller = hasLongTail() && truncate();
-      isSmaller |= removeFaults();
-      isSmaller |= shorten();
-      isSmaller |= simplify();
-      isSmaller |= !isTimed() && attempt(truncate(sample.injected()));
-    }
+    reduceToFixedPoint();
     if (!isReal()) {
+      isThorough = true;
+      reduce();
+      isThorough = false;
+      reduceToFixedPoint();
       // A shorter run heals its faults sooner than the plan says.
       attempt(with(sample.injected()));
     }
     return Optional.of(best);
+  }
+
+  private void reduceToFixedPoint() throws IOException {
+    boolean isSmaller = true;
+    while (isSmaller && !isStopped()) {
+      isSmaller = reduce();
+    }
+  }
+
+  /// Tries each kind of reduction, and returns whether any has succeeded.
+  private boolean reduce() throws IOException {
+    boolean isSmaller = !isTimed() && attempt(truncate(sample.injected()));
+    // The violation may now occur earlier.
+    isSmaller |= hasLongTail() && truncate();
+    if (isTimed()) {
+      isSmaller |= removeFaults();
+      isSmaller |= shorten();
+    } else {
+      isSmaller |= removeSteps();
+    }
+    isSmaller |= simplify();
+    return isSmaller;
   }
 
   /// Returns the current state. This method is thread-safe.
@@ -262,8 +287,13 @@ public final class Shrinker {
           ? INITIAL_REAL_ATTEMPTS
           : Math.min(Math.ceilDiv(2 * attemptsOfAccepted, accepted), MAX_REAL_ATTEMPTS);
     }
-    long seconds = Math.max(1, candidate.load().time().toSeconds());
-    return Math.clamp(MAX_SIMULATED_SECONDS / seconds, MIN_ATTEMPTS, MAX_ATTEMPTS);
+    return isThorough
+        ? Math.clamp(
+            MAX_SIMULATED_TIME.toNanos()
+                / Math.min(horizonNanos(), candidate.load().time().toNanos()),
+            MIN_ATTEMPTS,
+            MAX_ATTEMPTS)
+        : 1;
   }
 
   /// Returns the experiment for an attempt. Real runs vary by timing alone, and only need a unique
@@ -276,15 +306,25 @@ public final class Shrinker {
         .build();
   }
 
+  /// Returns the time at which a simulated candidate is given up. If the violation would have ended
+  /// it by then, its recovery and audit are a waste of time.
+  private long horizonNanos() {
+    return endsRun ? sample.nanos() * 3 / 2 + TRUNCATION_MARGIN.toNanos() : Long.MAX_VALUE;
+  }
+
   private Optional<Sample> run(Experiment experiment) {
     try {
-      Trial trial =
-          trials.perform(experiment, deadline, result -> result.violation(id).isPresent());
-      trial.violation(id).ifPresent(_ -> reproductions.add(experiment));
       runs.incrementAndGet();
+      Trial trial =
+          isReal()
+              ? trials.perform(experiment, deadline, result -> result.violation(id).isPresent())
+              : Trial.until(horizonNanos(), experiment, trials.drivers(), deadline::isOver);
+      trial.violation(id).ifPresent(_ -> reproductions.add(experiment));
       return Sample.of(experiment, trial, id)
           .filter(result -> result.injected().size() <= maxFaults && match(trial).equals(known))
           .filter(_ -> trials.triage().cause(experiment, trial, id).equals(cause));
+    } catch (CancellationException _) {
+      return Optional.empty();
     } catch (IOException | RuntimeException e) {
       if (!isStopped()) {
         failures.add(e);
@@ -369,6 +409,33 @@ public final class Shrinker {
     return isSmaller;
   }
 
+  /// Prunes a plan that can't be replaced by fixed times, because it reacts to the nodes or has
+  /// permanent faults.
+  private boolean removeSteps() throws IOException {
+    boolean isSmaller = false;
+    int position = 0;
+    while (true) {
+      Optional<Plan> pruned = best.nemesis().plan().withoutStep(position);
+      if (pruned.isEmpty()) {
+        return isSmaller;
+      }
+      if (isReadable(pruned.get()) && attempt(best.toBuilder().plan(pruned.get()).build())) {
+        isSmaller = true;
+      } else {
+        position++;
+      }
+    }
+  }
+
+  /// The text of a plan has rules of its own, such as that a fault needs a length or nested steps.
+  private static boolean isReadable(Plan plan) {
+    try {
+      return Plan.parse(plan.text()).equals(plan);
+    } catch (InvalidInputException _) {
+      return false;
+    }
+  }
+
   /// Shortens the run. The recovery bound is unchanged, so that a fixed system passes the shrunk
   /// run.
   private boolean shorten() throws IOException {
@@ -395,7 +462,7 @@ public final class Shrinker {
   /// Scales all times by `factor`.
   private Experiment faster(double factor) {
     Experiment shorter = withLength(factor);
-    return shorter.equals(best) || !isTimed()
+    return shorter.equals(best)
         ? best
         : shorter.toBuilder().plan(Plan.of(retimed(nanos -> Math.round(nanos * factor)))).build();
   }

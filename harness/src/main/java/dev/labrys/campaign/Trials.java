@@ -1,6 +1,7 @@
 package dev.labrys.campaign;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Driver;
@@ -38,6 +39,7 @@ public final class Trials {
   private final Path parent;
   private final Drivers drivers;
   private final Driver driver;
+  private final Waivers waivers;
   private final boolean isSimulated;
   private final int parallel;
   private final Set<Run> activeRuns = ConcurrentHashMap.newKeySet();
@@ -75,6 +77,7 @@ public final class Trials {
           "a running cluster allows one run at a time: omit --parallel");
     }
     this.parent = parent;
+    this.waivers = cluster.waivers();
     this.drivers = drivers;
     this.driver = drivers.of(cluster);
     this.isSimulated = driver.simulated().isPresent();
@@ -195,6 +198,10 @@ public final class Trials {
 
   public boolean isDeterministic() throws IOException {
     return driver.isDeterministic();
+  }
+
+  public Waivers waivers() {
+    return waivers;
   }
 
   public Triage triage() {

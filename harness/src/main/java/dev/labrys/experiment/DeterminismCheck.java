@@ -5,6 +5,7 @@ import dev.labrys.checker.result.Conclusion;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.Trace;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,10 +28,10 @@ public final class DeterminismCheck {
   private record TracedRun(Trial trial, List<Trace.Line> trace) {
     static TracedRun of(Experiment experiment, Driver driver) throws IOException {
       List<Trace.Line> trace = new ArrayList<>();
+      // A log may show the real time.
+      Trace observer = new Trace(trace::add, output -> !(output instanceof Output.Print));
       return new TracedRun(
-          Trial.observed(
-              experiment, driver, simulation -> simulation.observe(new Trace(trace::add))),
-          trace);
+          Trial.observed(experiment, driver, simulation -> simulation.observe(observer)), trace);
     }
 
     String event(int index) {
@@ -123,7 +124,8 @@ public final class DeterminismCheck {
     if (isFreshSame) {
       cause = "state that survives 'stop', such as a global variable or a shared random generator";
     } else if (isRepeatedSame) {
-      cause = "a value that differs between processes, such as the iteration order of a hash set";
+      cause =
+          "a value that differs between processes, such as the process ID or the iteration order of a hash set";
     } else {
       cause =
           "unseeded randomness, the system clock, a thread, or the iteration order of a map; no"

@@ -1,6 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.system.file.BuildMode;
 import dev.labrys.system.file.Workspace;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,6 +20,11 @@ public final class Drivers implements AutoCloseable {
   public Drivers(Path registry, Workspace workspace) {
     this.registry = registry;
     this.workspace = workspace;
+  }
+
+  /// Returns separate drivers with other builds, which the caller must close.
+  public Drivers with(BuildMode mode) {
+    return new Drivers(registry, new Workspace(mode));
   }
 
   /// See [Workspace#builds].

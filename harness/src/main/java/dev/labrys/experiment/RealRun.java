@@ -219,7 +219,7 @@ final class RealRun {
 
   private void recordConfiguration(RunRecorder recorder, Optional<String> version) {
     String system = experiment.cluster().tested().name();
-    recorder.record(context.configuration(version.or(driver::version)));
+    context.recordConfiguration(recorder, version.or(driver::version));
     version.ifPresent(
         text -> recorder.record(new Entry.Remark("tested %s %s".formatted(system, text))));
   }

@@ -13,6 +13,7 @@ import dev.labrys.history.Event;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.report.RunReport;
+import dev.labrys.sim.Simulation;
 import dev.labrys.sim.Trace;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,6 +31,7 @@ public final class Run {
   private final RunFolder folder;
   private final Driver driver;
   private boolean keepsData;
+  private Consumer<Simulation> preparation = _ -> {};
   private volatile Optional<Trial> trial = Optional.empty();
   private Optional<Consumer<Trace.Line>> trace = Optional.empty();
 
@@ -52,6 +54,7 @@ public final class Run {
   /// @throws IOException if no container engine is available
   public static List<String> check(Experiment experiment, Drivers drivers) throws IOException {
     experiment.workload();
+    experiment.cluster().waivers();
     List<VariedSetting> alternatives = experiment.cluster().alternatives();
     if (!alternatives.isEmpty()) {
       throw new InvalidInputException(
@@ -85,6 +88,12 @@ public final class Run {
   /// Passes the trace of a simulated run, and its faults, to `lines`.
   public Run tracing(Consumer<Trace.Line> lines) {
     trace = Optional.of(lines);
+    return this;
+  }
+
+  /// Passes the simulation of this run to `action` before its nodes start.
+  public Run preparing(Consumer<Simulation> action) {
+    preparation = action;
     return this;
   }
 
@@ -201,6 +210,7 @@ public final class Run {
                 simulation -> {
                   simulation.observe(printed);
                   trace.ifPresent(lines -> simulation.observe(new Trace(lines)));
+                  preparation.accept(simulation);
                 });
     printed.save(folder.nodes());
   }

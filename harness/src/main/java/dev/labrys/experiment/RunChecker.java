@@ -16,6 +16,7 @@ import dev.labrys.experiment.store.NodeLogs;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.ResultsFile;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.experiment.story.FaultSentences;
 import dev.labrys.experiment.story.SourceLines;
 import dev.labrys.experiment.story.Stories;
 import dev.labrys.history.Interval;
@@ -95,8 +96,14 @@ public final class RunChecker {
     return report(folder, record, RunCheck.of(record, budget), isOwnRun);
   }
 
-  private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
-      throws IOException {
+  /// Returns the report of a run without modifying its folder.
+  public static RunReport read(RunFolder folder) throws IOException {
+    RunRecord record = RunRecord.read(folder.files());
+    return explain(folder, record, RunCheck.of(record, DEFAULT_BUDGET), false);
+  }
+
+  private static RunReport explain(
+      RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun) throws IOException {
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
     Experiment experiment = folder.readExperiment();
     RunEvents events = record.events();
@@ -106,7 +113,9 @@ public final class RunChecker {
             check.conclusion(),
             check.checkResults(),
             record.history().whole(),
-            events.faults().stream().map(RunChecker::fault).toList(),
+            events.faults().stream()
+                .map(fault -> fault(fault, record.setup().nodes().size()))
+                .toList(),
             nodes(folder, events),
             events.leaderships().stream()
                 .map(period ->
@@ -127,6 +136,14 @@ public final class RunChecker {
     stories.sort(
         Comparator.comparing(story ->
             experiment.huntContext().known().match(story.violation(), events).isPresent()));
+    return judged.withStories(stories);
+  }
+
+  private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
+      throws IOException {
+    Experiment experiment = folder.readExperiment();
+    RunReport judged = explain(folder, record, check, isOwnRun);
+    List<Story> stories = new ArrayList<>(judged.stories());
     // Patches shift the lines of a working tree.
     boolean isPatched = experiment.cluster().settings().has(Fixes.SETTING);
     if (isOwnRun && !isPatched && !stories.isEmpty() && !Files.exists(folder.sourceLines())) {
@@ -206,7 +223,7 @@ public final class RunChecker {
     };
   }
 
-  private static RunReport.Fault fault(RecordedFault fault) {
+  private static RunReport.Fault fault(RecordedFault fault, int nodes) {
     RunReport.FaultOutcome outcome =
         switch (fault.outcome()) {
           case ACTIVE -> RunReport.FaultOutcome.LASTED;
@@ -216,6 +233,7 @@ public final class RunChecker {
         };
     return new RunReport.Fault(
         fault.fault().text(),
+        new FaultSentences(nodes).label(fault),
         fault.startNanos(),
         fault.activeNanos(),
         fault.healingNanos(),

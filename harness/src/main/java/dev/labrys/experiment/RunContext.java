@@ -12,6 +12,7 @@ import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
 import dev.labrys.workload.Workload;
 import java.util.ArrayList;
@@ -103,14 +104,22 @@ public final class RunContext {
     return effects;
   }
 
-  /// Returns what this run tests.
-  Entry.Configured configuration(Optional<String> version) {
+  /// Records what this run tests.
+  void recordConfiguration(RunRecorder recorder, Optional<String> version) {
     Settings defaults = experiment.cluster().tested().settings().defaults();
     SortedMap<String, String> settings =
         new TreeMap<>(defaults.with(experiment.cluster().settings()).values());
     settings.values().removeIf(SourcePaths::isPath);
-    return new Entry.Configured(
-        version.orElse(""), settings, new Settings(settings).changedFrom(defaults).assignments());
+    recorder.record(
+        new Entry.Configured(
+            version.orElse(""),
+            settings,
+            new Settings(settings).changedFrom(defaults).assignments()));
+    experiment
+        .cluster()
+        .tested()
+        .waivedInvariants()
+        .forEach(name -> recorder.record(new Entry.InvariantWaived(name)));
   }
 
   private Map<String, List<String>> requestedFaults() {

@@ -95,7 +95,7 @@ final class SimulatedRun {
     try (Simulation simulation =
             new Simulation(system, initialVoters(), nodes, new Seed(experiment.seed()));
         RunRecorder recorder = recording.open(context.setup(), simulation::nowNanos)) {
-      recorder.record(context.configuration(version));
+      context.recordConfiguration(recorder, version);
       RaftCheck raft =
           new RaftCheck(
               recorder.events(),

@@ -143,6 +143,21 @@ public record Trial(
     }
   }
 
+  /// Performs a simulated run up to a virtual time.
+  ///
+  /// @throws java.util.concurrent.CancellationException if it gets there without a new violation,
+  ///   or `isCanceled` holds
+  public static Trial until(
+      long nanos, Experiment experiment, Drivers drivers, BooleanSupplier isCanceled)
+      throws IOException {
+    return observed(
+        experiment,
+        drivers,
+        simulation ->
+            simulation.observe(
+                new Canceler(() -> simulation.nowNanos() > nanos || isCanceled.getAsBoolean())));
+  }
+
   /// Performs a simulated run to its end, to show what its violations lead to.
   public static Trial pastViolations(
       Experiment experiment, Drivers drivers, BooleanSupplier isCanceled) throws IOException {

@@ -5,6 +5,7 @@ import dev.labrys.campaign.Campaign;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Goal;
+import dev.labrys.campaign.Hints;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
 import dev.labrys.campaign.SavedRuns;
@@ -22,7 +23,11 @@ import java.util.stream.Stream;
 /// A campaign of random runs that saves each finding at once, and shrinks them at the end.
 ///
 /// @param failFast whether to stop at the first new finding
-public record Hunt(Trials trials, Monitor monitor, boolean failFast, Shrinking shrinking) {
+public record Hunt(
+    Trials trials, Monitor monitor, boolean failFast, Shrinking shrinking, Optional<Hints> hints) {
+  public Hunt(Trials trials, Monitor monitor, boolean failFast, Shrinking shrinking) {
+    this(trials, monitor, failFast, shrinking, Optional.empty());
+  }
 
   /// The budget for shrinking.
   ///
@@ -73,6 +78,11 @@ public record Hunt(Trials trials, Monitor monitor, boolean failFast, Shrinking s
     long left = unexplained.size();
     for (Finding finding : unexplained) {
       saved.shrink(finding, end.within(end.remaining().dividedBy(left--)), shrinking.runs());
+    }
+    if (hints.isPresent()) {
+      try (Closeable _ = monitor.show(() -> "comparing the code that ran with passing runs")) {
+        unexplained.forEach(finding -> saved.addHints(finding, hints.get(), deadline));
+      }
     }
     return saved.finish(Goal.CORRECT);
   }

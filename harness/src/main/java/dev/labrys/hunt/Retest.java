@@ -90,6 +90,13 @@ public record Retest(
     return Results.of(origin, Optional.empty(), Scope.of(trials, notes(tally)), tally, deadline);
   }
 
+  /// Returns whether the regression test has failed with the finding for which it was written.
+  public boolean hasFoundTarget(Results results) {
+    return results.parts().stream()
+        .flatMap(part -> part.tally().found().stream())
+        .anyMatch(this::isTarget);
+  }
+
   private boolean isTarget(Finding finding) {
     return test.filter(each -> each.isFor(finding.violation(), finding.labels().cause()))
         .isPresent();

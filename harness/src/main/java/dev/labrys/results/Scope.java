@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// What a campaign can reach.
 ///
@@ -32,7 +33,12 @@ public record Scope(
 
   /// Returns the scope of a campaign that repeats fixed plans.
   public static Scope of(Trials trials, List<String> caveats) {
-    return new Scope(trials.isSimulated(), List.of(), List.of(), List.of(), caveats);
+    return new Scope(
+        trials.isSimulated(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Stream.concat(trials.waivers().describe().stream(), caveats.stream()).toList());
   }
 
   /// Returns the scope of a hunt.
@@ -43,7 +49,8 @@ public record Scope(
     swarm
         .inapplicable()
         .forEach((each, reason) -> scenarios.add(new Row(each.name(), each.description(), reason)));
-    List<String> caveats = new ArrayList<>(swarm.exclusions());
+    List<String> caveats = new ArrayList<>(cluster.waivers().describe());
+    caveats.addAll(swarm.exclusions());
     List<Row> situations = new ArrayList<>();
     Optional<SimulatedSystem> simulated = drivers.of(cluster).simulated();
     if (simulated.isPresent()) {

@@ -19,6 +19,7 @@ import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.FaultOption;
 import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Target;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.system.file.SystemUnderTest;
 import java.util.EnumSet;
 import java.util.List;
@@ -102,7 +103,11 @@ record DrawnCluster(
     }
     if (!fault.avoids(notTolerated)
         || (fault.hazards().contains(Hazard.CLOCK) && !tolerances.contains(Tolerance.CLOCK_SKEW))
-        || (fault.changesMembers() && !tolerances.contains(Tolerance.MEMBERSHIP_CHANGES))) {
+        || (fault.changesMembers()
+            && !tolerances.contains(
+                fault.has(FaultEffect.RETIRES_NODE)
+                    ? Tolerance.REPLACEMENTS
+                    : Tolerance.MEMBERSHIP_CHANGES))) {
       return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
     }
     return Feasible.unsupported(List.of(fault), capabilities).stream()

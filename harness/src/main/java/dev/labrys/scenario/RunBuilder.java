@@ -21,6 +21,7 @@ import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.node.Situation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,7 +156,8 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   /// Returns a run of `plan`, followed by time to recover.
   Experiment build(Plan plan) {
     // The node that a client is pinned to must not fail permanently.
-    boolean isPinned = plan.ending().permanent().isEmpty() && draw.chance(75);
+    boolean isPinned =
+        plan.ending().permanent().isEmpty() && retirements(plan) == 0 && draw.chance(75);
     return build(plan, isPinned ? Client.Routing.OWN_NODE : Client.Routing.LEADER);
   }
 
@@ -188,6 +190,11 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
             && cluster.profile() == Profile.SIMULATED
             && plan.ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED;
     return timing.recoveryNanos()
+        + retirements(plan) * timing.timeoutNanos()
         + failedNodes * (timing.timeoutNanos() + (mayBeBare ? draw.nanos(10) : 0));
+  }
+
+  private static long retirements(Plan plan) {
+    return plan.faults().stream().filter(fault -> fault.has(FaultEffect.RETIRES_NODE)).count();
   }
 }

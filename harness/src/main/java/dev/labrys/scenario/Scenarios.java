@@ -43,7 +43,8 @@ public final class Scenarios {
           Bursts.IN_SITUATIONS,
           Interruption.SCENARIO,
           LostQuorum.SCENARIO,
-          StaggeredReturn.SCENARIO);
+          StaggeredReturn.SCENARIO,
+          Replacement.SCENARIO);
 
   private Scenarios() {}
 

@@ -50,12 +50,14 @@ record BugCase(
   }
 
   private static BugCase patched(BugFolder bug) {
-    String foundBy =
-        YamlFields.text(YamlFields.of(YamlReader.read(bug.data())).required("found-by"));
+    YamlFields data = YamlFields.of(YamlReader.read(bug.data()));
+    String foundBy = YamlFields.text(data.required("found-by"));
     return new BugCase(
         bug.system(),
         bug.name(),
-        Settings.NONE.with(Fixes.SETTING, Fixes.ALL_BUT + bug.name()),
+        Settings.NONE
+            .with(Fixes.SETTING, Fixes.ALL_BUT + bug.name())
+            .with("library", data.items("versions", YamlFields::text).getLast()),
         !foundBy.equals("report"),
         List.of(),
         true,

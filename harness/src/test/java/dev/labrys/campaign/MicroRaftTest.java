@@ -3,6 +3,7 @@ package dev.labrys.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.raft.Invariant;
+import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Samples;
@@ -12,9 +13,11 @@ import dev.labrys.history.Operation;
 import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the adapter for MicroRaft, which runs as a Java child process.
 @Tag("full")
@@ -47,5 +50,14 @@ final class MicroRaftTest {
       }
     }
     throw new AssertionError("no stale read was found");
+  }
+
+  @Test
+  void replacesANodeUnderANewIdentity(@TempDir Path folder) {
+    CommandLineResult hunt =
+        CommandLineResult.in(
+            folder, "hunt microraft --scenario replacement --runs 3 --seed 2".split(" "));
+
+    assertThat(hunt.exitCode()).as("%s", hunt).isZero();
   }
 }

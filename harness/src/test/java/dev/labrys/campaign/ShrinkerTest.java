@@ -173,4 +173,16 @@ final class ShrinkerTest {
     assertThatThrownBy(() -> shrinker.shrink(Monitor.NONE))
         .hasMessageContaining("can't create a directory for runs");
   }
+
+  @Test
+  void prunesAPlanStepByStep() {
+    Plan plan =
+        Plan.parse(
+            "plan: [{wait: 1s}, {together: [{fault: kill, for: 1s}, {steps: [{wait: 2s}]}]}]");
+
+    assertThat(plan.withoutStep(1)).contains(Plan.parse("plan: [{wait: 1s}]"));
+    assertThat(plan.withoutStep(4))
+        .contains(Plan.parse("plan: [{wait: 1s}, {together: [{fault: kill, for: 1s}]}]"));
+    assertThat(plan.withoutStep(5)).isEmpty();
+  }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.experiment.store.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,24 @@ final class EtcdRaftHuntTest {
 
     assertThat(hunt.exitCode()).as(hunt.toString()).isZero();
     assertThat(hunt.out()).containsOnlyOnce("does not apply").contains("known bug async-term");
+  }
+
+  @Test
+  void replayShowsTheLogsAndHintsAtTheFaultyFunction() throws IOException {
+    editLibrary(
+        "func \\(r \\*raft\\) handleSnapshot.*",
+        "$0\nif r.Term > 5 { println(\"planted\"); r.raftLog.committed++ }");
+    hunt("--set library=./raft --set fixes=all --runs 200 --fail-fast --no-shrink");
+    String run = RunStore.list(folder.resolve("runs")).getFirst().path().toString();
+
+    CommandLineResult replay =
+        CommandLineResult.in(
+            folder, "replay", run, "--trust", "--trace", "--log-level=debug", "--hints");
+
+    assertThat(replay.out()).contains("print text=planted", "became leader");
+    assertThat(replay.err())
+        .containsPattern("handleSnapshot \\(raft.go:\\d+\\) ran in")
+        .contains("the same events");
   }
 
   @Test

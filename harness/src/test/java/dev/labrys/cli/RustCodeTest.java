@@ -3,6 +3,7 @@ package dev.labrys.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
+import dev.labrys.cluster.host.FileTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -78,7 +79,7 @@ final class RustCodeTest {
         adapter.resolve("src/main.rs"), "const _: u8 = raft::QUORUM;\n", StandardOpenOption.APPEND);
     cargo(adapter.toString(), "fmt --check");
     cargo(adapter.toString(), "clippy --all-targets -- -D warnings");
-    Files.delete(adapter.resolve(".labrys/sdk"));
+    FileTrees.delete(adapter.resolve(".labrys/sdk"));
     cargo(folder.toString(), "check --workspace");
   }
 

@@ -6,7 +6,9 @@ import dev.labrys.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,12 +69,13 @@ final class SimulatedSystemFileTest {
   @Test
   void stateThatSurvivesARunIsReported() throws IOException {
     createWith(
-        "Raft.starts = getattr(Raft, 'starts', 0) + 1; self.print(Raft.starts)" + CRASH_EARLY);
+        "Raft.starts = getattr(Raft, 'starts', 0) + 1; self.emit('timer', 9, Raft.starts)"
+            + CRASH_EARLY);
 
     CommandLineResult result = labrys(1, "systems check " + FILE);
 
     assertThat(result.out())
-        .contains("differ at event 2", "print text=1", "state that survives 'stop'");
+        .contains("differ at event 2", "set-timer id=9", "state that survives 'stop'");
   }
 
   @Test
@@ -110,5 +113,21 @@ final class SimulatedSystemFileTest {
     assertThat(result.out())
         .containsPattern("\\d valid")
         .contains("1 inconclusive", "adapter failed", "invalid line 'oops'");
+  }
+
+  @Test
+  void runsAndHuntsNameAWaivedInvariant() throws IOException {
+    createWith("pass");
+    Files.writeString(
+        folder.resolve(FILE),
+        "\nwaived-invariants: [own-term-commitment]\n",
+        StandardOpenOption.APPEND);
+
+    for (String command : List.of("run %s --time 2s --faults none", "hunt %s --runs 2")) {
+      assertThat(
+              CommandLineResult.in(folder, (command.formatted(FILE) + " -n 3 -s 1").split(" "))
+                  .out())
+          .containsIgnoringCase("Own-Term Commitment was not checked");
+    }
   }
 }

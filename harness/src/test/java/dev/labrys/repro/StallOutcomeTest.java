@@ -88,6 +88,6 @@ final class StallOutcomeTest {
   }
 
   private static RunReport.Fault fault(long end) {
-    return new RunReport.Fault("", 10, 10, end, end, RunReport.FaultOutcome.HEALED, "");
+    return new RunReport.Fault("", "", 10, 10, end, end, RunReport.FaultOutcome.HEALED, "");
   }
 }

@@ -26,6 +26,9 @@ public sealed interface Entry {
   record Configured(String version, SortedMap<String, String> settings, List<String> changed)
       implements Entry {}
 
+  /// The system file declares that an invariant does not apply to its design.
+  record InvariantWaived(String name) implements Entry {}
+
   /// The start of the run on other clocks. A later origin replaces an earlier one.
   ///
   /// @param monotonicNanos on the clock of the nodes' events and logs

@@ -33,6 +33,8 @@ public enum FaultEffect {
   CHANGES_MEMBERSHIP,
   /// The node loses its vote, but must still receive all entries.
   MAKES_LEARNER,
+  /// The node is removed for good, so nothing more is expected of it.
+  RETIRES_NODE,
   /// The leader is asked to hand over to the node.
   TRANSFERS_LEADERSHIP,
   /// The node runs another version from its next start.

@@ -153,11 +153,19 @@ public final class RunEvents {
   /// Returns whether a permanent fault explains why `node` does not catch up. Another node that
   /// stays down, or stays a learner, does not.
   public boolean hasPermanentFault(String node) {
-    return permanentFaults().stream()
+    return isRetired(node)
+        || permanentFaults().stream()
+            .anyMatch(fault ->
+                fault.targets(node)
+                    || fault.isFailed()
+                    || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.MAKES_LEARNER));
+  }
+
+  /// Returns whether `node` has been asked to leave the cluster for good.
+  public boolean isRetired(String node) {
+    return faults().stream()
         .anyMatch(fault ->
-            fault.targets(node)
-                || fault.isFailed()
-                || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.MAKES_LEARNER));
+            fault.targets(node) && fault.wasStarted() && fault.has(FaultEffect.RETIRES_NODE));
   }
 
   /// Returns the faults that outlast the start of the quiet period.

@@ -14,6 +14,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodeState;
+import dev.labrys.record.RecordedFault;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -77,6 +78,11 @@ public final class Fault {
     List<String> words = hasOptions ? List.of(parts[1].split(",", -1)) : List.of();
     String error = "expected option=value, not \"%s\"; several nodes are joined by +";
     return new Fault(kind, kind.parseOptions(splitOptions(text, words, error)));
+  }
+
+  /// Decodes a fault of a record.
+  public static Fault of(RecordedFault recorded) {
+    return parse(recorded.fault().text());
   }
 
   static InvalidInputException unknown(String name, Collection<?> names) {

@@ -60,7 +60,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// A kind of fault. Its constant declares all that is known about it: its options and their
 /// defaults, the capabilities that it needs, its effects, how it is injected, and how stories
@@ -78,7 +77,7 @@ public enum FaultKind {
           .effects(FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy(TargetResolver::notAllNodes)
           .state((fault, state) -> state.cutOff(fault.nodes(), fault.get(DIRECTION)))
-          .phrases(FaultKind::isolationPhrases)),
+          .phrases(FaultPhrases::isolation)),
   SPLIT(
       define("Partitions the cluster, assigning the nodes to the layout at random")
           .group("partition")
@@ -89,7 +88,7 @@ public enum FaultKind {
               fault -> fault.get(LAYOUT) == SplitLayout.MAJORITIES_RING, Capability.CUT_ONE_WAY)
           .effects(FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy((targets, fault, _) -> targets.split(fault.get(LAYOUT)))
-          .phrases(FaultKind::partitionPhrases)),
+          .phrases(FaultPhrases::partition)),
   CUT(
       define("Cuts individual links: n1<>n2 in both directions, n1>n2 only from n1 to n2")
           .option(LINKS)
@@ -98,7 +97,7 @@ public enum FaultKind {
               fault -> !fault.links().stream().allMatch(Link::isMutual), Capability.CUT_ONE_WAY)
           .effects(FaultEffect.MAY_DEPOSE_LEADER)
           .state((fault, state) -> state.link(fault, LinkState.Blocked.HELD))
-          .phrases(FaultKind::partitionPhrases)),
+          .phrases(FaultPhrases::partition)),
   CUT_CLIENTS(
       define("Cuts the target off from its clients, but not from other nodes")
           .targets(LEADER, ONE, MAJORITY)
@@ -124,7 +123,7 @@ public enum FaultKind {
           .directionOrLinks()
           .needs(Capability.DELAY_LINKS)
           .state((fault, state) -> state.link(fault, delayed(fault)))
-          .phrases(FaultKind::latencyPhrases)),
+          .phrases(FaultPhrases::latency)),
   UNRELIABLE(
       define("Drops, duplicates, reorders and delays individual messages that the target sends")
           .targets(ALL, LEADER, ONE)
@@ -136,7 +135,7 @@ public enum FaultKind {
           .needs(Capability.DROP_MESSAGES)
           .hazardIf(fault -> millionths(fault, DUPLICATE) > 0, Hazard.DUPLICATES)
           .state((fault, state) -> state.link(fault, unreliable(fault)))
-          .phrases(FaultKind::unreliablePhrases)),
+          .phrases(FaultPhrases::unreliable)),
   LOSE_PACKETS(
       define("Drops packets that the target sends; TCP retransmits them")
           .targets(ALL, LEADER, ONE)
@@ -144,7 +143,14 @@ public enum FaultKind {
           .directionOrLinks()
           .needs(Capability.DROP_PACKETS)
           .state((fault, state) ->
-              state.link(fault, new LinkState.Lossy(millionths(fault, PACKET_LOSS), 0, 0)))),
+              state.link(fault, new LinkState.Lossy(millionths(fault, PACKET_LOSS), 0, 0)))
+          .phrases(fault ->
+              new Phrases(
+                  FaultPhrases.messages(fault)
+                      + " lose "
+                      + fault.get(PACKET_LOSS)
+                      + " of their packets",
+                  FaultPhrases.messages(fault) + " no longer lose packets"))),
   KILL(
       define("Kills the target with SIGKILL, and restarts it when the fault is healed")
           .targets(LEADER, LEADER, ONE, MINORITY, MAJORITY, ALL)
@@ -165,7 +171,8 @@ public enum FaultKind {
           .effectIf(
               fault -> fault.get(LOSS) == CrashTrigger.Loss.POWER_LOSS,
               FaultEffect.LOSES_UNSYNCED_DATA)
-          .conditions(fault -> DEFAULT.with(trigger(fault)))),
+          .conditions(fault -> DEFAULT.with(trigger(fault)))
+          .phrases("%s may crash after a message or write", "")),
   STOP(
       define("Shuts the target down gracefully, and restarts it when the fault is healed")
           .targets(LEADER, ONE, ALL)
@@ -194,23 +201,29 @@ public enum FaultKind {
           .option(TIMER_RATE, Percentage.of(-5), Percentage.of(5))
           .needs(Capability.DRIFT_TIMERS)
           .hazard(Hazard.CLOCK)
-          .conditions(fault -> DEFAULT.with(Timers.drifting(millionths(fault, TIMER_RATE))))),
+          .conditions(fault -> DEFAULT.with(Timers.drifting(millionths(fault, TIMER_RATE))))
+          .phrases(fault ->
+              new Phrases(
+                  "the timers of %s drift by " + fault.get(TIMER_RATE),
+                  "the timers of %s stop drifting"))),
   CLOCK_JUMP(
       clock("Moves the target's wall clock")
           .option(OFFSET, ofSeconds(-60), ofMillis(-500), ofMillis(500), ofSeconds(60))
-          .conditions(fault -> DEFAULT.with(WallClock.ahead(fault.get(OFFSET).toNanos())))),
+          .conditions(fault -> DEFAULT.with(WallClock.ahead(fault.get(OFFSET).toNanos())))
+          .phrases(fault -> FaultPhrases.clock("jumps by " + OFFSET.print(fault.get(OFFSET))))),
   CLOCK_DRIFT(
       clock("Makes the target's wall clock run faster or slower")
           .option(CLOCK_RATE, Percentage.of(-20), Percentage.of(20))
-          .conditions(
-              fault -> DEFAULT.with(WallClock.drifting(fault.get(CLOCK_RATE).millionths())))),
+          .conditions(fault -> DEFAULT.with(WallClock.drifting(fault.get(CLOCK_RATE).millionths())))
+          .phrases(fault -> FaultPhrases.clock("drifts by " + fault.get(CLOCK_RATE)))),
   CLOCK_STROBE(
       clock("Moves the target's wall clock back and forth")
           .option(OFFSET, ofSeconds(5))
           .option(PERIOD, ofSeconds(1))
           .conditions(fault ->
               DEFAULT.with(
-                  WallClock.strobing(fault.get(OFFSET).toNanos(), fault.get(PERIOD).toNanos())))),
+                  WallClock.strobing(fault.get(OFFSET).toNanos(), fault.get(PERIOD).toNanos())))
+          .phrases(_ -> FaultPhrases.clock("jumps back and forth"))),
   POWER_LOSS(
       define("Kills the target and discards its unsynced writes")
           .targets(LEADER, LEADER, ONE, MINORITY, MAJORITY, ALL)
@@ -255,19 +268,22 @@ public enum FaultKind {
           .effectIf(FaultKind::truncates, FaultEffect.LOSES_DURABLE_DATA)
           .state((fault, state) ->
               state.damage(
-                  fault.nodes(), new NodeFiles.Damaged(fault.get(FILE), fault.get(DAMAGE_TYPE))))),
+                  fault.nodes(), new NodeFiles.Damaged(fault.get(FILE), fault.get(DAMAGE_TYPE))))
+          .phrases(FaultPhrases::damage)),
   WIPE(
       define("Kills the target and deletes all its files")
           .targets(LEADER, ONE, MINORITY)
           .needs(Capability.WIPE_FILES)
           .effects(FaultEffect.STOPS_PROCESS, FaultEffect.LOSES_DURABLE_DATA)
-          .state((fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.WIPED))),
+          .state((fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.WIPED))
+          .phrases("%s is killed, and all files there are deleted", "%s restarts")),
   ROLL_BACK(
       define("Kills the target and reverts its files to their state at its last start")
           .targets(LEADER, ONE, MINORITY)
           .needs(Capability.ROLL_BACK_FILES)
           .effects(FaultEffect.STOPS_PROCESS, FaultEffect.LOSES_DURABLE_DATA)
-          .state((fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.ROLLED_BACK))),
+          .state((fault, state) -> state.damage(fault.nodes(), NodeFiles.Whole.ROLLED_BACK))
+          .phrases("%s is killed, and the files there are rolled back", "%s restarts")),
   TRANSFER(
       define("Transfers leadership to the target")
           .targets(ONE)
@@ -292,6 +308,17 @@ public enum FaultKind {
           .phrases("%s is removed from the cluster", "the harness ends the removal of %s")
           .unconfirmedPhrases(
               "the harness tries to remove %s", "the harness cancels the removal of %s")),
+  RETIRE(
+      define("Removes the target from the membership for good; healing does not add it again")
+          .targets(LEADER, ONE)
+          .needs(Capability.CHANGE_MEMBERS)
+          // Only a simulated cluster may be left changed.
+          .needs(Capability.OBSERVE_STEPS)
+          .effects(FaultEffect.CHANGES_MEMBERSHIP, FaultEffect.RETIRES_NODE)
+          .resolvedBy(TargetResolver::notAllNodes)
+          .state((fault, state) -> state.remove(fault.nodes()))
+          .phrases("%s is removed for good", "")
+          .unconfirmedPhrases("the harness begins to remove %s for good", "")),
   DEMOTE(
       define("Makes the target a learner, and a voter again when healed")
           .targets(LEADER, ONE, MINORITY)
@@ -350,7 +377,8 @@ public enum FaultKind {
                   new Tactic(
                       fault.get(TACTIC),
                       fault.get(ELECTION_TIMEOUT).toNanos(),
-                      millionths(fault, CHANCE)))));
+                      millionths(fault, CHANCE))))
+          .phrases("an adversary acts", ""));
 
   // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")
@@ -480,7 +508,7 @@ public enum FaultKind {
         .conditions(_ -> DEFAULT.with(disk));
   }
 
-  private static int millionths(Fault fault, FaultOption<Percentage> option) {
+  static int millionths(Fault fault, FaultOption<Percentage> option) {
     return Math.toIntExact(fault.get(option).millionths());
   }
 
@@ -527,51 +555,6 @@ public enum FaultKind {
     if (refusals.size() == targets.size()) {
       throw refusals.getFirst();
     }
-  }
-
-  private static Phrases isolationPhrases(Fault fault) {
-    return switch (fault.get(DIRECTION)) {
-      case INBOUND -> new Phrases("links into %s go down", "links into %s come back up");
-      case OUTBOUND -> new Phrases("links from %s go down", "links from %s come back up");
-      case BOTH -> new Phrases("%s is cut off from the others", "%s is connected again");
-    };
-  }
-
-  private static Phrases partitionPhrases(Fault fault) {
-    return new Phrases("the network is partitioned (" + fault + ")", "the partition is healed");
-  }
-
-  private static Phrases latencyPhrases(Fault fault) {
-    String subject =
-        fault.links().isEmpty() ? messages(fault) + " are" : "the link " + fault.get(LINKS) + " is";
-    return new Phrases(
-        subject + " delayed by " + DELAY.print(fault.get(DELAY)), subject + " no longer delayed");
-  }
-
-  private static Phrases unreliablePhrases(Fault fault) {
-    String fates =
-        Stream.of(
-                Map.entry(DROP, "dropped"),
-                Map.entry(DUPLICATE, "duplicated"),
-                Map.entry(REORDER, "reordered"))
-            .filter(fate -> millionths(fault, fate.getKey()) > 0)
-            .map(Map.Entry::getValue)
-            .collect(Collectors.joining(" or "));
-    String delayed = messages(fault) + " take " + fault.get(DELAY_RANGE);
-    return new Phrases(
-        fates.isEmpty() ? delayed : delayed + ", and some are " + fates,
-        messages(fault) + " are delivered normally again");
-  }
-
-  private static String messages(Fault fault) {
-    if (!fault.links().isEmpty()) {
-      return "messages on " + fault.get(LINKS);
-    }
-    return switch (fault.get(DIRECTION)) {
-      case INBOUND -> "messages to %s";
-      case OUTBOUND -> "messages from %s";
-      case BOTH -> "messages to and from %s";
-    };
   }
 
   /// Returns the kind under which the record lists this one: a split is the links that it cuts.

@@ -318,7 +318,7 @@ public final class Nemesis {
     }
     List<Fault> all = new ArrayList<>(inForce.values());
     all.add(fault);
-    DesiredState combined = DesiredState.of(nodes, all);
+    DesiredState combined = reconciler.stateWith(all);
     if (combined.members().isEmpty()) {
       throw new MissedException("no member would be left");
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -63,7 +64,7 @@ public record Plan(List<Step> steps, Ending ending) {
 
   /// Returns the plan that repeats the faults of a run, at the same times and on the same nodes.
   public static Plan replay(List<RecordedFault> faults) {
-    return replay(faults, recorded -> Fault.parse(recorded.fault().text()));
+    return replay(faults, Fault::of);
   }
 
   /// Returns a plan with the times of the faults of a run.
@@ -347,29 +348,57 @@ public record Plan(List<Step> steps, Ending ending) {
 
   /// Returns a copy in which `change` has replaced each task with random faults.
   public Plan mapRandom(UnaryOperator<Task.Random> change) {
-    return new Plan(mapRandom(steps, change), ending);
+    return new Plan(
+        rewrite(
+            steps,
+            task -> Optional.of(task instanceof Task.Random random ? change.apply(random) : task)),
+        ending);
   }
 
-  private static List<Step> mapRandom(List<Step> steps, UnaryOperator<Task.Random> change) {
-    return steps.stream().map(step -> mapRandom(step, change)).toList();
+  /// Returns a copy without the step at a position in preorder; empty if there is no such step.
+  public Optional<Plan> withoutStep(int position) {
+    AtomicInteger next = new AtomicInteger();
+    List<Step> rest =
+        rewrite(steps, task -> Optional.of(task).filter(_ -> next.getAndIncrement() != position));
+    return next.get() > position ? Optional.of(new Plan(rest, ending)) : Optional.empty();
   }
 
-  private static Step mapRandom(Step step, UnaryOperator<Task.Random> change) {
-    Task task =
-        switch (step.task()) {
-          case Task.Random random -> change.apply(random);
-          case Task.Wait wait -> wait;
-          case Task.Inject(Fault fault, Length length, List<Step> during) ->
-              new Task.Inject(fault, length, mapRandom(during, change));
-          case Task.Sequence(List<Step> parts) -> new Task.Sequence(mapRandom(parts, change));
-          case Task.Batch(List<Step> parts) -> new Task.Batch(mapRandom(parts, change));
-          case Task.Mix(List<Choice> choices) ->
-              new Task.Mix(
-                  choices.stream()
-                      .map(choice -> new Choice(choice.weight(), mapRandom(choice.step(), change)))
-                      .toList());
-        };
-    return new Step(step.atNanos(), step.condition(), step.withinNanos(), step.repetition(), task);
+  /// Replaces or removes each task, in preorder. A group that loses all its steps is removed too.
+  private static List<Step> rewrite(List<Step> steps, Function<Task, Optional<Task>> change) {
+    List<Step> result = new ArrayList<>();
+    for (Step step : steps) {
+      change
+          .apply(step.task())
+          .map(task -> rewriteParts(task, change))
+          .filter(task ->
+              task instanceof Task.Inject || parts(task).isEmpty() == parts(step.task()).isEmpty())
+          .ifPresent(task ->
+              result.add(
+                  new Step(
+                      step.atNanos(),
+                      step.condition(),
+                      step.withinNanos(),
+                      step.repetition(),
+                      task)));
+    }
+    return result;
+  }
+
+  private static Task rewriteParts(Task task, Function<Task, Optional<Task>> change) {
+    return switch (task) {
+      case Task.Random _, Task.Wait _ -> task;
+      case Task.Inject(Fault fault, Length length, List<Step> during) ->
+          new Task.Inject(fault, length, rewrite(during, change));
+      case Task.Sequence(List<Step> parts) -> new Task.Sequence(rewrite(parts, change));
+      case Task.Batch(List<Step> parts) -> new Task.Batch(rewrite(parts, change));
+      case Task.Mix(List<Choice> choices) ->
+          new Task.Mix(
+              choices.stream()
+                  .flatMap(choice ->
+                      rewrite(List.of(choice.step()), change).stream()
+                          .map(step -> new Choice(choice.weight(), step)))
+                  .toList());
+    };
   }
 
   /// Returns the steps that are nested directly in `task`.

@@ -5,10 +5,12 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.record.Entry.AdminOperation;
+import dev.labrys.record.FaultEffect;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Drives a cluster to its desired state, and tracks the parts that failed to get there.
 ///
@@ -48,6 +51,9 @@ final class Reconciler {
 
   /// The callbacks waiting for the pending membership change.
   private final List<Consumer<Optional<Exception>>> waiting = new ArrayList<>();
+
+  /// The faults that stay in force after they are healed.
+  private final Set<Fault> retirements = new LinkedHashSet<>();
 
   private DesiredState desired;
   private List<Fault> membershipFaults = List.of();
@@ -88,7 +94,7 @@ final class Reconciler {
   /// @param remaining the nodes that still have to be restored
   private void healAll(int attempts, Collection<NodeId> remaining, Consumer<List<String>> onDone) {
     DesiredState before = desired;
-    desired = DesiredState.of(nodes, List.of());
+    desired = stateWith(List.of());
     isMembershipDirty |= !desired.hasSameMembership(before);
     dirtyNodes.clear();
     Tally tally =
@@ -113,7 +119,8 @@ final class Reconciler {
   /// @param onDone receives a description of each part of the change that failed
   void reconcile(Collection<Fault> inForce, Consumer<List<String>> onDone) {
     DesiredState before = desired;
-    desired = DesiredState.of(nodes, inForce);
+    inForce.stream().filter(fault -> fault.has(FaultEffect.RETIRES_NODE)).forEach(retirements::add);
+    desired = stateWith(inForce);
     inForce.stream()
         .filter(Fault::failsWritesAtOnce)
         .forEach(fault -> nodesWithFailedWrites.addAll(fault.nodes()));
@@ -141,6 +148,10 @@ final class Reconciler {
       }
     }
     tally.close();
+  }
+
+  DesiredState stateWith(Collection<Fault> faults) {
+    return DesiredState.of(nodes, Stream.concat(retirements.stream(), faults.stream()).toList());
   }
 
   /// Returns whether no fault keeps `node` down, paused, or out of the cluster.

@@ -56,6 +56,7 @@ final class FaultTest {
           "roll-back:target=n1",
           "transfer:target=one",
           "remove:target=minority",
+          "retire:target=leader",
           "demote:target=leader",
           "campaign:target=one",
           "command:target=leader,name=failpoint.beforeCommit",

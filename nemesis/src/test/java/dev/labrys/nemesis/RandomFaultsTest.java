@@ -54,6 +54,7 @@ final class RandomFaultsTest {
                     FaultKind.CUT,
                     FaultKind.CRASH,
                     FaultKind.DELAY_CLIENTS,
+                    FaultKind.RETIRE,
                     FaultKind.DEMOTE,
                     FaultKind.CAMPAIGN,
                     FaultKind.ADVERSARY,

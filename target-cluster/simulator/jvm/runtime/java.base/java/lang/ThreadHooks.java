@@ -80,6 +80,11 @@ public final class ThreadHooks {
   }
 
   @Hook(THREAD)
+  public static Thread currentThread() {
+    return Calls.currentThread();
+  }
+
+  @Hook(THREAD)
   public static void yield0() {
     Task.current().spin();
   }
@@ -106,7 +111,7 @@ public final class ThreadHooks {
 
   @Hook(THREAD)
   public static void sleepNanos0(long nanos) throws InterruptedException {
-    if (!Thread.currentThread().isInterrupted()) {
+    if (!currentThread().isInterrupted()) {
       Task.current().sleep(Task.Wait.SLEEP, nanos);
     }
     if (Thread.interrupted()) {

@@ -15,7 +15,10 @@ public enum Tolerance {
 
   NEW_NODES(
       "A simulated node that is not an initial voter starts with no log and no"
-          + " configuration, and can be added. Hunts also need `membership-changes` for this."),
+          + " configuration, and can be added. Hunts also need `membership-changes` or `replacements`."),
+  REPLACEMENTS(
+      "With `new-nodes`, a simulated node can be removed for good, and another added under a new"
+          + " identity. The removed one keeps running, and must not disrupt the others."),
 
   DOWNGRADES(
       "A cluster that has been upgraded can return to the older version, one node at a time, with"

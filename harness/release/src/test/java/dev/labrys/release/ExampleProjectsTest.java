@@ -69,7 +69,7 @@ final class ExampleProjectsTest {
     // The library itself needs no SDK.
     assertThat(project.resolve("labrys/.labrys")).doesNotExist();
     shell.output(example.lint);
-    assertFails(shell.run(example.test), "install Labrys");
+    assertFails(shell.run(example.test), ".labrys/sdk");
 
     shell.output("\"$LABRYS\" hunt labrys/labrys.yaml --seed 1 --runs 10");
     shell.output("cd labrys && " + example.lint);

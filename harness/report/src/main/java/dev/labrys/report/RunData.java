@@ -114,7 +114,7 @@ final class RunData {
   }
 
   private void fault(Fault fault) throws IOException {
-    text("text", fault.text());
+    text("text", fault.label());
     time("begins", fault.startNanos());
     time("inforce", fault.activeNanos());
     time("healing", fault.healingNanos());

@@ -142,6 +142,7 @@ public record RunReport(
   /// A scheduled fault and its actual effect.
   ///
   /// @param text the fault in schedule syntax
+  /// @param label the same in words
   /// @param startNanos the actual start time, or the scheduled one if it never started
   /// @param activeNanos the time at which it became active; [#NEVER] if that never happened
   /// @param healingNanos the time at which healing began; [#NEVER] if that never happened
@@ -149,6 +150,7 @@ public record RunReport(
   /// @param reason why it was missed or failed; otherwise empty
   public record Fault(
       String text,
+      String label,
       long startNanos,
       long activeNanos,
       long healingNanos,

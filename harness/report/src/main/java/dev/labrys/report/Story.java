@@ -53,6 +53,8 @@ public record Story(
   /// @param order its position among all events of the run, to which messages refer
   /// @param node the node that acts; 0 if there is no single one
   /// @param details source locations and message contents
+  /// @param input its position among the inputs of all nodes, from 1; 0 if no node handles one
+  /// @param log what the node has logged at that time
   /// @param omitted the number of messages that were delivered since the previous step
   /// @param replicas the state of each node after the step
   public record Step(
@@ -62,6 +64,8 @@ public record Story(
       Kind kind,
       String text,
       List<String> details,
+      long input,
+      List<String> log,
       long omitted,
       List<Replica> replicas) {}
 

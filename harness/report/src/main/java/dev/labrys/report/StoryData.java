@@ -52,6 +52,7 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
     json.writeStringField("kind", step.kind().name().toLowerCase(Locale.ROOT));
     json.writeStringField("text", DisplayText.text(step.text(), LIMIT));
     texts("details", step.details());
+    texts("log", step.log());
     arrays.objects("replicas", step.replicas(), this::replica);
   }
 

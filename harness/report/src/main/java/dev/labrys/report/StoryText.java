@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 public final class StoryText {
   private static final int LIMIT = 4_000;
   private static final int DETAILS_PER_STEP = 2;
-  private static final String INDENT = " ".repeat(14);
+  private static final String INDENT = " ".repeat(17);
+  private static final int LOG_LINES = 5;
 
   private final Story story;
   private final List<String> lines = new ArrayList<>();
@@ -30,7 +31,9 @@ public final class StoryText {
     if (!story.steps().isEmpty()) {
       lines.addAll(List.of("Rule: " + story.rule(), ""));
     }
-    story.steps().forEach(this::addStep);
+    for (int i = 0; i < story.steps().size(); i++) {
+      addStep(i + 1, story.steps().get(i));
+    }
     if (!story.notes().isEmpty()) {
       lines.add("");
       lines.addAll(story.notes());
@@ -43,7 +46,7 @@ public final class StoryText {
         .collect(Collectors.joining());
   }
 
-  private void addStep(Story.Step step) {
+  private void addStep(int number, Story.Step step) {
     String marker =
         switch (step.kind()) {
           case VIOLATION -> ">";
@@ -51,10 +54,16 @@ public final class StoryText {
           case EVENT, FAULT, CONTEXT, OUTPUT -> " ";
         };
     lines.add(
-        String.format(Locale.ROOT, "%s %8.3f s  %s", marker, step.nanos() / 1e9, step.text()));
+        String.format(
+            Locale.ROOT, "%s %2d. %7.3f s  %s", marker, number, step.nanos() / 1e9, step.text()));
     step.details().stream()
         .limit(step.kind() == Story.Kind.VIOLATION ? Long.MAX_VALUE : DETAILS_PER_STEP)
         .forEach(detail -> lines.add(INDENT + "  " + detail));
+    if (step.kind() == Story.Kind.VIOLATION) {
+      step.log().stream()
+          .skip(Math.max(0, step.log().size() - LOG_LINES))
+          .forEach(line -> lines.add(INDENT + "  log: " + line));
+    }
   }
 
   private void addReplicas(List<Story.Replica> replicas) {

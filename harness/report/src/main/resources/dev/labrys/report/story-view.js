@@ -13,6 +13,7 @@ class StoryView {
     this.story = story;
     for (const step of story.steps) step.isContext = step.kind === "context" || step.kind === "output";
     const keySteps = story.steps.filter((step) => !step.isContext);
+    keySteps.forEach((step, i) => (step.number = i + 1));
     this.selected = keySteps.findLast((step) => step.kind === "violation") ?? keySteps.at(-1);
     this.expanded = new Set();
     this.#build(root, keySteps.length < story.steps.length);
@@ -60,7 +61,7 @@ class StoryView {
     this.items = this.visible.map((step) => {
       const omitted = step.omitted >= MIN_OMITTED && this.expanded.size === 0 ? [element("small", {}, `(after ${plural(step.omitted, "other message")})`)] : [];
       const tag = TAGS[step.kind] ? [element("b", { className: "tag" }, TAGS[step.kind]), " "] : [];
-      const text = step.kind === "output" ? `n${step.node}: ${step.text}` : step.text;
+      const text = step.isContext ? step.text : `${step.number}. ${step.text}`;
       const item = element("li", { className: step.kind, role: "option" }, element("time", {}, seconds(step.nanos)), element("span", {}, ...tag, text, " ", ...omitted));
       item.addEventListener("click", () => this.#select(step));
       return item;
@@ -88,10 +89,10 @@ class StoryView {
     this.selected = step;
     const position = this.visible.indexOf(step);
     this.items.forEach((item, i) => item.setAttribute("aria-selected", String(i === position)));
-    this.heading.textContent = `After step ${position + 1} of ${this.visible.length}, at ${seconds(step.nanos)}`;
+    this.heading.textContent = (step.isContext ? "At " : `After step ${step.number}, at `) + seconds(step.nanos);
     const previous = this.story.steps[this.story.steps.indexOf(step) - 1];
     this.logs.replaceChildren(drawLogs(this.story.indexes, step, previous, this.logs.clientWidth));
-    this.details.replaceChildren(...step.details.map((line) => element("p", {}, line)));
+    this.details.replaceChildren(...[...step.details, ...step.log.map((line) => "log: " + line)].map((line) => element("p", {}, line)));
     this.diagram.highlight((message) => message.sent === step.order || message.received === step.order);
   }
 

@@ -83,12 +83,21 @@ class IntervalPanel {
   }
 }
 
+const CHARS_PER_LANE = 150;
+const MAX_FAULT_LANES = 12;
+
 /** Shows the names of faults, above the panels that they shade. */
 class FaultPanel {
   constructor(model) {
     this.model = model;
-    const { placed, count } = packLanes(model.faults.filter((fault) => fault.wasActive), 4);
-    this.placed = placed;
+    const distinct = new Map(model.faults.filter((fault) => fault.wasActive).map((fault) => [[fault.text, fault.from, fault.to].join(), fault]));
+    // A lane also has room for each label, which may be longer than its fault.
+    const spans = [...distinct.values()].map((fault) => {
+      const length = (model.end * (fault.text.length + 3)) / CHARS_PER_LANE;
+      return { fault, from: Math.min(fault.from, model.end - length), to: Math.max(fault.to, fault.from + length) };
+    });
+    const { placed, count } = packLanes(spans, MAX_FAULT_LANES);
+    this.placed = placed.map(({ interval, lane }) => ({ interval: interval.fault, lane }));
     this.misses = model.faults.filter((fault) => !fault.wasActive);
     this.height = Math.max(1, count) * STRIP;
   }
@@ -98,13 +107,21 @@ class FaultPanel {
     gutterText(board, "faults", this.top + STRIP / 2, palette.faultInk, "600 ");
     if (this.model.faults.length === 0) inside(board, "none", GUTTER + 12, this.top + STRIP / 2, 200, palette.faint);
     board.clipped(this.top, this.height, () => {
+      const taken = [];
       for (const { interval: fault, lane } of this.placed) {
+        if (fault.to < board.camera.left || fault.from > board.camera.right) continue;
         const y = this.top + lane * STRIP;
         const left = Math.max(board.x(fault.from), GUTTER);
         const right = Math.min(Math.max(board.x(fault.to), board.x(fault.from) + 2), board.width);
         ctx.fillStyle = palette.faultEdge;
         ctx.fillRect(left, y, right - left, 2.5);
-        inside(board, fault.text, left + 4, y + STRIP / 2 + 1.5, right - left - 6, palette.faultInk, "600 ");
+        ctx.font = "600 11px " + palette.sans;
+        const width = ctx.measureText(fault.text).width;
+        const x = Math.max(GUTTER, Math.min(left + 2, board.width - width - 2));
+        // A label that would overlap another appears when the reader zooms in.
+        if (x < (taken[lane] ?? 0)) continue;
+        taken[lane] = x + width + 6;
+        inside(board, fault.text, x, y + STRIP / 2 + 1.5, board.width - x, palette.faultInk, "600 ");
       }
       ctx.fillStyle = palette.faultEdge;
       for (const { from } of this.misses) {

@@ -134,8 +134,9 @@ final class RunReports {
                 text, new Violation(text, Violation.Kind.INVARIANT, List.of(text), 5_000, text))),
         checkedHistory.history(),
         List.of(
-            new Fault(text, 100, 200, 3_000_000, 4_000_000, FaultOutcome.HEALED, text),
-            new Fault(text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
+            new Fault(text, text, 100, 200, 3_000_000, 4_000_000, FaultOutcome.HEALED, text),
+            new Fault(
+                text, text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
         List.of(
             new Node(
                 text,
@@ -301,6 +302,7 @@ final class RunReports {
       faults.add(
           new Fault(
               texts.get(i),
+              texts.get(i),
               tenths(t[0]),
               tenths(t[1]),
               tenths(t[2]),
@@ -311,6 +313,7 @@ final class RunReports {
     faults.add(
         new Fault(
             "clock.jump(1h)",
+            "clock jump",
             tenths(240),
             RunReport.NEVER,
             RunReport.NEVER,
@@ -431,16 +434,38 @@ final class RunReports {
     List<Story.Replica> before = List.of(leader, empty);
     List<Story.Step> steps =
         List.of(
-            new Story.Step(1, 2, 1, Story.Kind.EVENT, "n1 appends entry 1.", List.of(), 0, before),
-            new Story.Step(2, 3, 2, Story.Kind.OUTPUT, nodeText, List.of(), 0, before),
             new Story.Step(
-                3, 4, 2, Story.Kind.CONTEXT, "n2 sends a message.", List.of(), 0, before),
+                1,
+                2,
+                1,
+                Story.Kind.EVENT,
+                "n1 appends entry 1.",
+                List.of(),
+                0,
+                List.of(),
+                0,
+                before),
+            new Story.Step(
+                2, 3, 2, Story.Kind.OUTPUT, nodeText, List.of(), 0, List.of(), 0, before),
+            new Story.Step(
+                3,
+                4,
+                2,
+                Story.Kind.CONTEXT,
+                "n2 sends a message.",
+                List.of(),
+                0,
+                List.of(),
+                0,
+                before),
             new Story.Step(
                 4,
                 6,
                 2,
                 Story.Kind.VIOLATION,
                 "n2 commits entry 1. " + nodeText,
+                List.of(nodeText),
+                0,
                 List.of(nodeText),
                 0,
                 List.of(leader, follower)));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 /// The options that say which runs of a hunt are performed, and for how long.
 final class HuntBudget {
 
-  /// Shrinking takes at most one of this many parts of a hunt.
+  /// Shrinking takes at most one of this many parts of a hunt on servers.
   private static final int PARTS = 5;
 
   private static final long MAX_SHRINKING_RUNS = 1_000;
@@ -126,7 +126,12 @@ final class HuntBudget {
   }
 
   /// Returns the budget for shrinking, which is the same in every shard.
-  Hunt.Shrinking shrinking(Deployment deployment) {
+  ///
+  /// @param isLibrary whether runs are so fast that shrinking can be allowed to finish
+  Hunt.Shrinking shrinking(Deployment deployment, boolean isLibrary) {
+    if (isLibrary) {
+      return new Hunt.Shrinking(time(deployment).map(all -> all.dividedBy(2)), Long.MAX_VALUE);
+    }
     return new Hunt.Shrinking(
         time(deployment).map(all -> all.dividedBy(PARTS)),
         runs().map(count -> Math.min(count / 2, MAX_SHRINKING_RUNS)).orElse(Long.MAX_VALUE));

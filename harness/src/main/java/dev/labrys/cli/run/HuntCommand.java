@@ -1,6 +1,8 @@
 package dev.labrys.cli.run;
 
 import dev.labrys.campaign.Deadline;
+import dev.labrys.campaign.Hints;
+import dev.labrys.campaign.PlannedRun;
 import dev.labrys.campaign.Tally;
 import dev.labrys.campaign.Trials;
 import dev.labrys.cli.output.RunText;
@@ -17,6 +19,7 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.spec.KnownFindings;
+import dev.labrys.history.Seed;
 import dev.labrys.hunt.Hunt;
 import dev.labrys.results.Nights;
 import dev.labrys.results.Origin;
@@ -26,6 +29,7 @@ import dev.labrys.results.Scope;
 import dev.labrys.scenario.Scenario;
 import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.system.file.SystemUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
@@ -150,7 +154,9 @@ public final class HuntCommand implements Callable<Integer> {
       description = "Stop at the first new violation, and then shrink it.")
   private boolean failFast;
 
-  @Option(names = "--no-shrink", description = "Spend all the time on the search.")
+  @Option(
+      names = "--no-shrink",
+      description = "Spend all the time on the search: no shrinking, and no hints.")
   private boolean noShrink;
 
   @Option(
@@ -245,10 +251,11 @@ public final class HuntCommand implements Callable<Integer> {
     Hunt.Shrinking shrinking =
         noShrink || !trials.isDeterministic()
             ? Hunt.Shrinking.NONE
-            : budget.shrinking(plan.deployment());
+            : budget.shrinking(plan.deployment(), isLibrary(plan));
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = budget.start(plan.deployment());
-    try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
+    try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
+        Hints hints = new Hints(drivers, PlannedRun.drawnFrom(swarm, new Seed(budget.seed())))) {
       screen.log(
           "hunting for violations in %s %s for %s"
               .formatted(
@@ -256,7 +263,14 @@ public final class HuntCommand implements Callable<Integer> {
                   RunText.place(plan.deploymentText()),
                   budget.describe(plan.deployment())));
       Tally tally =
-          new Hunt(trials, screen, failFast, shrinking).perform(budget.select(swarm), deadline);
+          new Hunt(
+                  trials,
+                  screen,
+                  failFast,
+                  shrinking,
+                  Optional.of(hints)
+                      .filter(_ -> !shrinking.equals(Hunt.Shrinking.NONE) && Hints.supports(plan)))
+              .perform(budget.select(swarm), deadline);
       if (tally.equals(Tally.EMPTY) && !deadline.isInterrupted()) {
         screen.log("no run finished within the time limit; increase --for");
       }
@@ -267,6 +281,11 @@ public final class HuntCommand implements Callable<Integer> {
           folder,
           coverage && tally.runs() > 0 ? writeCoverage(plan, folder) : Map.of());
     }
+  }
+
+  private boolean isLibrary(Experiment.ClusterPlan plan) throws IOException {
+    Optional<SimulatedSystem> system = drivers.of(plan).simulated();
+    return system.isPresent() && !system.get().features().contains(Feature.PROCESS);
   }
 
   /// Returns the page with the coverage of the library, by its summary.

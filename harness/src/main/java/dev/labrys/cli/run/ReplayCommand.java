@@ -3,6 +3,8 @@ package dev.labrys.cli.run;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.campaign.Deadline;
+import dev.labrys.campaign.Hints;
+import dev.labrys.campaign.PlannedRun;
 import dev.labrys.campaign.Trials;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.output.RunText;
@@ -10,6 +12,8 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Settings;
+import dev.labrys.experiment.Divergence;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
@@ -20,11 +24,14 @@ import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.experiment.spec.RegressionTest;
 import dev.labrys.experiment.spec.RunBudget;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.history.Seed;
 import dev.labrys.hunt.Retest;
+import dev.labrys.record.RunRecord;
 import dev.labrys.report.RunReport;
 import dev.labrys.results.Nights;
 import dev.labrys.results.Results;
 import dev.labrys.results.ResultsFolder;
+import dev.labrys.scenario.Swarm;
 import dev.labrys.sim.Trace;
 import java.io.Closeable;
 import java.io.IOException;
@@ -35,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +71,9 @@ import picocli.CommandLine.Option;
       "  # Test a fix in a working tree",
       "  labrys replay runs/20261121T101500-hunt --set library=../raft",
       "",
+      "  # Stop before the violating step, and wait for a debugger",
+      "  labrys replay runs/20261121T101500-hunt --debug",
+      "",
       "  # Show what n2 did with votes",
       "  labrys replay runs/20261121T101500-hunt --trace | grep 'n2 .*vote'"
     })
@@ -70,10 +81,40 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  private static final String LOG_LEVEL = "log-level";
+
+  /// The exit codes with which `git bisect run` skips a commit, and gives up.
+  private static final int BISECT_SKIP = 125;
+
+  private static final int BISECT_ABORT = 128;
+
   private final Terminal terminal;
   private final Drivers drivers;
 
   @Mixin private StoredRunOptions original = new StoredRunOptions();
+
+  @Mixin private DebugOptions debug = new DebugOptions();
+
+  @Option(
+      names = "--log-level",
+      paramLabel = "LEVEL",
+      description =
+          "Log level of the nodes, such as debug. Their logs are in the trace and on the page.")
+  private @Nullable String logLevel;
+
+  @Option(
+      names = "--hints",
+      description =
+          "List the functions that ran shortly before the violation, and rarely in passing runs."
+              + " Go libraries only.")
+  private boolean hints;
+
+  @Option(
+      names = "--bisect",
+      description =
+          "Exit as 'git bisect run' expects of a regression test: with 1 for its own finding, and"
+              + " with 125 if the code does not build or has no verdict.")
+  private boolean bisect;
 
   @Option(
       names = "--exact-faults",
@@ -95,7 +136,7 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--trace",
       description =
-          "Print every message, timer, write, state change and fault, one per line. The verdict"
+          "Print every message, timer, write, state change, log line and fault, one per line. The verdict"
               + " goes to standard error. Simulation only.")
   private boolean trace;
 
@@ -115,49 +156,165 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    boolean isTraced = trace || json;
-    if (seeds != null && (isTraced || seeds < 0 || seeds > RegressionTest.MAX_SEEDS)) {
-      throw CommandFailure.usage(
-          "--seeds must be from 0 to %d, and cannot be combined with --trace"
-              .formatted(RegressionTest.MAX_SEEDS));
-    }
     Optional<Path> test = original.file(terminal);
-    if (test.isPresent() && (isTraced || exactFaults)) {
-      throw CommandFailure.usage(
-          "--trace, --json and --exact-faults need the directory of a run, which a failing test"
-              + " saves");
+    if (bisect) {
+      return bisect(test);
     }
-    return test.isPresent() ? runTest(test.get()) : replay(isTraced);
+    checkOptions(test.isPresent());
+    return test.isPresent() ? perform(readTest(test.get())).exitCode() : replay();
   }
 
-  private int replay(boolean isTraced) throws IOException {
+  /// Returns whether the user looks into a single run, and does not test a fix.
+  private boolean isInspecting() {
+    return trace || json || debug.isEnabled() || logLevel != null || hints;
+  }
+
+  private void checkOptions(boolean isTest) {
+    if (seeds != null && (isInspecting() || seeds < 0 || seeds > RegressionTest.MAX_SEEDS)) {
+      throw CommandFailure.usage(
+          "--seeds must be from 0 to %d, and cannot be combined with --trace, --debug or --log-level"
+              .formatted(RegressionTest.MAX_SEEDS));
+    }
+    if (isTest && (isInspecting() || exactFaults)) {
+      throw CommandFailure.usage(
+          "--trace, --json, --debug, --hints, --log-level and --exact-faults need the directory of a run,"
+              + " which a failing test saves");
+    }
+  }
+
+  private int bisect(Optional<Path> file) {
+    try {
+      checkOptions(true);
+      Retest test =
+          readTest(
+              file.orElseThrow(() ->
+                  CommandFailure.usage("--bisect needs a file that 'labrys keep' has written")));
+      Outcome outcome = perform(test);
+      return outcome.exitCode() == 0 || test.hasFoundTarget(outcome.results())
+          ? outcome.exitCode()
+          : BISECT_SKIP;
+    } catch (IOException | RuntimeException e) {
+      Diagnosis diagnosis = Diagnosis.of(e);
+      terminal.warn("labrys: " + diagnosis.message() + "\n");
+      return diagnosis.exitCode() == ExitCode.UNAVAILABLE ? BISECT_SKIP : BISECT_ABORT;
+    }
+  }
+
+  private int replay() throws IOException {
     RunFolder source = original.folder(terminal);
-    ExperimentFile file = ExperimentFile.read(source.experiment());
+    if (!debug.isEnabled()) {
+      return replay(source, drivers, Optional.empty());
+    }
+    DebugSession session = debug.session(source, terminal);
+    try (Drivers debugged = drivers.with(session.mode())) {
+      int code = replay(source, debugged, Optional.of(session));
+      if (!session.hasStopped()) {
+        terminal.warn("labrys: the run ended before the step at which it was to stop\n");
+      }
+      return code;
+    }
+  }
+
+  private int replay(RunFolder source, Drivers used, Optional<DebugSession> session)
+      throws IOException {
+    boolean isTraced = trace || json;
     Experiment stored = source.readExperiment();
     Experiment experiment =
-        original.authorize(
-            exactFaults ? withRecordedFaults(stored, source) : stored, terminal, drivers);
-
-    if (isTraced && drivers.of(experiment.cluster()).simulated().isEmpty()) {
-      throw CommandFailure.usage("--trace and --json require a simulated run");
+        withLogLevel(
+            original.authorize(
+                exactFaults ? withRecordedFaults(stored, source) : stored, terminal, used));
+    boolean isSimulated = used.of(experiment.cluster()).simulated().isPresent();
+    if ((isTraced || session.isPresent()) && !isSimulated) {
+      throw CommandFailure.usage("--trace, --json and --debug require a simulated run");
     }
-
-    new CampaignScreen(terminal).showSources(experiment.cluster(), drivers);
-    if (!isTraced && (seeds != null || original.hasOverrides(experiment.cluster()))) {
-      return perform(fixTest(experiment, source));
+    if (hints && !Hints.supports(experiment.cluster())) {
+      throw CommandFailure.usage("--hints requires a simulated Go library");
+    }
+    new CampaignScreen(terminal).showSources(experiment.cluster(), used);
+    if (!isInspecting() && (seeds != null || original.hasOverrides(experiment.cluster()))) {
+      return perform(fixTest(experiment, source)).exitCode();
     }
     RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
-    Run run = Run.of(experiment, folder, drivers).endingAtViolation(file.failFast());
+    Run run =
+        Run.of(experiment, folder, used)
+            .endingAtViolation(ExperimentFile.read(source.experiment()).failFast());
     if (isTraced) {
       run.tracing(this::print);
     }
-    try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
-      RunReport report = new RunScreen(terminal, experiment, isTraced).watch(run);
+    session.ifPresent(each -> run.preparing(each::attachTo));
+    try (Closeable _ =
+        terminal.stopOnInterrupt(() -> {
+          run.stop();
+          session.ifPresent(DebugSession::cancel);
+        })) {
+      RunReport report =
+          new RunScreen(terminal, experiment, isTraced || session.isPresent()).watch(run);
       Consumer<String> verdict = isTraced ? terminal::warn : terminal::print;
       verdict.accept(RunText.of(report, terminal.displayPath(folder.path())));
+      if (hints) {
+        hintsFor(experiment, run.trial().mainViolation(source))
+            .forEach(line -> verdict.accept(line + "\n"));
+      }
+      if (isSimulated && !exactFaults) {
+        compare(source, run.trial().record());
+      }
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+    }
+  }
+
+  private List<String> hintsFor(Experiment run, Optional<Violation> violation) {
+    if (violation.isEmpty()) {
+      return List.of();
+    }
+    Settings pinned =
+        run.cluster()
+            .settings()
+            .filter((name, _) -> !run.huntContext().drawnSettings().contains(name));
+    Experiment.ClusterPlan cluster = run.cluster().with(run.cluster().nodes(), pinned);
+    try (Hints all =
+        new Hints(
+            drivers,
+            PlannedRun.drawnFrom(
+                new Swarm(cluster, OptionalInt.empty(), drivers.of(cluster).capabilities()),
+                new Seed(run.seed())))) {
+      return all.of(run, violation.get().id(), List.of(), Deadline.none()).notes();
+    } catch (IOException e) {
+      return List.of("No hints: " + e.getMessage());
+    }
+  }
+
+  private Experiment withLogLevel(Experiment experiment) {
+    if (logLevel == null) {
+      return experiment;
+    }
+    if (!experiment.cluster().tested().settings().defaults().has(LOG_LEVEL)) {
+      throw CommandFailure.usage(
+          "--log-level needs a setting '%s' in the system file, which the nodes pass to their logger"
+              .formatted(LOG_LEVEL));
+    }
+    return experiment.toBuilder()
+        .cluster(experiment.cluster().overriding(Settings.NONE.with(LOG_LEVEL, logLevel)))
+        .build();
+  }
+
+  /// Says where a simulated replay differs from the saved run.
+  private void compare(RunFolder source, RunRecord replay) {
+    try {
+      RunRecord saved = RunRecord.read(source.files());
+      if (saved.setup().isSimulated()) {
+        terminal.warn(
+            "labrys: %s%n"
+                .formatted(
+                    Divergence.between(saved, replay)
+                        .map(Divergence::describe)
+                        .orElse("the replay has the same events as the saved run")));
+      }
+    } catch (IOException e) {
+      terminal.warn(
+          "labrys: the replay can't be compared with the saved run: %s%n"
+              .formatted(Diagnosis.of(e).message()));
     }
   }
 
@@ -188,33 +345,32 @@ public final class ReplayCommand implements Callable<Integer> {
         trial.flatMap(run -> fixed.flatMap(run::invariantOf)));
   }
 
-  private int runTest(Path file) throws IOException {
+  private Retest readTest(Path file) throws IOException {
     RegressionTest test = RegressionTest.read(file);
     List<Experiment> plans = new ArrayList<>();
     for (Experiment plan : test.experiments(file)) {
       plans.add(original.authorize(plan, terminal, drivers));
     }
     new CampaignScreen(terminal).showSources(plans.getFirst().cluster(), drivers);
-    return perform(
-        new Retest(
-            plans,
-            plans,
-            seeds == null ? test.seeds() : seeds,
-            test.invariant(),
-            Optional.of(test)));
+    return new Retest(
+        plans, plans, seeds == null ? test.seeds() : seeds, test.invariant(), Optional.of(test));
   }
 
-  private int perform(Retest retest) throws IOException {
+  private record Outcome(Results results, int exitCode) {}
+
+  private Outcome perform(Retest retest) throws IOException {
     Trials trials = new Trials(terminal.folder(out), drivers, retest.plans().getFirst().cluster());
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
       Results results = retest.perform(trials, deadline, screen);
-      return screen.conclude(
+      return new Outcome(
           results,
-          Nights.NONE,
-          ResultsFolder.create(terminal.folder(out), results.origin()),
-          Map.of());
+          screen.conclude(
+              results,
+              Nights.NONE,
+              ResultsFolder.create(terminal.folder(out), results.origin()),
+              Map.of()));
     }
   }
 

@@ -141,11 +141,11 @@ final class Scaffold {
       Files.writeString(path, file.getValue());
       terminal.print("%s %s%n".formatted(verb, directory.resolveSibling("").relativize(path)));
     }
-    Workspace.linkSdk(Systems.named(systemFile().toString()))
-        .ifPresent(links ->
+    Workspace.vendorSdk(Systems.named(systemFile().toString()))
+        .ifPresent(copy ->
             terminal.print(
-                "linked  %s/%s to this installation; Git ignores it%n"
-                    .formatted(name(), links.getFileName())));
+                "created %s/%s, a copy of the SDK; commit it too%n"
+                    .formatted(name(), copy.getFileName())));
     notes.forEach(note -> terminal.print("\n" + note.strip() + "\n"));
   }
 }

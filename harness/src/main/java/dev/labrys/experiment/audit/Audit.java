@@ -187,7 +187,7 @@ public final class Audit {
   /// Sends `reads` to each node that is up, and returns those that don't hang, the leader first.
   private List<NodeId> probe(List<Action> reads) throws InterruptedException {
     List<NodeId> nodes = new ArrayList<>(cluster.nodes());
-    nodes.removeIf(this::isDown);
+    nodes.removeIf(node -> isDown(node) || events.isRetired(node.name()));
     List<NodeId> suspects = new ArrayList<>();
     for (NodeId node : probeOnce(nodes, reads)) {
       BooleanSupplier isCleared = () -> !Replicas.mustPassProbe(events, node.name());

@@ -1,5 +1,6 @@
 package dev.labrys.experiment.spec;
 
+import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -239,6 +240,18 @@ public record Experiment(
     /// @throws InvalidInputException if the settings are invalid
     public Duration electionTimeout() {
       return tested().electionTimeout(settings);
+    }
+
+    /// Returns the invariants that the system file waives.
+    ///
+    /// @throws InvalidInputException if the system file names an invariant that can't be waived
+    public Waivers waivers() {
+      List<String> names = tested().waivedInvariants();
+      try {
+        return Waivers.parse(names);
+      } catch (IllegalArgumentException e) {
+        throw InvalidInputException.in(system() + ": waived-invariants", e);
+      }
     }
 
     /// Returns what the system tolerates with these settings, beyond what every Raft must.

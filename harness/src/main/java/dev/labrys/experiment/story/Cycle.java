@@ -18,10 +18,19 @@ import org.jspecify.annotations.Nullable;
 /// What a cluster that makes no progress does over and over.
 ///
 /// @param steps one occurrence of each kind of moment that repeats, with all moments of that kind
-/// @param notes the links that lose all messages, and the nodes that send none
-record Cycle(Map<Moment, List<Moment>> steps, List<String> notes) {
-  private static final int MAX_STEPS = 8;
-  private static final int MAX_ROUTINE_STEPS = 4;
+/// @param gaps the links that lose all messages, and the nodes that send none
+record Cycle(Map<Moment, List<Moment>> steps, List<Gap> gaps) {
+  private static final int MAX_STEPS = 7;
+  private static final int MAX_ROUTINE_STEPS = 2;
+
+  /// Messages of a node that others do not get.
+  record Gap(int from, Kind kind, List<Integer> to) {
+    enum Kind {
+      ALL_LOST,
+      NONE_SENT,
+      NO_REQUEST_SENT
+    }
+  }
 
   /// What makes moments alike, whatever their node, terms and indexes.
   private record Shape(
@@ -93,7 +102,7 @@ record Cycle(Map<Moment, List<Moment>> steps, List<String> notes) {
                     .findFirst()
                     .orElse(alike.getLast()),
                 alike));
-    return new Cycle(steps, notes(window, nodes));
+    return new Cycle(steps, gaps(window, nodes));
   }
 
   /// Returns whether the moments always handle the same request.
@@ -127,8 +136,8 @@ record Cycle(Map<Moment, List<Moment>> steps, List<String> notes) {
             .allMatch(Exchange::isRoutine);
   }
 
-  private static List<String> notes(List<Moment> window, int nodes) {
-    List<String> notes = new ArrayList<>();
+  private static List<Gap> gaps(List<Moment> window, int nodes) {
+    List<Gap> gaps = new ArrayList<>();
     for (int node = 1; node <= nodes; node++) {
       int from = node;
       List<Message> sent =
@@ -152,16 +161,15 @@ record Cycle(Map<Moment, List<Moment>> steps, List<String> notes) {
                       .noneMatch(message -> message.to == to && message.summary.isRequest()))
               .toList();
       if (!unreachable.isEmpty()) {
-        notes.add(
-            "all messages from n%d to %s are lost".formatted(node, Sentences.names(unreachable)));
+        gaps.add(new Gap(node, Gap.Kind.ALL_LOST, unreachable));
       }
       if (sent.isEmpty()) {
-        notes.add("n%d sends no message".formatted(node));
+        gaps.add(new Gap(node, Gap.Kind.NONE_SENT, others));
       } else if (!ignored.isEmpty()
           && sent.stream().anyMatch(message -> message.summary.isRequest())) {
-        notes.add("n%d sends no request to %s".formatted(node, Sentences.names(ignored)));
+        gaps.add(new Gap(node, Gap.Kind.NO_REQUEST_SENT, ignored));
       }
     }
-    return notes;
+    return gaps;
   }
 }

@@ -1,7 +1,6 @@
 package dev.labrys.experiment.story;
 
 import dev.labrys.record.node.Observer;
-import dev.labrys.report.Seconds;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
@@ -19,8 +18,8 @@ import java.util.stream.Stream;
 final class Estimates implements Observer {
   private final Map<Integer, ReplicaState> nodes = new HashMap<>();
   private boolean exist;
-  private Optional<String> logConflict = Optional.empty();
-  private Optional<String> commitConflict = Optional.empty();
+  private Optional<Fact> logConflict = Optional.empty();
+  private Optional<Fact> commitConflict = Optional.empty();
 
   @Override
   public void input(long nanos, int node, Input input) {
@@ -42,18 +41,13 @@ final class Estimates implements Observer {
             && next.commitIndex() < state.applied()) {
           commitConflict =
               Optional.of(
-                  "Commit indexes are not shown: at %s, the field of n%d has the value %d, although it has applied entry %d."
-                      .formatted(
-                          Seconds.format(nanos, 3), node, next.commitIndex(), state.applied()));
+                  new Fact.BadCommitEstimate(nanos, node, next.commitIndex(), state.applied()));
         }
       }
       case Event.Apply apply -> nodes.put(node, state.after(apply));
       case Output.Send(_, _, Summary message)
           when logConflict.isEmpty() && contradicts(message, state) ->
-          logConflict =
-              Optional.of(
-                  "Logs are not shown: at %s, n%d sends %s, which contradicts the log that was read from its fields."
-                      .formatted(Seconds.format(nanos, 3), node, Sentences.name(message)));
+          logConflict = Optional.of(new Fact.BadLogEstimate(nanos, node, message));
       default -> {}
     }
   }
@@ -93,15 +87,10 @@ final class Estimates implements Observer {
     return Optional.of(event).filter(_ -> includeLogs());
   }
 
-  List<String> notes() {
+  List<Fact> notes() {
     return !exist
         ? List.of()
-        : Stream.of(
-                Optional.of(
-                    "Logs, votes and commit indexes are estimated from the nodes' fields, and roles"
-                        + " from what they do."),
-                logConflict,
-                commitConflict)
+        : Stream.of(Optional.<Fact>of(Fact.Caveat.ESTIMATED), logConflict, commitConflict)
             .flatMap(Optional::stream)
             .toList();
   }

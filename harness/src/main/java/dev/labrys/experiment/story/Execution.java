@@ -1,7 +1,9 @@
 package dev.labrys.experiment.story;
 
+import dev.labrys.raft.RaftOptions.Fsync;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.raft.Invariants;
+import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Observer;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +60,7 @@ final class Execution implements Observer {
   /// The requests of each client call, by the time of the end.
   private final Map<Long, List<Long>> completions = new HashMap<>();
 
+  private final Set<Long> membershipRequests = new HashSet<>();
   private final Estimates estimates;
   private final Check reported;
   private final Check estimated;
@@ -64,18 +68,21 @@ final class Execution implements Observer {
   private @Nullable Envelope arriving;
 
   private long order;
+  private long steps;
   private long sends;
   private long deliveries;
   private long endNanos;
 
   /// A violation, and the moment that revealed it.
-  record Breach(ViolationException violation, Moment moment) {}
+  ///
+  /// @param read the last read that the node had served in that moment; 0 for none
+  record Breach(ViolationException violation, Moment moment, long read) {}
 
   /// Where a node is in the recording.
   private static final class NodeCursor {
     private final Deque<Message> pendingRequests = new ArrayDeque<>();
 
-    /// The writes that each pending sync covers, and those that none covers yet.
+    /// The writes that each pending sync covers, and those that are not synced.
     private final Deque<List<Moment.Write>> syncs = new ArrayDeque<>();
 
     private final List<Moment.Write> unsynced = new ArrayList<>();
@@ -85,27 +92,25 @@ final class Execution implements Observer {
 
     private @Nullable Moment current;
     private String fields = "";
-    private boolean isInFsync;
+    private Output.@Nullable Fsync fsync;
+    private long step;
     private boolean hasPanicked;
 
-    private List<Moment.Write> takeUnsynced() {
-      List<Moment.Write> writes = List.copyOf(unsynced);
-      unsynced.clear();
-      return writes;
-    }
-
     /// Returns the writes that no completed sync covers.
-    private List<Moment.Write> pendingWrites() {
-      return Stream.concat(syncs.stream().flatMap(List::stream), unsynced.stream())
-          .filter(write -> !write.isSynced())
-          .toList();
+    ///
+    /// @param file empty for all files
+    private List<Moment.Write> pendingWrites(String file) {
+      unsynced.removeIf(Moment.Write::isSynced);
+      return unsynced.stream().filter(write -> file.isEmpty() || file.equals(write.file)).toList();
     }
   }
 
   /// Checks invariants up to their first violation.
   private final class Check {
     private @Nullable Invariants invariants;
-    private @Nullable Breach breach;
+
+    /// The first violation of each property.
+    private final Map<String, Breach> breaches = new LinkedHashMap<>();
 
     private void accept(Consumer<Observer> event) {
       try {
@@ -114,21 +119,25 @@ final class Execution implements Observer {
         }
       } catch (ViolationException e) {
         invariants = Continuation.isPossible(e.property()) ? invariants : null;
-        breach = lastActive().map(moment -> new Breach(e, moment)).orElse(null);
+        lastActive()
+            .ifPresent(
+                moment -> breaches.putIfAbsent(e.property(), new Breach(e, moment, moment.read)));
       } catch (AdapterException _) {
         invariants = null;
       }
     }
   }
 
-  Execution(Set<Feature> features, int size, Estimates estimates) {
+  Execution(Set<Feature> features, int size, Estimates estimates, Waivers waivers) {
     this.estimates = estimates;
     List<Integer> members = IntStream.rangeClosed(1, size).boxed().toList();
     this.features = features;
     this.nodes = members.stream().map(_ -> new NodeCursor()).toList();
     this.reported = new Check();
     this.estimated = new Check();
-    reported.invariants = new Invariants(features, members, size);
+    reported.invariants =
+        new Invariants(
+            features, members, members.stream().map(node -> "n" + node).toList(), waivers);
     if (estimates.includeLogs()) {
       Set<Feature> assumed = EnumSet.of(Feature.STATE, Feature.LOG);
       features.stream().filter(Feature.MESSAGES::equals).forEach(assumed::add);
@@ -145,6 +154,7 @@ final class Execution implements Observer {
   @Override
   public void input(long nanos, int node, Input input) {
     NodeCursor cursor = nodes.get(node - 1);
+    cursor.step = ++steps;
     Moment moment = begin(nanos, node, input);
     lastActive = moment;
     Message message = arriving == null ? null : messages.get(arriving.number());
@@ -158,6 +168,9 @@ final class Execution implements Observer {
       cursor.receipts.put(cursor.receipts.isEmpty() ? 1 : cursor.receipts.lastKey() + 1, moment);
       cursor.receipts.headMap(cursor.receipts.lastKey() - MAX_RECEIPTS).clear();
     }
+    if (input instanceof Input.SetMembers change) {
+      membershipRequests.add(change.id());
+    }
     if (message != null) {
       moment.received = message;
       moment.deliveries = ++deliveries;
@@ -170,7 +183,9 @@ final class Execution implements Observer {
           cursor.pendingRequests.removeLast();
         }
       }
-    } else if (input instanceof Input.Synced && !cursor.syncs.isEmpty()) {
+    } else if (input instanceof Input.Synced(long id)
+        && id != Input.Synced.FAILED
+        && !cursor.syncs.isEmpty()) {
       cursor.syncs.remove().forEach(write -> write.syncAt(nanos));
     }
     check(observer -> observer.input(nanos, node, input));
@@ -187,6 +202,7 @@ final class Execution implements Observer {
             input,
             cursor.current == null ? ReplicaState.INITIAL : cursor.current.after);
     moment.deliveries = deliveries;
+    moment.step = cursor.step;
     cursor.current = moment;
     if (moments.size() == MAX_MOMENTS) {
       discard(moments.subList(0, MAX_MOMENTS / 2));
@@ -212,6 +228,8 @@ final class Execution implements Observer {
     Moment moment = Objects.requireNonNull(cursor.current);
     switch (output) {
       case Output.Send send -> send(nanos, cursor, moment, send);
+      // An adapter refuses a membership request until it is done, which says nothing.
+      case Output.Reply reply when membershipRequests.remove(reply.id()) -> {}
       case Output.Reply reply -> moment.replies.add(reply);
       case Output.Source(String location) -> moment.source = location;
       case Output.Fields(String text) when has(Feature.PROCESS) -> losses.put(moment, text);
@@ -221,8 +239,8 @@ final class Execution implements Observer {
         moment.writes.add(new Moment.Write(write.file(), nanos));
         cursor.unsynced.add(moment.writes.getLast());
       }
-      case Output.Sync _ -> cursor.syncs.add(cursor.takeUnsynced());
-      case Output.Fsync _ -> cursor.isInFsync = true;
+      case Output.Sync sync -> cursor.syncs.add(cursor.pendingWrites(sync.file()));
+      case Output.Fsync sync -> cursor.fsync = sync;
       case Output.Estimate(Event estimate) ->
           estimates
               .credible(estimate)
@@ -238,6 +256,7 @@ final class Execution implements Observer {
           Output.CancelTimer _,
           Output.Print _,
           Output.Probe _,
+          Output.Ran _,
           Output.Abort _,
           Output.Via _,
           Output.Close _ -> {}
@@ -266,12 +285,18 @@ final class Execution implements Observer {
     next.received = receipt.received;
     next.isDuplicate = receipt.isDuplicate;
     cursor.receipts.put(number, next);
-    if (!receipt.isAttributed || !receipt.hasActed()) {
+    // Unless a node attributes all of its changes, any since the arrival may be due to this input.
+    next.isContinuation =
+        receipt.isAttributed
+            && (receipt.hasActed()
+                || receipt.isContinuation
+                || (!hasEstimates() && !receipt.after.equals(next.before)));
+    if (!next.isContinuation) {
       receipt.input = new Input.Timer(0);
       receipt.received = null;
-    }
-    if (next.received != null) {
-      next.received.receiver = next;
+      if (next.received != null) {
+        next.received.receiver = next;
+      }
     }
   }
 
@@ -282,11 +307,11 @@ final class Execution implements Observer {
     if (cursor.current == null) {
       throw new IllegalArgumentException("n%d acts before it has started".formatted(node));
     }
-    if (cursor.isInFsync) {
-      cursor.isInFsync = false;
-      cursor.pendingWrites().forEach(write -> write.syncAt(nanos));
-      cursor.unsynced.clear();
+    if (cursor.fsync != null) {
+      cursor.pendingWrites(cursor.fsync.file()).forEach(write -> write.syncAt(nanos));
+      cursor.fsync = null;
     }
+    cursor.current.endNanos = nanos;
     lastActive = cursor.current;
     return cursor;
   }
@@ -302,6 +327,7 @@ final class Execution implements Observer {
     switch (event) {
       case Event.Apply apply -> moment.deliver(apply.index(), false);
       case Event.Restore(long index) -> moment.deliver(index, true);
+      case Event.Config config -> moment.configs.add(config.index());
       case Event.Read(long request) -> moment.read = request;
       default -> {}
     }
@@ -379,10 +405,10 @@ final class Execution implements Observer {
   public void crashed(long nanos, int node) {
     NodeCursor cursor = nodes.get(node - 1);
     Moment crash = begin(nanos, node, null);
-    crash.writes.addAll(cursor.pendingWrites());
+    crash.writes.addAll(cursor.pendingWrites(""));
     crash.isPanic = cursor.hasPanicked;
     cursor.hasPanicked = false;
-    cursor.isInFsync = false;
+    cursor.fsync = null;
     cursor.pendingRequests.clear();
     cursor.syncs.clear();
     cursor.unsynced.clear();
@@ -430,19 +456,50 @@ final class Execution implements Observer {
     return endNanos;
   }
 
-  Optional<Breach> breach() {
-    return Optional.ofNullable(reported.breach);
+  Optional<Breach> breach(String property) {
+    return Optional.ofNullable(reported.breaches.get(property));
   }
 
   /// Returns the first violation according to the adapter's estimates, if it concerns the logs.
   /// Roles are estimated too roughly.
   Optional<Breach> estimatedBreach() {
-    return Optional.ofNullable(estimated.breach)
+    return estimated.breaches.values().stream()
+        .findFirst()
         .filter(breach -> !breach.violation().indexes().isEmpty());
   }
 
   /// Returns the IDs of the attempts of the client call that ended at a time.
   List<Long> requestsCompletedAt(long nanos) {
     return completions.getOrDefault(nanos, List.of());
+  }
+
+  /// Returns the moments of a node in the term in which `end` begins, the latest first.
+  Stream<Moment> inTerm(Moment end) {
+    return until(end)
+        .filter(moment -> moment.node == end.node)
+        .takeWhile(moment -> moment.equals(end) || moment.after.term() == end.before.term());
+  }
+
+  /// Returns the responses to vote requests that a new leader has received in its term.
+  List<Moment> ballots(Moment elected) {
+    return until(elected)
+        .filter(moment -> moment.node == elected.node)
+        .takeWhile(moment -> moment.before.term() == elected.after.term())
+        .filter(moment -> moment.receives(Summary.Kind.VOTE_RESPONSE))
+        .toList()
+        .reversed();
+  }
+
+  /// Returns the last acknowledgment from each follower that a leader has received in its term.
+  List<Moment> acknowledgments(Moment commit) {
+    Set<Integer> followers = new HashSet<>();
+    return until(commit)
+        .filter(moment -> moment.node == commit.node)
+        .takeWhile(moment -> moment.before.role() == Event.Role.LEADER && !moment.isStart())
+        .filter(moment ->
+            moment.received != null
+                && moment.received.isAcknowledgment()
+                && followers.add(moment.received.from()))
+        .toList();
   }
 }

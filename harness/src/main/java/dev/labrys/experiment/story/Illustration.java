@@ -1,6 +1,5 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.checker.result.Violation;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RunEvents;
 import dev.labrys.report.RunReport;
@@ -35,6 +34,9 @@ final class Illustration {
   private static final int MAX_DETAILS = 4;
   private static final long OUTPUT_NANOS = 500_000_000;
 
+  private final Facts facts;
+  private final Selection selection;
+  private final Wording wording;
   private final RunReport report;
   private final RunEvents events;
   private final Execution execution;
@@ -46,35 +48,28 @@ final class Illustration {
   /// A message and its receiver, which is null if it has not arrived.
   private record Delivery(Message message, @Nullable Moment receiver) {}
 
-  Illustration(RunReport report, RunEvents events, Execution execution, Slice slice) {
-    this.report = report;
-    this.events = events;
-    this.execution = execution;
-    this.slice = slice;
+  Illustration(Facts facts, Selection selection) {
+    this.facts = facts;
+    this.selection = selection;
+    this.report = facts.report();
+    this.events = facts.events();
+    this.execution = facts.execution();
+    this.slice = selection.slice;
+    this.wording = new Wording(report.run().nodes(), !execution.hasEstimates());
     this.moments = execution.moments().stream().filter(Moment::isEventful).toList();
     this.originNanos = events.origin().monotonicNanos();
     this.hasMemberChanges = moments.stream().anyMatch(Moment::changesMembers);
   }
 
-  Story of(Violation violation, String rule, List<Line> selected, List<String> notes) {
-    Set<Line> all = new LinkedHashSet<>(selected);
-    Set<Moment> shown =
-        selected.stream().map(Line::moment).filter(Objects::nonNull).collect(Collectors.toSet());
-    selected.forEach(line -> addContext(line, shown, all));
-    List<Line> lines =
-        all.stream()
-            .sorted(
-                Comparator.comparingLong(this::order)
-                    .thenComparingLong(Line::nanos)
-                    .thenComparing(Line::kind))
-            .toList();
+  Story story() {
+    List<Line> selected = selection.steps();
     List<Long> indexes = columns(selected);
     Map<Delivery, Boolean> deliveries = new LinkedHashMap<>();
     List<Story.Step> steps = new ArrayList<>();
     Moment[] latest = new Moment[report.run().nodes()];
     int next = 0;
     long delivered = 0;
-    for (Line line : lines) {
+    for (Line line : withContext(selected)) {
       long order = order(line);
       for (; next < moments.size() && moments.get(next).order <= order; next++) {
         latest[moments.get(next).node - 1] = moments.get(next);
@@ -102,8 +97,10 @@ final class Illustration {
               order,
               line.node(),
               line.kind(),
-              line.text(),
+              wording.of(line.fact()),
               moment == null ? List.of() : details(moment, line.kind()),
+              moment == null || moment.isCrash() ? 0 : moment.step,
+              moment == null || isContext ? List.of() : facts.log(moment),
               omitted,
               replicas));
     }
@@ -111,7 +108,26 @@ final class Illustration {
         deliveries.entrySet().stream()
             .map(entry -> message(entry.getKey(), entry.getValue()))
             .toList();
-    return new Story(violation, rule, indexes, steps, messages, notes);
+    return new Story(
+        facts.violation(),
+        Wording.rule(facts.violation()),
+        indexes,
+        steps,
+        messages,
+        selection.notes.stream().map(wording::of).toList());
+  }
+
+  private List<Line> withContext(List<Line> selected) {
+    Set<Line> all = new LinkedHashSet<>(selected);
+    Set<Moment> shown =
+        selected.stream().map(Line::moment).filter(Objects::nonNull).collect(Collectors.toSet());
+    selected.forEach(line -> addContext(line, shown, all));
+    return all.stream()
+        .sorted(
+            Comparator.comparingLong(this::order)
+                .thenComparingLong(Line::nanos)
+                .thenComparing(Line::kind))
+        .toList();
   }
 
   private Moment[] lastMoments() {
@@ -177,8 +193,9 @@ final class Illustration {
                 moment.nanos - originNanos,
                 moment.node,
                 Story.Kind.CONTEXT,
-                Sentences.full(moment, slice, true),
-                moment));
+                moment.isCrash()
+                    ? facts.stop(moment)
+                    : new Fact.Step(moment, Actions.of(execution, moment), List.of())));
       }
     }
     IntStream.range(0, report.nodes().size())
@@ -188,7 +205,11 @@ final class Illustration {
                 .filter(printed -> Math.abs(printed.timeNanos() - line.nanos()) <= OUTPUT_NANOS)
                 .map(printed ->
                     new Line(
-                        0, printed.timeNanos(), i + 1, Story.Kind.OUTPUT, printed.text(), null)))
+                        0,
+                        printed.timeNanos(),
+                        i + 1,
+                        Story.Kind.OUTPUT,
+                        new Fact.Logged("n" + (i + 1), printed.text(), 1))))
         .sorted(Comparator.comparingLong(printed -> Math.abs(printed.nanos() - line.nanos())))
         .limit(2 * CONTEXT)
         .forEach(all::add);
@@ -198,11 +219,11 @@ final class Illustration {
   private Stream<Delivery> deliveries(Line line, Moment moment) {
     List<Moment> receipts = new ArrayList<>(List.of(moment));
     if (moment.isElected() && !line.kind().isContext()) {
-      receipts.addAll(slice.ballots(moment));
+      receipts.addAll(execution.ballots(moment));
     } else if (moment.after.commitIndex() > moment.before.commitIndex()
         && line.kind() != Story.Kind.CONTEXT
-        && line.rank() <= 1) {
-      receipts.addAll(slice.acknowledgments(moment));
+        && line.rank() <= Line.CAUSE) {
+      receipts.addAll(execution.acknowledgments(moment));
     }
     Stream<Message> others =
         Stream.concat(

@@ -43,10 +43,22 @@ final class Moment {
   /// The ID of the read that it served; 0 for none.
   long read;
 
+  /// The position of its step among the inputs of all nodes, from 1.
+  long step;
+
+  /// The time of its last output.
+  long endNanos;
+
+  /// The indexes of the configuration entries that it added.
+  final List<Long> configs = new ArrayList<>(0);
+
   boolean isDuplicate;
 
   /// Whether the node has named the cause of this moment.
   boolean isAttributed;
+
+  /// Whether an earlier moment has received its input.
+  boolean isContinuation;
 
   /// For a crash, whether the node has caused it.
   boolean isPanic;
@@ -81,6 +93,7 @@ final class Moment {
 
   Moment(long order, long nanos, int node, @Nullable Input input, ReplicaState before) {
     this.order = order;
+    this.endNanos = nanos;
     this.nanos = nanos;
     this.node = node;
     this.input = input;
@@ -98,6 +111,27 @@ final class Moment {
     delivered.add(
         new Delivery(
             continues ? delivered.removeLast().first() : index, index, isSnapshot, source));
+  }
+
+  boolean hasNewSnapshot() {
+    return !isStart()
+        && !revealsState()
+        && after.log().snapshotIndex() != before.log().snapshotIndex();
+  }
+
+  /// Returns whether it has a new snapshot that it did not take itself.
+  boolean installsSnapshot() {
+    long index = after.log().snapshotIndex();
+    return hasNewSnapshot()
+        && !applies(index)
+        && (restores()
+            || index > Math.max(before.commitIndex(), after.applied())
+            || (receives(Summary.Kind.SNAPSHOT_REQUEST) && index > before.applied()));
+  }
+
+  /// Returns whether it is told to start an election.
+  boolean promptsElection() {
+    return receives(Summary.Kind.TIMEOUT_NOW) || input instanceof Input.Campaign;
   }
 
   boolean restores() {
@@ -147,6 +181,7 @@ final class Moment {
 
   boolean hasActed() {
     return !sent.isEmpty()
+        || read != 0
         || !replies.isEmpty()
         || !delivered.isEmpty()
         || !source.isEmpty()

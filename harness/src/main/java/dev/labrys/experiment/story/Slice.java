@@ -2,6 +2,7 @@ package dev.labrys.experiment.story;
 
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -46,30 +47,65 @@ final class Slice {
     return indexes;
   }
 
-  /// Returns whether the violation occurred while entries were applied.
-  boolean showsApplies() {
-    return showsApplies;
+  /// Returns the actions of a moment that a reader needs.
+  ///
+  /// @param isBrief whether to omit the routine ones that nothing in the slice depends on
+  List<Action> actions(Moment moment, boolean isBrief) {
+    List<Action> all =
+        Actions.of(execution, moment).stream()
+            .filter(action ->
+                !(action instanceof Action.Writes(Moment.Write write)) || mayBeLost(moment, write))
+            .toList();
+    List<Action> needed = all.stream().filter(action -> !isRoutine(moment, action)).toList();
+    return isBrief && !needed.isEmpty() ? needed : all;
   }
 
-  /// Returns whether a node has received TimeoutNow in its term, which may explain a later
-  /// candidacy.
-  boolean hasTimeoutNow(Moment end) {
-    return last(
-            end,
-            end.node,
-            moment ->
-                moment.receives(Summary.Kind.TIMEOUT_NOW)
-                    && moment.after.term() == end.before.term())
-        .isPresent();
+  /// Returns whether a write concerns the term, the vote or the log, and the node's next crash is
+  /// in the slice.
+  private boolean mayBeLost(Moment moment, Moment.Write write) {
+    return (moment.changesLog() || moment.changesRole() || moment.sent.isEmpty())
+        && ranks.keySet().stream()
+            .anyMatch(crash ->
+                crash.isCrash()
+                    && crash.node == moment.node
+                    && crash.order > moment.order
+                    && (write.isSynced() || crash.writes.contains(write)));
   }
 
-  boolean isEstimated() {
-    return execution.hasEstimates();
+  private boolean isRoutine(Moment moment, Action action) {
+    return switch (action) {
+      case Action.Receives(Message vote, long delayNanos, _) ->
+          moment.isElected()
+              && delayNanos <= LATE_NANOS
+              && vote.summary.term() == moment.before.term()
+              && vote.summary.isOk();
+      case Action.Delivers(Moment.Delivery delivery) ->
+          !delivery.isSnapshot()
+              && !showsApplies
+              && !moment.changesMembers()
+              && indexes.stream().noneMatch(moment::applies);
+      case Action.Sends(Message message) -> message.request == null && !dependsOn(message);
+      case Action.Replies(Output.Result result) -> result == Output.Result.OK;
+      default -> false;
+    };
   }
 
-  /// Returns whether a request starts an election, or is received in the slice.
+  /// Adds the [Causes] of all moments. They are no further from the violation than their effects,
+  /// so that a story does not show a state without its origin.
+  void addCauses() {
+    Causes causes = new Causes(execution);
+    new LinkedHashMap<>(ranks)
+        .forEach((moment, rank) ->
+            causes
+                .of(moment)
+                .forEach(cause -> ranks.merge(cause, Math.max(rank, Line.CAUSE), Math::min)));
+  }
+
+  /// Returns whether a request concerns an election or a snapshot, or is received in the slice.
   boolean dependsOn(Message request) {
-    return request.summary.kind() == Summary.Kind.VOTE_REQUEST
+    return List.of(
+                Summary.Kind.VOTE_REQUEST, Summary.Kind.SNAPSHOT_REQUEST, Summary.Kind.TIMEOUT_NOW)
+            .contains(request.summary.kind())
         || (request.receiver != null
             && ranks.getOrDefault(request.receiver, Integer.MAX_VALUE) <= 1);
   }
@@ -78,7 +114,12 @@ final class Slice {
     // A response that waited for a sync is described with its request.
     Message request = moment.sent.size() == 1 ? moment.sent.getFirst().request : null;
     Moment receiver = request == null ? null : request.receiver;
-    boolean isFolded = rank > 0 && moment.input instanceof Input.Synced && !moment.changesLog();
+    boolean isFolded =
+        rank > 0
+            && moment.input instanceof Input.Synced
+            && !moment.changesLog()
+            && !moment.changesMembers()
+            && !moment.restores();
     ranks.merge(isFolded && receiver != null ? receiver : moment, rank, Math::min);
   }
 
@@ -106,9 +147,6 @@ final class Slice {
           .stream()
           .filter(_ -> !entries.isEmpty())
           .forEach(receipt -> replication(receipt, rank + 1));
-    }
-    if (end.read != 0) {
-      request(end.read, end, rank + 1);
     }
     if (end.isElected()) {
       votes(end, rank + (entries.isEmpty() ? 1 : 3));
@@ -260,13 +298,16 @@ final class Slice {
             .map(moment -> moment.node)
             .collect(Collectors.toCollection(TreeSet::new))) {
       recent(end, node, Moment::changesRole, 1, 3);
+      recent(end, node, Moment::changesMembers, 1, 2);
+      recent(end, node, Moment::installsSnapshot, 1, 2);
+      recent(end, node, moment -> moment.input instanceof Input.Transfer, 1, 3);
       recent(end, node, Moment::changesLog, 1, 4);
       background(node, end, 1);
     }
   }
 
   /// Adds the arrival of a request, and the responses that may have confirmed it.
-  private Optional<Moment> request(long id, Moment end, int rank) {
+  Optional<Moment> request(long id, Moment end, int rank) {
     Optional<Moment> arrival =
         execution
             .until(end)
@@ -350,7 +391,7 @@ final class Slice {
     add(commit, rank);
     origin(index, commit.after.log().termAt(index), commit, rank + 1);
     election(commit.after.term(), commit, rank + 1);
-    for (Moment receipt : acknowledgments(commit)) {
+    for (Moment receipt : execution.acknowledgments(commit)) {
       Message acknowledgment = Objects.requireNonNull(receipt.received);
       if (commit.equals(end)) {
         add(receipt, rank + 1);
@@ -362,20 +403,6 @@ final class Slice {
           1,
           rank + 2);
     }
-  }
-
-  /// Returns the last acknowledgment from each follower that a leader has received in its term.
-  List<Moment> acknowledgments(Moment commit) {
-    Set<Integer> followers = new HashSet<>();
-    return execution
-        .until(commit)
-        .filter(moment -> moment.node == commit.node)
-        .takeWhile(moment -> moment.before.role() == Event.Role.LEADER && !moment.isStart())
-        .filter(moment ->
-            moment.received != null
-                && moment.received.isAcknowledgment()
-                && followers.add(moment.received.from()))
-        .toList();
   }
 
   private void election(long term, Moment end, int rank) {
@@ -398,21 +425,10 @@ final class Slice {
                 && moment.received.summary.isOk(),
         2,
         rank + 1);
-    for (Moment receipt : ballots(elected)) {
+    for (Moment receipt : execution.ballots(elected)) {
       add(receipt, rank);
       receipt.handled().forEach(message -> message(message, receipt, rank));
     }
-  }
-
-  /// Returns the responses to vote requests that a new leader has received in its term.
-  List<Moment> ballots(Moment elected) {
-    return execution
-        .until(elected)
-        .filter(moment -> moment.node == elected.node)
-        .takeWhile(moment -> moment.before.term() == elected.after.term())
-        .filter(moment -> moment.receives(Summary.Kind.VOTE_RESPONSE))
-        .toList()
-        .reversed();
   }
 
   private static boolean isAboutVotes(Moment moment) {
@@ -445,13 +461,10 @@ final class Slice {
                 rank + 1);
           }
         });
-    last(
-            end,
-            node,
-            moment ->
-                !moment.isStart()
-                    && moment.before.log().snapshotIndex() != moment.after.log().snapshotIndex())
+    last(end, node, Moment::hasNewSnapshot)
         .ifPresent(moment -> add(moment, rankOf.applyAsInt(moment) + 1));
+    last(end, node, Moment::installsSnapshot)
+        .ifPresent(moment -> add(moment, rankOf.applyAsInt(moment) - 1));
     // A truncation may have removed the entry that the voters come from.
     boolean hasChangedMembers = !recent(end, node, Moment::changesMembers, 2, rank + 2).isEmpty();
     last(end, node, Moment::truncates)

@@ -115,4 +115,19 @@ final class KeepCommandTest {
     assertThat(new FailureRate(10_000, 1_000_000).detection(100))
         .isCloseTo(1 - Math.pow(0.99, 100), within(1e-3));
   }
+
+  @Test
+  void bisectionBlamesOnlyTheKeptFinding() throws IOException {
+    Files.writeString(
+        folder.resolve("broken.yaml"),
+        "name: broken\nbuild: \"false\"\nsimulate: node\nelection-timeout: 1s\nsettings: {mutant: none}\n");
+
+    assertThat(replay(" --bisect").exitCode()).isOne();
+    assertThat(replay(" --bisect --set mutant=reads-via-log").exitCode()).isZero();
+    assertThat(replay(" --bisect --set mutant=commit-without-majority").exitCode()).isEqualTo(125);
+    CommandLineResult broken = replay(" --bisect --trust --system broken.yaml");
+    assertThat(broken.exitCode()).as("%s", broken).isEqualTo(125);
+    assertThat(broken.err()).contains("the build");
+    assertThat(labrys("replay missing.json --bisect").exitCode()).isEqualTo(128);
+  }
 }

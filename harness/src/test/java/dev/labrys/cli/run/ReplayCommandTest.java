@@ -219,4 +219,14 @@ final class ReplayCommandTest {
           runs.filter(path -> !path.toString().endsWith("-summary")).findFirst().orElseThrow());
     }
   }
+
+  @Test
+  void saysWhereAReplayDiverges() throws IOException {
+    labrys(RUN + "--faults none");
+    String replay = "replay a/" + only("a").name() + " --trace";
+
+    assertThat(labrys(replay).err()).contains("the same events");
+    assertThat(labrys(replay + " --set reads=local").err())
+        .contains("diverged from the saved run at");
+  }
 }

@@ -89,6 +89,18 @@ final class JoinedProjectTest {
     assertThat(project.run(1, "LABRYS=typo " + unittest)).contains("typo was not found");
   }
 
+  @Test
+  void freshCloneBuildsWithoutLabrys() throws Exception {
+    project.write("original/go.mod", "module tiny\ngo 1.21\n");
+    project.write("original/tiny.go", "package tiny\n");
+    project.join("original");
+
+    project.run(
+        0, "(cd original && git init && git add . && git checkout-index -a --prefix=../clone/)");
+    project.run(
+        0, "(rm -r original && test -z \"$(find clone -type l)\" && cd clone/labrys && go vet .)");
+  }
+
   private void joinJavaLibrary(String file) throws IOException {
     project.write(
         file, "package tiny; public class Tiny { public static boolean readsLocally = true; }");

@@ -9,7 +9,6 @@ import dev.labrys.sdk.node.Summary;
 import dev.labrys.sim.ReplicaState;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +63,7 @@ final class EstimatesTest {
             new Input.Start(1, 0, List.of(), Map.of(), new TreeMap<>()),
             ReplicaState.INITIAL.after(leader(3)));
 
-    assertThat(Sentences.full(restart, new Slice(new Execution(Set.of(), 1, estimates)), false))
+    assertThat(new Sentences(restart).describe(List.of(), true))
         .startsWith("n1 restarts. Before the crash, it had term 2");
   }
 }

@@ -1,5 +1,6 @@
 package dev.labrys.sdk;
 
+import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.sdk.internal.InputCodec;
 import dev.labrys.sdk.internal.LineReader;
 import dev.labrys.sdk.internal.LineWriter;
@@ -44,7 +45,14 @@ public final class ProtocolServer {
       OutputCodec.writeHello(features, out).endLine();
       out.flush();
       while (in.nextLine()) {
-        int node = in.integer();
+        String first = in.word();
+        if (first.equals(Breakpoint.KEYWORD)) {
+          out.word("jdwp").number(ProcessHandle.current().pid()).endLine();
+          out.flush();
+          Breakpoint.hit();
+          continue;
+        }
+        int node = Integer.parseInt(first);
         nodes.step(node, in.number(), InputCodec.read(node, in), outputs);
         out.word(OutputCodec.DONE).endLine();
         out.flush();

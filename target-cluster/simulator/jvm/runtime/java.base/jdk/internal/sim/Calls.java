@@ -12,6 +12,10 @@ public final class Calls {
 
   static Task current;
 
+  /// The real thread that runs all tasks, if a debugger may attach. The JDWP agent aborts in a
+  /// thread that the JVM has not started, so only rewritten code then sees the simulated threads.
+  static Thread debuggedThread;
+
   /// The backward jumps that the running thread may still make before it must let time pass.
   static int fuel;
 
@@ -20,7 +24,13 @@ public final class Calls {
   /// Returns whether the caller is a simulated thread.
   public static boolean isSimulated() {
     Task task = current;
-    return task != null && task.thread == Thread.currentThread();
+    return task != null
+        && (Thread.currentThread() == task.thread || Thread.currentThread() == debuggedThread);
+  }
+
+  /// Returns the thread that the program takes for its own.
+  public static Thread currentThread() {
+    return isSimulated() ? current.thread : Thread.currentThread();
   }
 
   /// Like [#isSimulated], but false within the initializer of a JDK class. That runs once per JVM,
@@ -31,8 +41,16 @@ public final class Calls {
 
   /// Precedes the places in the program at which threads race.
   public static void mayPreempt() {
-    if (isSimulated()) {
+    if (isSimulated() && !current.isLogging) {
       current.machine.scheduler.mayPreempt(current);
+    }
+  }
+
+  /// Surrounds debug logging, in which a thread is not preempted. The log level then leaves the
+  /// schedule unchanged, unless logging has to wait for another thread.
+  public static void setLogging(boolean isLogging) {
+    if (isSimulated()) {
+      current.isLogging = isLogging;
     }
   }
 

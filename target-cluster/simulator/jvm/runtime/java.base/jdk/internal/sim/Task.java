@@ -40,6 +40,9 @@ public final class Task {
   /// The number of static initializers on its stack.
   int initializers;
 
+  /// See [Calls#setLogging].
+  boolean isLogging;
+
   /// Why it is suspended; null if it can run.
   Wait wait;
 
@@ -72,7 +75,8 @@ public final class Task {
   }
 
   /// Starts the real threads that the JDK would otherwise start from a simulated one.
-  public static void prepareJvm() {
+  public static void prepareJvm(boolean hasDebugger) {
+    Calls.debuggedThread = hasDebugger ? Thread.currentThread() : null;
     new Continuation(SCOPE, () -> {}).run();
     CleanerFactory.cleaner();
   }
@@ -152,7 +156,7 @@ public final class Task {
     Calls.fuel = FUEL;
     switches++;
     Calls.current = this;
-    Thread carrier = ThreadHooks.mount(thread);
+    Thread carrier = ThreadHooks.mount(Objects.requireNonNullElse(Calls.debuggedThread, thread));
     try {
       do {
         continuation.run();
@@ -166,6 +170,7 @@ public final class Task {
   /// Suspends the calling thread until [#wake] or the timeout.
   public void block(Wait reason, long nanos) {
     wait = reason;
+    isLogging = false;
     spins = 0;
     timeout = nanos < Scheduler.NEVER ? machine.scheduler.after(nanos, waker) : null;
     machine.monitors.suspended(this);

@@ -113,7 +113,7 @@ public record ReplicaState(
     return state == null ? Event.Role.FOLLOWER : state.role();
   }
 
-  boolean hasCommittedInTerm() {
+  public boolean hasCommittedInTerm() {
     return log.termAt(knownCommit()) == term();
   }
 
@@ -126,7 +126,7 @@ public record ReplicaState(
     return Math.max(commitIndex(), applied);
   }
 
-  boolean hasVoter(int node) {
+  public boolean hasVoter(int node) {
     return members == null || members.voters().contains(node) || members.outgoing().contains(node);
   }
 

@@ -341,9 +341,10 @@ public final class SimNode {
     }
   }
 
-  /// A probe is not queued, so that it neither counts toward a crash point nor is lost in a crash.
+  /// Instrumentation is not queued, so that it neither counts toward a crash point nor is lost in a
+  /// crash.
   private void collect(Output output) {
-    if (output instanceof Output.Probe) {
+    if (output instanceof Output.Probe || output instanceof Output.Ran) {
       announce(output);
     } else {
       outputs.add(output);
@@ -399,8 +400,12 @@ public final class SimNode {
 
       case Output.Abort(String reason) -> throw new AdapterException(reason.replace("\t", "\n"));
       case Event event -> state = state.after(event);
-      case Output.Print _,
-          Output.Probe _,
+      case Output.Print _ -> {
+        // Logging must not move a crash.
+        return;
+      }
+      case Output.Probe _,
+          Output.Ran _,
           Output.Source _,
           Output.Fields _,
           Output.Cause _,

@@ -10,6 +10,7 @@ import dev.labrys.record.node.Situation;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.time.EventQueue;
 import java.io.IOException;
@@ -102,6 +103,11 @@ public final class Simulation implements AutoCloseable {
   /// default, a crash throws.
   public void onCrash(BiConsumer<Integer, String> listener) {
     onCrash = listener;
+  }
+
+  /// See [Nodes#breakAtNextStep]. An observer may call this for the input that it is given.
+  public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+    adapter.breakAtNextStep(node, pause);
   }
 
   /// Starts all nodes.

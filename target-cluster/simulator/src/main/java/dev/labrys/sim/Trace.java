@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Produces one line for everything that happens in a simulation. Two runs are identical if their
 /// traces are, because payloads are shown with a hash.
-public record Trace(Consumer<Trace.Line> lines) implements Observer {
+///
+/// @param isShown selects the outputs
+public record Trace(Consumer<Trace.Line> lines, Predicate<Output> isShown) implements Observer {
   private static final int MAX_SHOWN_BYTES = 60;
 
   /// One event.
@@ -47,6 +50,10 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
     }
   }
 
+  public Trace(Consumer<Line> lines) {
+    this(lines, _ -> true);
+  }
+
   @Override
   public void input(long nanos, int node, Input input) {
     if (!(input instanceof Input.Message)) {
@@ -61,7 +68,9 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
 
   @Override
   public void output(long nanos, int node, Output output) {
-    write(nanos, node, describe(output));
+    if (isShown.test(output)) {
+      write(nanos, node, describe(output));
+    }
   }
 
   @Override
@@ -134,6 +143,7 @@ public record Trace(Consumer<Trace.Line> lines) implements Observer {
       case Output.Fsync(String file) -> covering(file, new Content("fsync"));
       case Output.Print(String text) -> new Content("print").with("text", text);
       case Output.Source(String location) -> new Content("source").with("text", location);
+      case Output.Ran(String blocks) -> new Content("ran").with("text", blocks);
       case Output.Probe(String bug) -> new Content("probe").with("bug", bug);
       case Output.Fields(String text) -> new Content("fields").with("text", text);
       case Output.Cause(long input) -> new Content("cause").with("input", input);

@@ -1,6 +1,7 @@
 package dev.labrys.sim.api;
 
 import dev.labrys.record.NodeStatus;
+import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.sdk.internal.NodeHost;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
@@ -17,6 +18,13 @@ public interface Nodes extends AutoCloseable {
   /// @throws AdapterException if the node's adapter violates the protocol
   /// @throws dev.labrys.record.node.LimitException if the node hangs or runs out of memory
   void step(int node, long nowNanos, Input input, Consumer<Output> outputs);
+
+  /// Calls `pause` before the next step of a node, which then waits for a debugger. By default,
+  /// that step runs in this JVM.
+  default void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+    pause.accept(new Debuggee(Debuggee.Debugger.JDWP, ProcessHandle.current().pid()));
+    Breakpoint.hit();
+  }
 
   /// Returns the status with which a running node has recently answered, with `Feature.PROCESS`.
   default Optional<NodeStatus> status(int node, long nowNanos) {

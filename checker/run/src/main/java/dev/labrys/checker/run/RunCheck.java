@@ -20,6 +20,7 @@ import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.checker.run.raft.StatusCheck;
+import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.history.Value;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -149,7 +150,7 @@ public record RunCheck(
   }
 
   private static List<String> remarks(RunEvents events) {
-    List<String> remarks = new ArrayList<>();
+    List<String> remarks = new ArrayList<>(Waivers.of(events).describe());
     events.entries(Entry.Remark.class).forEach(remark -> remarks.add(remark.text()));
     events.entries(Entry.FaultChanged.class).stream()
         .filter(change -> change.phase() == FaultPhase.HEALED && !change.detail().isEmpty())

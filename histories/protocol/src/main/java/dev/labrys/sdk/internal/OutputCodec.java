@@ -84,6 +84,8 @@ public final class OutputCodec {
       return line.word("fsync").text(sync.file());
     } else if (output instanceof Output.Print print) {
       return line.word("print").text(print.text());
+    } else if (output instanceof Output.Ran ran) {
+      return line.word("ran").text(ran.blocks());
     } else if (output instanceof Output.Probe probe) {
       return line.word("probe").word(probe.bug());
     } else if (output instanceof Output.Source source) {
@@ -119,6 +121,7 @@ public final class OutputCodec {
       case "delete" -> new Output.Delete(readFileName(line));
       case "sync" -> new Output.Sync(line.number(), line.hasWord() ? line.word() : "");
       case "fsync" -> new Output.Fsync(line.hasWord() ? line.word() : "");
+      case "ran" -> new Output.Ran(line.text());
       case "probe" -> new Output.Probe(line.word());
       case "print" -> new Output.Print(line.text());
       case "source" -> new Output.Source(line.text());

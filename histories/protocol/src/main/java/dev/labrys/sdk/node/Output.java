@@ -24,6 +24,7 @@ public sealed interface Output
         Output.Fsync,
         Output.Print,
         Output.Probe,
+        Output.Ran,
         Output.Source,
         Output.Fields,
         Output.Cause,
@@ -137,6 +138,11 @@ public sealed interface Output
 
   /// The faulty condition of a known bug has occurred. This has no effect on the run.
   record Probe(String bug) implements Output {}
+
+  /// The blocks of code that an instrumented build ran in this step. This has no effect on the run.
+  ///
+  /// @param blocks each as `FUNCTION@FILE:LINE`, separated by spaces
+  record Ran(String blocks) implements Output {}
 
   /// Names the code that causes the following outputs, up to the next [Send] or the end of the
   /// step. A violation among them is reported with it.

@@ -90,6 +90,7 @@ final class CodecTest {
             new Output.Fsync(),
             new Output.Print("two words"),
             new Output.Probe("sole-voter"),
+            new Output.Ran("step@raft.go:3 send@raft.go:9"),
             new Output.Source("vote (raft:7)"),
             new Output.Fields("Term: 3"),
             new Output.Cause(2),

@@ -8,6 +8,7 @@ import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +91,11 @@ public final class ServerNodes implements Nodes {
     return Optional.ofNullable(servers.get(node))
         .filter(server -> nowNanos - server.statusNanos < STATUS_LIFETIME_NANOS)
         .flatMap(server -> server.status);
+  }
+
+  @Override
+  public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+    host.breakAtNextStep(node, pause);
   }
 
   @Override

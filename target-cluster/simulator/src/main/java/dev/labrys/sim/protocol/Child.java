@@ -6,6 +6,7 @@ import dev.labrys.record.Shortage;
 import dev.labrys.record.UnexpectedExit;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Limit;
+import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.sdk.internal.InputCodec;
 import dev.labrys.sdk.internal.LineReader;
 import dev.labrys.sdk.internal.LineWriter;
@@ -14,12 +15,15 @@ import dev.labrys.sdk.internal.OutputCodec;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.api.Debuggee;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,6 +33,7 @@ import java.util.zip.Checksum;
 /// The connection to a child process that hosts nodes. One thread uses it at a time.
 final class Child {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration NO_TIMEOUT = ChronoUnit.FOREVER.getDuration();
   private static final int MAX_LINE_BYTES = 1 << 24;
   private static final int MAX_BYTES_PER_STEP = 1 << 26;
 
@@ -46,6 +51,7 @@ final class Child {
   private final Checksum checksum = new CRC32();
   private Set<Feature> features = Set.of();
   private boolean isClosed;
+  private boolean isDebugged;
 
   /// How a step has ended. After any ending but [Done], the child is closed.
   sealed interface Ending {}
@@ -85,6 +91,8 @@ final class Child {
       try {
         Child child = new Child(process, pipes, stepTimeout);
         child.readHello();
+        // What it prints while it starts belongs to no node.
+        process.takeLines();
         pipes.releaseChildEnds();
         return child;
       } catch (IOException e) {
@@ -139,13 +147,39 @@ final class Child {
     process.clearOutput();
   }
 
+  /// Returns what it has written to standard output and standard error since the last call.
+  List<Output.Print> takePrinted() {
+    List<String> lines = process.takeLines();
+    return lines.isEmpty() ? List.of() : lines.stream().map(Output.Print::new).toList();
+  }
+
+  /// Announces the next input, and returns the process that will handle it. No later step times
+  /// out.
+  ///
+  /// @throws AdapterException if the program does not support this
+  Debuggee debug(int node, long nowNanos, Input input) {
+    InputCodec.write(input, out.word(Breakpoint.KEYWORD).number(node).number(nowNanos)).endLine();
+    isDebugged = true;
+    watchdog.beginOperation(stepTimeout);
+    try {
+      out.flush();
+      nextLine();
+      return new Debuggee(
+          Debuggee.Debugger.valueOf(in.word().toUpperCase(Locale.ROOT)), in.number());
+    } catch (IOException | IllegalArgumentException _) {
+      throw fail("did not name a debugger, perhaps because its SDK is too old,");
+    } finally {
+      watchdog.endOperation();
+    }
+  }
+
   /// Passes an input to a node.
   ///
   /// @param maxOutputs the number of outputs from which the step counts as an endless loop
   /// @throws AdapterException if the program violates the protocol
   Ending step(int node, long nowNanos, Input input, long maxOutputs, Consumer<Output> outputs) {
     InputCodec.write(input, out.number(node).number(nowNanos)).endLine();
-    watchdog.beginOperation(stepTimeout);
+    watchdog.beginOperation(isDebugged ? NO_TIMEOUT : stepTimeout);
     try {
       out.flush();
       return readOutputs(node, maxOutputs, outputs);
@@ -180,7 +214,7 @@ final class Child {
       } else if (output instanceof Output.Crash(String reason)
           && Shortage.ANY.isReportedIn(reason)) {
         return shortage(node, reason);
-      } else if (!(output instanceof Output.Print)) {
+      } else if (!(output instanceof Output.Print || output instanceof Output.Ran)) {
         in.addTo(checksum);
       }
       outputs.accept(output);
@@ -213,7 +247,7 @@ final class Child {
     if (watchdog.hasTimedOut()) {
       return exhausted(
           Limit.STEP_TIME,
-          "n%d sent no 'done' within %d s of real time".formatted(node, stepTimeout.toSeconds()));
+          "n%d sent no 'done' within %d s".formatted(node, stepTimeout.toSeconds()));
     }
     if (Thread.currentThread().isInterrupted()) {
       throw fail("was interrupted");

@@ -5,11 +5,15 @@ import dev.labrys.record.node.Limit;
 import dev.labrys.record.node.LimitException;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.api.Nodes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The nodes of one run in a child process, which they survive.
@@ -37,6 +41,7 @@ final class ChildNodes implements Nodes {
 
   private final BitSet running = new BitSet();
   private final List<Output> outputs = new ArrayList<>();
+  private final Map<Integer, Consumer<Debuggee>> breakpoints = new HashMap<>();
   private Child child;
   private long journalBytes;
   private long steps;
@@ -71,8 +76,14 @@ final class ChildNodes implements Nodes {
       hasFailed = true;
       throw e;
     } finally {
+      child.takePrinted().forEach(consumer);
       outputs.forEach(consumer);
     }
+  }
+
+  @Override
+  public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+    breakpoints.put(node, pause);
   }
 
   private void perform(int node, long nowNanos, Input input) {
@@ -81,6 +92,8 @@ final class ChildNodes implements Nodes {
     if (child.isClosed()) {
       restore("the process of all nodes has exited");
     }
+    Optional.ofNullable(breakpoints.remove(node))
+        .ifPresent(pause -> pause.accept(child.debug(node, nowNanos, input)));
     Child.Ending ending = child.step(node, nowNanos, input, maxOutputs(), outputs::add);
     if (ending instanceof Child.Exhausted first) {
       if (isFirstStart && first.limit() == Limit.STEP_TIME) {
@@ -156,6 +169,7 @@ final class ChildNodes implements Nodes {
     for (Step step : journal) {
       Child.Ending ending =
           child.step(step.node(), step.nowNanos(), step.input(), maxOutputs(), _ -> {});
+      child.clearOutput();
       blameIfOwn(ending, step.node());
       if (!ending.equals(step.ending())) {
         throw new AdapterException("the run did not repeat in a new process after this: " + cause);

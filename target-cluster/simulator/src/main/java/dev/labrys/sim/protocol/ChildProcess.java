@@ -1,5 +1,6 @@
 package dev.labrys.sim.protocol;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,13 +13,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A process that cannot outlive this JVM, and the tail of its output.
+/// A process that cannot outlive this JVM, and its output.
 final class ChildProcess {
   private static final int TAIL_BYTES = 2_000;
+  private static final int MAX_UNREAD_BYTES = 1 << 20;
+  private static final long BUSY_POLL_NANOS = 50_000;
+  private static final long IDLE_POLL_NANOS = 10_000_000;
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final List<String> SETSID = List.of("/usr/bin/setsid", "/bin/setsid");
+
+  /// Go follows its message with the stacks of all goroutines, which would fill the tail.
+  private static final Pattern FATAL_ERROR =
+      Pattern.compile("(?m)^(?:fatal error|panic): (?:.{0,300}\n){1,24}");
+
+  private static final String ADDRESSES = "\\+0x.*|\\b\\w+=0x\\w+|0x[0-9a-f]{6,}";
 
   /// Runs its arguments, and kills their process group when standard input is closed. The kernel
   /// closes that pipe even if this JVM is killed.
@@ -31,6 +44,7 @@ final class ChildProcess {
 
   private final Process process;
   private final Thread outputReader;
+  private final ByteArrayOutputStream unread = new ByteArrayOutputStream();
   private byte[] tail = new byte[0];
 
   ChildProcess(List<String> command, Map<String, String> environment) throws IOException {
@@ -44,31 +58,59 @@ final class ChildProcess {
     outputReader = Thread.ofPlatform().daemon().name("simulator-output").start(this::readOutput);
   }
 
+  /// Keeps the pipe from filling up. A blocking read could hold back the output of a finished step.
   private void readOutput() {
-    byte[] buffer = new byte[1 << 16];
-    try (InputStream output = process.getInputStream()) {
-      for (int count = output.read(buffer); count >= 0; count = output.read(buffer)) {
-        keep(buffer, count);
+    while (process.isAlive()) {
+      LockSupport.parkNanos(drain() ? BUSY_POLL_NANOS : IDLE_POLL_NANOS);
+    }
+    drain();
+  }
+
+  /// Reads what is in the pipe, and returns whether there was anything.
+  private synchronized boolean drain() {
+    try {
+      InputStream output = process.getInputStream();
+      int count = output.available();
+      if (count > 0) {
+        keep(output.readNBytes(count));
       }
+      return count > 0;
     } catch (IOException _) {
       // The process was killed.
+      return false;
     }
   }
 
-  private synchronized void keep(byte[] buffer, int count) {
-    int added = Math.min(count, TAIL_BYTES);
+  private void keep(byte[] bytes) {
+    unread.write(bytes, 0, Math.min(bytes.length, MAX_UNREAD_BYTES - unread.size()));
+    int added = Math.min(bytes.length, TAIL_BYTES);
     int kept = Math.min(tail.length, TAIL_BYTES - added);
     tail = Arrays.copyOfRange(tail, tail.length - kept, tail.length + added);
-    System.arraycopy(buffer, count - added, tail, kept, added);
+    System.arraycopy(bytes, bytes.length - added, tail, kept, added);
+  }
+
+  /// Returns the lines that it has printed since the last call, up to a limit.
+  synchronized List<String> takeLines() {
+    if (!drain() && unread.size() == 0) {
+      return List.of();
+    }
+    String text = unread.toString(StandardCharsets.UTF_8);
+    unread.reset();
+    return text.lines().toList();
   }
 
   synchronized void clearOutput() {
+    takeLines();
     tail = new byte[0];
   }
 
   /// Returns the last output as the end of a message; empty if there is none.
   synchronized String describeOutput() {
-    String text = new String(tail, StandardCharsets.UTF_8).strip();
+    Matcher fatal = FATAL_ERROR.matcher(unread.toString(StandardCharsets.UTF_8));
+    String text =
+        fatal.find()
+            ? fatal.group().replaceAll(ADDRESSES, "")
+            : new String(tail, StandardCharsets.UTF_8).strip();
     return text.isEmpty() ? "" : "; its last output:\n" + text;
   }
 

@@ -7,6 +7,7 @@ import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.process.Registry;
+import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.sim.jvm.JavaCommand;
 import dev.labrys.sim.jvm.JvmRuntime;
 import java.io.Closeable;
@@ -47,23 +48,30 @@ final class Builds implements AutoCloseable {
   private final Map<String, String> revisions = new ConcurrentHashMap<>();
   private final Deque<Closeable> resources = new ConcurrentLinkedDeque<>();
 
+  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final Map<String, String> folders;
   private final boolean areBorrowed;
+  private final BuildMode mode;
 
   private record Key(Path file, Preparation preparation, Settings settings, boolean isPatched) {}
 
-  Builds() {
-    this(new ConcurrentHashMap<>(), false);
+  Builds(BuildMode mode) {
+    this(new ConcurrentHashMap<>(), false, mode);
   }
 
   /// @param areBorrowed whether another process performs all builds, and adds them to `folders`
-  Builds(Map<String, String> folders, boolean areBorrowed) {
+  Builds(Map<String, String> folders, boolean areBorrowed, BuildMode mode) {
+    this.mode = mode;
     this.folders = folders;
     this.areBorrowed = areBorrowed;
   }
 
   Map<String, String> folders() {
     return Map.copyOf(folders);
+  }
+
+  BuildMode mode() {
+    return mode;
   }
 
   boolean areBorrowed() {
@@ -167,9 +175,7 @@ final class Builds implements AutoCloseable {
 
   private Map<String, List<String>> build(
       Recipe system, Map<String, List<String>> settings, boolean isPatched) throws IOException {
-    if (system.preparation().sdkLinks().isPresent()) {
-      SdkLinks.restore(system.file(), system.preparation().sdkLinks().get());
-    }
+    vendorSdk(system);
     BuildCache cache = new BuildCache(cacheFolder());
     Map<String, List<String>> values = inputs(system, settings, cache);
     if (isPatched) {
@@ -177,6 +183,7 @@ final class Builds implements AutoCloseable {
       values.put(PATCHES, List.of(bundled(cache).resolve(findings).toString()));
     }
     String id = List.of(system.file(), new TreeMap<>(settings), isPatched).toString();
+    system.library().flatMap(library -> library.warning(settings)).ifPresent(this::warn);
     Path folder;
     if (areBorrowed) {
       folder =
@@ -199,10 +206,31 @@ final class Builds implements AutoCloseable {
       resources.push(deleteLater(folder));
       run(system, values, folder, cache);
     }
+    Path notes = folder.resolve("warnings.txt");
+    if (Files.exists(notes)) {
+      warn(LogTail.brief(notes, 0));
+    }
     folders.put(id, folder.toString());
     values.put("build", List.of(folder.toString()));
     addBuiltClassPath(folder.resolve("classpath.txt"), values);
     return values;
+  }
+
+  private void warn(String message) {
+    if (warnings.add(message)) {
+      System.err.println("labrys: warning: " + message);
+    }
+  }
+
+  /// Updates a system's copy of its SDK, if it has one, and returns its directory.
+  static Optional<Path> vendorSdk(Recipe system) throws IOException {
+    Optional<VendoredSdk> sdk = system.preparation().sdk();
+    if (sdk.isEmpty()) {
+      return Optional.empty();
+    }
+    // The lock of this entry keeps other commands out.
+    new BuildCache(cacheFolder()).update("vendor", "", _ -> sdk.get().update(system.file()));
+    return Optional.of(VendoredSdk.directory(system.file()));
   }
 
   /// Extends `{classpath}` by what a build tool has written to `file`, if anything.
@@ -303,8 +331,7 @@ final class Builds implements AutoCloseable {
     return values;
   }
 
-  private static void run(
-      Recipe system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
+  private void run(Recipe system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
       throws IOException {
     Optional<Template> command = system.preparation().build();
     if (command.isEmpty()) {
@@ -318,7 +345,7 @@ final class Builds implements AutoCloseable {
           Map<String, List<String>> values = new HashMap<>(inputs);
           values.put("build", List.of(folder.toString()));
           values.put("cache", List.of(kept.toString()));
-          Commands.run(purpose, command.get().fill(values), folder);
+          Commands.run(purpose, command.get().fill(values), folder, mode.buildVariables());
         };
     if (command.get().has("cache")) {
       cache.update("cache", system.file().toString(), build);
@@ -338,9 +365,10 @@ final class Builds implements AutoCloseable {
   }
 
   /// Identifies the environment variables that change the code that a compiler generates.
-  private static String compilerSettings() {
+  private String compilerSettings() {
     Map<String, String> variables = new TreeMap<>(System.getenv());
     variables.keySet().removeIf(name -> !name.matches("CARGO_PROFILE_.*|(RUST|GO|C)FLAGS"));
+    variables.putAll(mode.buildVariables());
     return variables.entrySet().stream()
         .map(variable -> " " + variable)
         .collect(Collectors.joining());

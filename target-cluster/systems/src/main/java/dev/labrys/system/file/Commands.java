@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /// Runs short-lived commands.
 final class Commands {
@@ -22,11 +23,20 @@ final class Commands {
   /// @param folder the working directory
   /// @throws SystemMissingException if it fails; the message includes its last output
   static String run(String purpose, List<String> command, Path folder) throws IOException {
+    return run(purpose, command, folder, Map.of());
+  }
+
+  /// @param variables those to add to its environment
+  static String run(
+      String purpose, List<String> command, Path folder, Map<String, String> variables)
+      throws IOException {
     Path logs = new TemporaryFolders().create("log");
     try {
       Path log = logs.resolve("output.log");
+      ProcessBuilder builder = new ProcessBuilder(command);
+      builder.environment().putAll(variables);
       Process process =
-          new ProcessBuilder(command)
+          builder
               .directory(folder.toFile())
               .redirectErrorStream(true)
               .redirectOutput(log.toFile())

@@ -5,6 +5,7 @@ import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.protocol.Adapter;
 import dev.labrys.sim.protocol.ChildPool;
@@ -55,6 +56,11 @@ record DescribedSimulation(
           nowNanos,
           input instanceof Input.Start start ? withOwnSettings(node, start) : input,
           output -> outputs.accept(output instanceof Output.Crash crash ? blame(crash) : output));
+    }
+
+    @Override
+    public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+      nodes.breakAtNextStep(node, pause);
     }
 
     private Input withOwnSettings(int node, Input.Start start) {
@@ -161,6 +167,7 @@ record DescribedSimulation(
     Map<String, List<String>> placeholders = builds.get(file, values);
     Map<String, String> environment = new TreeMap<>();
     file.environment().forEach((name, value) -> environment.put(name, value.text(placeholders)));
+    builds.mode().addNodeVariables(environment);
     return new Command(file.simulate().orElseThrow().fill(placeholders), environment);
   }
 }

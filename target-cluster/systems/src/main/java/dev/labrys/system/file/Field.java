@@ -85,18 +85,23 @@ public enum Field {
       "What hunts, the default faults and `--faults auto` avoid. `kill` covers every fault"
           + " that may terminate a node. Reports list these exclusions."
           + " They take conditions as in `tolerates`."),
+  WAIVED_INVARIANTS(
+      "waived-invariants",
+      Type.LIST,
+      Scope.ALL,
+      "[Invariants](checks.md#waiving-an-invariant) that don't apply to this design, such as"
+          + " `commitment`. Every summary lists them."),
   NEEDS(
       "needs",
       Type.MAP,
       Scope.BUILDS,
       "Programs that must be on the `PATH`, each with a hint: `{go: install Go}`."),
-  LINK_SDK(
-      "link-sdk",
+  VENDOR_SDK(
+      "vendor-sdk",
       Type.STRING,
       Scope.BUILDS,
-      "Restores the directory `.labrys` beside this file before each build. Git ignores it. It"
-          + " links to the launcher of this installation, and with `sources` to the Go, Rust and"
-          + " Python SDKs, or with `jar` to the Java SDK."),
+      "`go`, `rust`, `python` or `java`. Each build first updates a copy of that SDK in `.labrys`,"
+          + " beside this file. Commit it."),
   MAVEN(
       "maven",
       Type.LIST,

@@ -5,10 +5,12 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,14 +49,15 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
 
   /// Returns the selected release, or the default one for a working tree.
   ///
-  /// @throws InvalidInputException if the setting is neither a supported release nor a directory
+  /// @throws InvalidInputException if the setting is neither a supported or newer release nor a
+  ///   directory
   String version(Map<String, List<String>> values) {
     String selected = selected(values);
     Matcher release = RELEASE.matcher(selected);
     // Given only a minor version, a build tool would choose the patch, which must be on record.
     if (release.matches()
         && (release.group(3) != null || minorVersions.contains(defaultVersion))
-        && minorVersions.contains(release.group(2))) {
+        && (minorVersions.contains(release.group(2)) || isNewer(release.group(2)))) {
       return release.group(1);
     }
     if (selected.startsWith("/") && Files.isDirectory(Path.of(selected))) {
@@ -63,6 +66,22 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
     throw new InvalidInputException(
         "library=%s: expected a version %s.x of %s, or a directory with its source"
             .formatted(selected, String.join(".x or ", minorVersions), name));
+  }
+
+  /// Returns a warning if the selected release is newer than those that the adapter was tested
+  /// with.
+  Optional<String> warning(Map<String, List<String>> values) {
+    return Optional.of(RELEASE.matcher(selected(values)))
+        .filter(release -> release.matches() && isNewer(release.group(2)))
+        .map(release ->
+            "the adapter was tested with %s %s, not %s; if the library's contract has changed, a finding may be the adapter's fault"
+                .formatted(name, String.join(" and ", minorVersions), release.group(1)));
+  }
+
+  private boolean isNewer(String minorVersion) {
+    return minorVersions.stream()
+        .map(Version::parse)
+        .allMatch(known -> known.compareTo(Version.parse(minorVersion)) < 0);
   }
 
   /// Returns the selected release, or the revision of the working tree.

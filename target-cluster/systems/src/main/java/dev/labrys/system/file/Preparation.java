@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /// The steps to perform before the first node starts.
 ///
 /// @param programs the required programs, each with installation instructions
-/// @param sdkLinks the links that the build needs
+/// @param sdk the one that the build needs a copy of
 /// @param libraries the Maven coordinates of the required libraries
 /// @param build the command that builds the nodes
 /// @param coverage the tool that measures their coverage
 record Preparation(
     Map<String, String> programs,
-    Optional<SdkLinks.Kind> sdkLinks,
+    Optional<VendoredSdk> sdk,
     List<Template> libraries,
     Optional<Template> build,
     Optional<CoverageTool> coverage) {

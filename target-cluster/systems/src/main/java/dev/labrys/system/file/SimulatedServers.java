@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +37,7 @@ record SimulatedServers(
     SystemUnderTest system,
     Settings values,
     DescribedProgram program,
+    BuildMode mode,
     Memo<Key, Hosts> started,
     Memo<List<String>, JavaCommand> commands)
     implements SimulatedSystem, ServerNodes.Program {
@@ -161,7 +163,8 @@ record SimulatedServers(
       return started.get(
           key,
           () -> {
-            ChildPool pool = new ChildPool(Builds.jvmHost(command), Map.of());
+            ChildPool pool =
+                new ChildPool(Builds.jvmHost(command), mode.addNodeVariables(new HashMap<>()));
             try {
               return new Hosts(pool, probe(pool));
             } catch (IOException | RuntimeException e) {

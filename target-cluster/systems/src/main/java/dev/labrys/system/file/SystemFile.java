@@ -62,6 +62,7 @@ final class SystemFile {
         new LogPatterns(
             fields.optional(Field.LOG_PATTERNS.key(), SystemFile::logPatterns).orElse(Map.of())),
         HuntFields.parse(fields, settings, recipe.simulatesServers()),
+        fields.items(Field.WAIVED_INVARIANTS.key(), YamlFields::text),
         fields.items(Field.VERIFY.key(), yaml -> Control.parse(yaml, settings)),
         fields.items(Field.KNOWN.key(), yaml -> yaml),
         recipe,
@@ -93,7 +94,7 @@ final class SystemFile {
         Operations.of(fields.items(Field.OPERATIONS.key(), YamlFields::text)),
         new Preparation(
             fields.map(Field.NEEDS.key(), YamlFields::text),
-            fields.optional(Field.LINK_SDK.key(), yaml -> constant(SdkLinks.Kind.class, yaml)),
+            fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
             templates.items(fields, Field.MAVEN),
             plain.optional(fields, Field.BUILD),
             fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),

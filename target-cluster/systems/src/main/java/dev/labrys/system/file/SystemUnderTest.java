@@ -48,6 +48,7 @@ public record SystemUnderTest(
     Set<Credentials.Kind> supportedCredentials,
     LogPatterns logPatterns,
     HuntFields hunts,
+    List<String> waivedInvariants,
     List<Control> controls,
     List<Yaml> reportedFindings,
     Recipe recipe,
@@ -246,5 +247,10 @@ public record SystemUnderTest(
           .forEach(part -> sentences.add("replaced in simulation, and so not tested: " + part));
     }
     return sentences;
+  }
+
+  /// Returns whether its simulated nodes are built with Go.
+  public boolean isGoAdapter() {
+    return recipe.simulate().isPresent() && recipe.preparation().programs().containsKey("go");
   }
 }

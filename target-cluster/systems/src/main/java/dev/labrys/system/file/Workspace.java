@@ -31,7 +31,11 @@ public final class Workspace implements AutoCloseable {
   private final Memo<List<String>, JavaCommand> javaCommands = new Memo<>();
 
   public Workspace() {
-    this(new Builds());
+    this(new BuildMode.Ordinary());
+  }
+
+  public Workspace(BuildMode mode) {
+    this(new Builds(mode));
   }
 
   private Workspace(Builds builds) {
@@ -43,7 +47,7 @@ public final class Workspace implements AutoCloseable {
   ///
   /// @param builds the [builds][#builds()] of another workspace, to which the caller may add
   public static Workspace loading(Map<String, String> builds) {
-    return new Workspace(new Builds(builds, true));
+    return new Workspace(new Builds(builds, true, new BuildMode.Ordinary()));
   }
 
   /// Returns the folder of each finished build, by an opaque key.
@@ -119,6 +123,7 @@ public final class Workspace implements AutoCloseable {
             system,
             settings,
             new DescribedProgram(new Launcher(recipe, builds, settings, ""), chosen.with(settings)),
+            builds.mode(),
             hosts,
             javaCommands)
         : new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
@@ -151,13 +156,10 @@ public final class Workspace implements AutoCloseable {
     return recipe.simulate().orElseThrow().fill(builds.get(recipe, tests.settings().defaults()));
   }
 
-  /// Links a system's sources to the SDKs of this installation, as each build does. Returns the
-  /// directory of the links, or empty if the system needs none.
-  public static Optional<Path> linkSdk(SystemUnderTest system) throws IOException {
-    Optional<SdkLinks.Kind> kind = system.recipe().preparation().sdkLinks();
-    return kind.isPresent()
-        ? Optional.of(SdkLinks.restore(system.recipe().file(), kind.get()))
-        : Optional.empty();
+  /// Copies the SDK that a system needs into its project, as each build does. Returns the directory
+  /// of the copy, or empty if it needs none.
+  public static Optional<Path> vendorSdk(SystemUnderTest system) throws IOException {
+    return Builds.vendorSdk(system.recipe());
   }
 
   private static Settings resolve(SystemUnderTest system, Settings chosen) {

@@ -32,7 +32,7 @@ final class LibraryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.5.21", "3.70.0", "3.7", "latest", "/no/such/tree"})
+  @ValueSource(strings = {"3.5.21", "3.7", "latest", "/no/such/tree"})
   void namesTheSupportedVersions(String library) {
     assertThatThrownBy(() -> of("etcd-raft").version(selecting(library)))
         .isInstanceOf(InvalidInputException.class)
@@ -52,5 +52,15 @@ final class LibraryTest {
     Output.Crash crash = new Output.Crash("panic\tat %s(a:1)\tat %s(b:2)".formatted(inner, outer));
     Recipe file = Systems.named(system).recipe();
     assertThat(file.adapterFunctions().orElseThrow().raised(crash)).isEqualTo(isAdapter);
+  }
+
+  @Test
+  void triesANewerReleaseWithAWarning() {
+    assertThat(of("etcd-raft").version(selecting("3.10.0"))).isEqualTo("3.10.0");
+    assertThat(of("etcd-raft").warning(selecting("3.10.0")))
+        .get()
+        .asString()
+        .contains("3.6 and 3.7, not 3.10.0");
+    assertThat(of("etcd-raft").warning(selecting("3.7.9"))).isEmpty();
   }
 }

@@ -44,7 +44,9 @@ public final class AuditCheck {
   public static boolean coversAllReplicas(RunRecord record) {
     Replicas replicas = new Replicas(record);
     List<String> nodes = record.setup().nodes();
-    return nodes.size() == 1 || nodes.stream().noneMatch(node -> replicas.methods(node).isEmpty());
+    return nodes.size() == 1
+        || nodes.stream()
+            .allMatch(node -> record.events().isRetired(node) || !replicas.methods(node).isEmpty());
   }
 
   private List<CheckResult> check() {

@@ -90,6 +90,9 @@ public final class Replicas {
   }
 
   Extent extent(String node) {
+    if (events.isRetired(node)) {
+      return new Extent(true, "not audited (retired)");
+    }
     List<String> methods = methods(node);
     String done = String.join(" and ", methods);
     String prefix = methods.isEmpty() ? "not audited" : "only " + done;

@@ -5,6 +5,7 @@ import dev.labrys.checker.run.liveness.LivenessVerdict.Satisfied;
 import dev.labrys.checker.run.liveness.LivenessVerdict.Undecided;
 import dev.labrys.checker.run.liveness.LivenessVerdict.Violated;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.Timed;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -229,7 +230,8 @@ final class Convergence {
             .findFirst()
             .orElse(-1);
     long after = window.getLast().term(requirement.nodes());
-    String terms = "terms grew from %d to %d".formatted(before, after);
+    String terms =
+        "terms grew from %d to %d after %s".formatted(before, after, Timed.seconds(start));
     if (after - before <= TOLERATED_TERMS) {
       return new Violated(
           LivenessFailure.NO_LEADER,

@@ -179,10 +179,11 @@ record Recovery(
             // Every membership is a healthy one, even if the cluster could not be asked to change
             // it back.
             .filter(fault -> !(fault.isFailed() && fault.has(FaultEffect.CHANGES_MEMBERSHIP)))
-            .map(fault -> fault.fault().text())
+            .flatMap(fault -> fault.fault().nodes().stream())
+            .distinct()
             .toList();
     if (!permanent.isEmpty()) {
-      return "after only %s remained".formatted(String.join(" and ", permanent));
+      return "after only %s remained faulty".formatted(String.join(" and ", permanent));
     }
     return events.faults().isEmpty() || events.faults().stream().anyMatch(RecordedFault::isFailed)
         ? "after " + Timed.seconds(quietStart)

@@ -144,7 +144,7 @@ final class Replication {
 
   private Optional<LivenessVerdict> verdict(long fromNanos) {
     Set<String> running = new TreeSet<>(states.keySet());
-    running.removeIf(node -> states.get(node) != NodeState.RUNNING);
+    running.removeIf(node -> states.get(node) != NodeState.RUNNING || events.isRetired(node));
     if (running.isEmpty() || snapshots.stream().allMatch(snapshot -> snapshot.nodes().isEmpty())) {
       return Optional.empty();
     }

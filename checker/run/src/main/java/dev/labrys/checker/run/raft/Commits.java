@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /// Checks which entries are committed, applied and read.
 final class Commits {
+  private final Waivers waivers;
   private final Set<Feature> features;
   private final List<NodeView> nodes;
   private final Elections elections;
@@ -38,7 +39,9 @@ final class Commits {
       List<NodeView> nodes,
       Elections elections,
       Logs logs,
-      CommittedLog committed) {
+      CommittedLog committed,
+      Waivers waivers) {
+    this.waivers = waivers;
     this.features = features;
     this.nodes = nodes;
     this.elections = elections;
@@ -60,23 +63,26 @@ final class Commits {
       requireComplete(node, committed.lastIndexBy(node.state.term() - 1));
     }
     if (index < before.commitIndex()) {
-      throw Invariant.MONOTONE_COMMIT_INDEX
-          .violated(
-              "the commit index of %s went from %d back to %d"
-                  .formatted(node, before.commitIndex(), index),
-              node)
-          .about(before.commitIndex());
+      waivers.raise(
+          Invariant.MONOTONE_COMMIT_INDEX
+              .violated(
+                  "the commit index of %s went from %d back to %d"
+                      .formatted(node, before.commitIndex(), index),
+                  node)
+              .about(before.commitIndex()));
     }
     if (index == before.commitIndex()) {
       return;
     }
     if (hasLog && index > node.log.lastIndex()) {
-      throw Invariant.COMMITMENT
-          .violated(
-              "%s committed entry %d, but its log ends at entry %s"
-                  .formatted(node, index, node.log.last()),
-              node)
-          .about(index);
+      waivers.raise(
+          Invariant.COMMITMENT
+              .violated(
+                  "%s committed entry %d, but its log ends at entry %s"
+                      .formatted(node, index, node.log.last()),
+                  node)
+              .about(index));
+      return;
     }
     if (hasLog) {
       requireAgreement(
@@ -123,12 +129,13 @@ final class Commits {
     for (NodeView leader : features.contains(Feature.UNORDERED) ? List.of(node) : nodes) {
       Event.State decision = unsyncedCommits.get(leader);
       if (decision != null && index > committed.lastIndex() && index <= decision.commitIndex()) {
-        throw Invariant.COMMITMENT
-            .violated(
-                "%s %s entry %d, which the sole voter %s had committed but not yet stored"
-                    .formatted(node, verb, index, leader),
-                Stream.of(leader, node).distinct().toArray(NodeView[]::new))
-            .about(index);
+        waivers.raise(
+            Invariant.COMMITMENT
+                .violated(
+                    "%s %s entry %d, which the sole voter %s had committed but not yet stored"
+                        .formatted(node, verb, index, leader),
+                    Stream.of(leader, node).distinct().toArray(NodeView[]::new))
+                .about(index));
       }
     }
   }
@@ -160,12 +167,13 @@ final class Commits {
     long term = node.state.term();
     if (!node.equals(elections.leader(term))) {
       requireSynced(node, index, "considers committed");
-      throw Invariant.COMMITMENT
-          .violated(
-              "%s committed entry %d in term %d, which it does not lead; no leader has committed more than %d"
-                  .formatted(node, index, term, committed.lastIndex()),
-              node)
-          .about(index);
+      waivers.raise(
+          Invariant.COMMITMENT
+              .violated(
+                  "%s committed entry %d in term %d, which it does not lead; no leader has committed more than %d"
+                      .formatted(node, index, term, committed.lastIndex()),
+                  node)
+              .about(index));
     }
     if (!features.contains(Feature.LOG)) {
       return;
@@ -178,25 +186,36 @@ final class Commits {
                 && logs.isReplica(node, nodes.get(voter - 1), entry);
     // An entry that every voter has can't be overwritten (§5.4.2).
     if (entry.term() != term && !node.isUnanimous(hasStored)) {
-      throw Invariant.OWN_TERM_COMMITMENT
-          .violated(
-              "%s, the leader of term %d, committed entry %s by counting its replicas"
-                  .formatted(node, term, entry),
-              node)
-          .about(index);
+      waivers.raise(
+          Invariant.OWN_TERM_COMMITMENT
+              .violated(
+                  "%s, the leader of term %d, committed entry %s by counting its replicas"
+                      .formatted(node, term, entry),
+                  node)
+              .about(index));
     }
     if (!node.isQuorum(hasStored)
         && !(features.contains(Feature.FLEXIBLE) && node.intersectsEveryQuorum(hasStored))) {
       List<NodeView> replicas =
           nodes.stream().filter(each -> logs.isReplica(node, each, entry)).toList();
-      throw Invariant.COMMITMENT
-          .violated(
-              "%s, the leader of term %d, committed entry %s, which is stored only on %s and not on a majority of %s"
-                  .formatted(node, term, entry, replicas, node.describeVoters()),
-              node)
-          .about(index);
+      waivers.raise(
+          Invariant.COMMITMENT
+              .violated(
+                  "%s, the leader of term %d, committed entry %s, which is %s %s and not on a majority of %s"
+                      .formatted(
+                          node, term, entry, describeReplicas(), replicas, node.describeVoters()),
+                  node)
+              .about(index));
     }
     requireInLaterLeaders(node, entry, term);
+  }
+
+  /// Claims no more than the events show.
+  private String describeReplicas() {
+    if (features.contains(Feature.UNORDERED)) {
+      return "known to be only on";
+    }
+    return features.contains(Feature.DURABLE) ? "stored only on" : "only on";
   }
 
   private void requireInLaterLeaders(NodeView node, Position entry, long term) {
@@ -323,12 +342,13 @@ final class Commits {
   void read(NodeView node, long id) {
     long required = requests.getOrDefault(id, 0L);
     if (features.contains(Feature.APPLY) && node.applied < required) {
-      throw Invariant.LINEARIZABLE_READS
-          .violated(
-              "%s served a read after applying entry %d, but entry %d was committed before the read arrived"
-                  .formatted(node, node.applied, required),
-              node)
-          .about(required);
+      waivers.raise(
+          Invariant.LINEARIZABLE_READS
+              .violated(
+                  "%s served a read after applying entry %d, but entry %d was committed before the read arrived"
+                      .formatted(node, node.applied, required),
+                  node)
+              .about(required));
     }
   }
 }

@@ -18,6 +18,7 @@ final class Configurations {
   /// Quorums are compared by enumeration.
   private static final int MAX_COMPARED_NODES = 12;
 
+  private final Waivers waivers;
   private final Set<Feature> features;
   private final int nodes;
   private final CommittedLog committed;
@@ -37,7 +38,12 @@ final class Configurations {
   Event.Members initial;
 
   Configurations(
-      Set<Feature> features, List<Integer> initialVoters, int nodes, CommittedLog committed) {
+      Set<Feature> features,
+      List<Integer> initialVoters,
+      int nodes,
+      CommittedLog committed,
+      Waivers waivers) {
+    this.waivers = waivers;
     this.features = features;
     this.initial = new Event.Members(initialVoters, List.of());
     this.nodes = nodes;
@@ -110,12 +116,13 @@ final class Configurations {
     Position last = latest(leader, committed.prefixOf(leader.log, leader.log.lastIndex()));
     if (latest(leader, last.index() - 1).index() > used.index()
         && (members(last).voters().isEmpty() || mayDisagree(leader.members(), members(last)))) {
-      throw Invariant.MEMBERSHIP_OVERLAP
-          .violated(
-              "%s was elected under %s, although its log has at least two later ones that are committed, the last in entry %s"
-                  .formatted(leader, name(used), last),
-              leader)
-          .about(last.index());
+      waivers.raise(
+          Invariant.MEMBERSHIP_OVERLAP
+              .violated(
+                  "%s was elected under %s, although its log has at least two later ones that are committed, the last in entry %s"
+                      .formatted(leader, name(used), last),
+                  leader)
+              .about(last.index()));
     }
   }
 
@@ -127,20 +134,21 @@ final class Configurations {
     } else if (!isSame(expected.voters(), node.members().voters())
         || !isSame(expected.outgoing(), node.members().outgoing())) {
       NodeView other = firstUsers.get(entry);
-      throw Invariant.CURRENT_VOTERS
-          .violated(
-              "%s takes part in an election with %s, but %s has %s%s"
-                  .formatted(
-                      node,
-                      node.describeVoters(),
-                      name(entry),
-                      NodeView.describe(expected),
-                      other == null
-                          ? ""
-                          : " according to %s in an earlier election; either may be wrong"
-                              .formatted(other)),
-              node)
-          .about(entry.index());
+      waivers.raise(
+          Invariant.CURRENT_VOTERS
+              .violated(
+                  "%s takes part in an election with %s, but %s has %s%s"
+                      .formatted(
+                          node,
+                          node.describeVoters(),
+                          name(entry),
+                          NodeView.describe(expected),
+                          other == null
+                              ? ""
+                              : " according to %s in an earlier election; either may be wrong"
+                                  .formatted(other)),
+                  node)
+              .about(entry.index()));
     }
   }
 
@@ -164,9 +172,10 @@ final class Configurations {
                       NodeView.describe(members(stable)),
                       name(stable))
               : "before %s was committed".formatted(name(previous));
-      throw Invariant.MEMBERSHIP_OVERLAP
-          .violated("%s appended %s %s".formatted(node, name(next), problem), node)
-          .about(next.index(), previous.index());
+      waivers.raise(
+          Invariant.MEMBERSHIP_OVERLAP
+              .violated("%s appended %s %s".formatted(node, name(next), problem), node)
+              .about(next.index(), previous.index()));
     }
   }
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks terms, votes and leaders.
 final class Elections {
+  private final Waivers waivers;
   private final Set<Feature> features;
   private final List<NodeView> nodes;
   private final Map<Long, NodeView> leaders = new HashMap<>();
@@ -47,7 +48,8 @@ final class Elections {
     }
   }
 
-  Elections(Set<Feature> features, List<NodeView> nodes) {
+  Elections(Set<Feature> features, List<NodeView> nodes, Waivers waivers) {
+    this.waivers = waivers;
     this.features = features;
     this.nodes = nodes;
   }
@@ -279,13 +281,14 @@ final class Elections {
   private void requireUpToDate(NodeView voter, int candidate, long term) {
     Eligibility logs = requests.get(new VoteRequest(new Ballot(voter.number(), term), candidate));
     if (logs != null && !logs.isUpToDate() && !isLeader(candidate, term)) {
-      throw Invariant.VOTE_GRANTING
-          .violated(
-              "%s, whose log ends at entry %s, voted in term %d for n%d, whose log ends at entry %s"
-                  .formatted(voter, logs.voter(), term, candidate, logs.candidate()),
-              voter,
-              nodes.get(candidate - 1))
-          .about(logs.voter().index());
+      waivers.raise(
+          Invariant.VOTE_GRANTING
+              .violated(
+                  "%s, whose log ends at entry %s, voted in term %d for n%d, whose log ends at entry %s"
+                      .formatted(voter, logs.voter(), term, candidate, logs.candidate()),
+                  voter,
+                  nodes.get(candidate - 1))
+              .about(logs.voter().index()));
     }
   }
 

@@ -69,7 +69,7 @@ public enum Invariant {
   LOG_DURABILITY(
       "Log Durability",
       "Figure 2",
-      "A node has stored, and keeps, the entries that it acknowledges",
+      "A node acknowledges only entries of its leader that it has stored, and keeps them",
       "state",
       "entry",
       "message summary"),
@@ -84,7 +84,7 @@ public enum Invariant {
   READ_QUORUM(
       Violation.READ_QUORUM,
       "§8",
-      "A read is served only after a majority has confirmed the leader since it arrived",
+      "A read is served only after at least half of the voters have confirmed the leader since it arrived",
       "state",
       "read with read-index"),
   CURRENT_VOTERS(

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 public final class Invariants implements Observer {
   private final Set<Feature> features;
   private final List<NodeView> nodes;
+  private final Waivers waivers;
   private final Elections elections;
   private final Logs logs;
   private final Commits commits;
@@ -39,22 +40,25 @@ public final class Invariants implements Observer {
     this(
         features,
         members,
-        IntStream.rangeClosed(1, size).mapToObj(number -> "n" + number).toList());
+        IntStream.rangeClosed(1, size).mapToObj(number -> "n" + number).toList(),
+        Waivers.NONE);
   }
 
   /// @param names the name of each node, in the order of their numbers
-  Invariants(Set<Feature> features, List<Integer> members, List<String> names) {
+  public Invariants(
+      Set<Feature> features, List<Integer> members, List<String> names, Waivers waivers) {
+    this.waivers = waivers;
     CommittedLog committed = new CommittedLog();
     this.features = features;
     this.nodes =
         IntStream.rangeClosed(1, names.size())
             .mapToObj(number -> new NodeView(number, names.get(number - 1), members))
             .toList();
-    this.elections = new Elections(features, nodes);
-    this.logs = new Logs(features, elections, committed);
-    this.configurations = new Configurations(features, members, names.size(), committed);
-    this.commits = new Commits(features, nodes, elections, logs, committed);
-    this.reads = new ReadQuorums(nodes);
+    this.elections = new Elections(features, nodes, waivers);
+    this.logs = new Logs(features, elections, committed, waivers);
+    this.configurations = new Configurations(features, members, names.size(), committed, waivers);
+    this.commits = new Commits(features, nodes, elections, logs, committed, waivers);
+    this.reads = new ReadQuorums(nodes, waivers);
   }
 
   /// Returns sentences for the report that list the invariants that were checked, and the events
@@ -62,7 +66,7 @@ public final class Invariants implements Observer {
   List<String> describeCoverage() {
     List<String> checked = new ArrayList<>();
     List<String> unchecked = new ArrayList<>();
-    for (Invariant invariant : Invariant.values()) {
+    for (Invariant invariant : applicable()) {
       List<String> missing =
           invariant.events().stream().filter(event -> !seen.contains(event)).toList();
       if (missing.isEmpty()) {
@@ -85,9 +89,15 @@ public final class Invariants implements Observer {
 
   /// Returns the invariants whose events have all occurred.
   Set<Invariant> checked() {
-    Set<Invariant> checked = EnumSet.allOf(Invariant.class);
+    Set<Invariant> checked = applicable();
     checked.removeIf(invariant -> !seen.containsAll(invariant.events()));
     return checked;
+  }
+
+  private Set<Invariant> applicable() {
+    Set<Invariant> all = EnumSet.allOf(Invariant.class);
+    all.removeAll(waivers.invariants());
+    return all;
   }
 
   private NodeView node(int number) {
@@ -194,7 +204,7 @@ public final class Invariants implements Observer {
         commits.execute(node, execution);
       }
       case Event.Violation(String property, String evidence) ->
-          throw new ViolationException(property, List.of(node.number()), evidence);
+          waivers.raise(new ViolationException(property, List.of(node.number()), evidence));
     }
   }
 

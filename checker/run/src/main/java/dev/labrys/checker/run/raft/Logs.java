@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// A node may report a change of its log before the change of role or term that allows it, so those
 /// checks wait for the end of the step.
 final class Logs {
+  private final Waivers waivers;
   private final Set<Feature> features;
   private final boolean isOrdered;
   private final Elections elections;
@@ -42,6 +43,10 @@ final class Logs {
       this.previousTerm = previousTerm;
       this.creator = creator;
       this.start = creator.starts;
+    }
+
+    private String creatorBeside(NodeView node) {
+      return creator + (creator.equals(node) ? " (earlier)" : "");
     }
   }
 
@@ -79,7 +84,8 @@ final class Logs {
     private final Map<Position, Long> keptBefore = new HashMap<>();
   }
 
-  Logs(Set<Feature> features, Elections elections, CommittedLog committed) {
+  Logs(Set<Feature> features, Elections elections, CommittedLog committed, Waivers waivers) {
+    this.waivers = waivers;
     this.features = features;
     this.isOrdered = !features.contains(Feature.UNORDERED);
     this.elections = elections;
@@ -124,7 +130,7 @@ final class Logs {
       throw Invariant.LOG_MATCHING
           .violated(
               "entry %s has different contents on %s and %s"
-                  .formatted(position, node, origin.creator),
+                  .formatted(position, node, origin.creatorBeside(node)),
               node,
               origin.creator)
           .about(entry.index());
@@ -132,7 +138,12 @@ final class Logs {
       throw Invariant.LOG_MATCHING
           .violated(
               "entry %s follows an entry of term %d on %s, but of term %d on %s"
-                  .formatted(position, previousTerm, node, origin.previousTerm, origin.creator),
+                  .formatted(
+                      position,
+                      previousTerm,
+                      node,
+                      origin.previousTerm,
+                      origin.creatorBeside(node)),
               node,
               origin.creator)
           .about(entry.index(), entry.index() - 1);
@@ -288,12 +299,19 @@ final class Logs {
     if (index
         > Math.max(
             storedIndex(node), Math.min(node.state.commitIndex(), node.log.snapshot().index()))) {
-      throw Invariant.LOG_DURABILITY
-          .violated(
-              "%s acknowledged entry %d in term %d, but has stored only the entries up to %d"
-                  .formatted(node, index, message.term(), storedIndex(node)),
-              node)
-          .about(index);
+      waivers.raise(
+          Invariant.LOG_DURABILITY
+              .violated(
+                  "%s acknowledged entry %d in term %d, but %s only the entries up to %d"
+                      .formatted(
+                          node,
+                          index,
+                          message.term(),
+                          features.contains(Feature.DURABLE) ? "has stored" : "has",
+                          storedIndex(node)),
+                  node)
+              .about(index));
+      return;
     }
     Position entry = node.log.at(index);
     if (entry.term() == LogView.UNKNOWN) {
@@ -313,13 +331,14 @@ final class Logs {
         && leader.isLeader()
         && leader.state.term() == message.term()
         && !leader.log.covers(entry)) {
-      throw Invariant.LOG_DURABILITY
-          .violated(
-              "%s acknowledged entry %s to %s, the leader of term %d, which does not have that entry"
-                  .formatted(node, entry, leader, message.term()),
-              node,
-              leader)
-          .about(index);
+      waivers.raise(
+          Invariant.LOG_DURABILITY
+              .violated(
+                  "%s acknowledged entry %s to %s, the leader of term %d, which does not have that entry"
+                      .formatted(node, entry, leader, message.term()),
+                  node,
+                  leader)
+              .about(index));
     }
     Obligations nodeObligations = of(node);
     if (index == node.log.lastIndex()) {
@@ -341,9 +360,19 @@ final class Logs {
       requireLeaderRules(node, nodeObligations);
       requireKept(node, nodeObligations);
     }
-    nodeObligations.created = null;
+    if (!mayHaveWon(node, nodeObligations.created)) {
+      nodeObligations.created = null;
+    }
     nodeObligations.removedAsLeader = null;
     nodeObligations.committedBeforeRemoval = 0;
+  }
+
+  /// A node with threads may report its first entry as a leader some steps before its role.
+  private boolean mayHaveWon(NodeView node, @Nullable Position created) {
+    return created != null
+        && node.state.role() == Event.Role.CANDIDATE
+        && node.state.term() == created.term()
+        && elections.leader(created.term()) == null;
   }
 
   private void requireLeaderRules(NodeView node, Obligations nodeObligations) {
@@ -351,6 +380,7 @@ final class Logs {
     if (isOrdered
         && created != null
         && elections.hasHadLeader()
+        && !mayHaveWon(node, created)
         && !node.equals(elections.leader(created.term()))) {
       throw Invariant.LOG_MATCHING
           .violated("%s has entry %s, which no leader created".formatted(node, created), node)
@@ -376,17 +406,18 @@ final class Logs {
     }
     if (node.state.term() == nodeObligations.acknowledgedInTerm
         && !node.log.covers(nodeObligations.acknowledged)) {
-      throw Invariant.LOG_DURABILITY
-          .violated(
-              "%s acknowledged entry %s in term %d, and %s it in the same term; its log ends at entry %s"
-                  .formatted(
-                      node,
-                      nodeObligations.acknowledged,
-                      nodeObligations.acknowledgedInTerm,
-                      verb,
-                      node.log.last()),
-              node)
-          .about(nodeObligations.acknowledged.index());
+      waivers.raise(
+          Invariant.LOG_DURABILITY
+              .violated(
+                  "%s acknowledged entry %s in term %d, and %s it in the same term; its log ends at entry %s"
+                      .formatted(
+                          node,
+                          nodeObligations.acknowledged,
+                          nodeObligations.acknowledgedInTerm,
+                          verb,
+                          node.log.last()),
+                  node)
+              .about(nodeObligations.acknowledged.index()));
     }
     // A node in an earlier term may still accept other entries from an earlier leader.
     long required =
@@ -395,12 +426,13 @@ final class Logs {
             : Math.min(
                 nodeObligations.committedBeforeRemoval, committed.lastIndexBy(node.state.term()));
     if (required > 0 && !committed.isIn(node.log, required)) {
-      throw Invariant.LOG_DURABILITY
-          .violated(
-              "%s had stored entry %d, which is committed, and %s it; its log ends at entry %s"
-                  .formatted(node, required, verb, node.log.last()),
-              node)
-          .about(required);
+      waivers.raise(
+          Invariant.LOG_DURABILITY
+              .violated(
+                  "%s had entry %d, which is committed, and %s it; its log ends at entry %s"
+                      .formatted(node, required, verb, node.log.last()),
+                  node)
+              .about(required));
     }
     if (node.isRecovering) {
       nodeObligations.acknowledgedIndex = required;

@@ -53,7 +53,11 @@ public final class RaftCheck implements Observer {
     List<String> nodes = events.setup().nodes();
     this.events = events;
     this.invariants =
-        new Invariants(features, IntStream.rangeClosed(1, nodes.size()).boxed().toList(), nodes);
+        new Invariants(
+            features,
+            IntStream.rangeClosed(1, nodes.size()).boxed().toList(),
+            nodes,
+            Waivers.of(events));
     this.stopsRun = stopsRun;
     this.isOrdered = !features.contains(Feature.UNORDERED);
     this.sources = Collections.nCopies(nodes.size() + 1, "").toArray(String[]::new);

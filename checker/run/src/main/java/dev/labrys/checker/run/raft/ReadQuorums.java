@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Checks that a leader has heard from a majority between the arrival of a read and its reply.
-/// Otherwise, it can't know that it has no successor, even if it has none in this run.
+/// Checks that a leader has heard from half of its voters between the arrival of a read and its
+/// reply. Otherwise, it can't know that it has no successor, even if it has none in this run.
 ///
 /// Any message of its term or an earlier one counts, because designs differ in which they use. Time
 /// is measured in messages sent, as in [Envelope#number].
 final class ReadQuorums {
   private static final long ONGOING = Long.MAX_VALUE;
 
+  private final Waivers waivers;
   private final List<NodeView> nodes;
   private final List<Tenure> tenures = new ArrayList<>();
   private final Map<NodeView, Tenure> current = new HashMap<>();
@@ -43,7 +44,8 @@ final class ReadQuorums {
     }
   }
 
-  ReadQuorums(List<NodeView> nodes) {
+  ReadQuorums(List<NodeView> nodes, Waivers waivers) {
+    this.waivers = waivers;
     this.nodes = nodes;
     this.heard = new long[nodes.size() + 1][nodes.size() + 1];
   }
@@ -93,25 +95,38 @@ final class ReadQuorums {
     List<Tenure> eligible = new ArrayList<>();
     for (Tenure tenure : tenures.reversed()) {
       if (tenure.end >= arrival && tenure.term <= node.state.term()) {
-        if (NodeView.isQuorum(tenure.members, voter -> hasConfirmed(voter, tenure, arrival))) {
+        if (rulesOutSuccessor(tenure, arrival)) {
           return;
         }
         eligible.add(tenure);
       }
     }
     if (eligible.isEmpty()) {
-      throw Invariant.READ_QUORUM.violated(
-          "%s served a read in term %d, but no node has led that term or an earlier one since the read arrived"
-              .formatted(node, node.state.term()),
-          node);
+      waivers.raise(
+          Invariant.READ_QUORUM.violated(
+              "%s served a read in term %d, but no node has led that term or an earlier one since the read arrived"
+                  .formatted(node, node.state.term()),
+              node));
+      return;
     }
     Tenure last = eligible.getFirst();
     List<NodeView> supporters =
         nodes.stream().filter(each -> hasConfirmed(each.number(), last, arrival)).toList();
-    throw Invariant.READ_QUORUM.violated(
-        "%s served a read, but since it arrived, only %s confirmed %s as the leader of term %d, which is not a majority of %s"
-            .formatted(node, supporters, last.leader, last.term, NodeView.describe(last.members)),
-        Stream.of(node, last.leader).distinct().toArray(NodeView[]::new));
+    waivers.raise(
+        Invariant.READ_QUORUM.violated(
+            "%s served a read, but since it arrived, only %s confirmed %s as the leader of term %d, which is not a majority of %s"
+                .formatted(
+                    node, supporters, last.leader, last.term, NodeView.describe(last.members)),
+            Stream.of(node, last.leader).distinct().toArray(NodeView[]::new)));
+  }
+
+  /// Half of an even number of voters is enough, because the rest can't elect a leader. In a joint
+  /// configuration, the others may already use either set alone.
+  private boolean rulesOutSuccessor(Tenure tenure, long arrival) {
+    return Stream.of(tenure.members.voters(), tenure.members.outgoing())
+        .allMatch(voters ->
+            2 * voters.stream().filter(voter -> hasConfirmed(voter, tenure, arrival)).count()
+                >= voters.size());
   }
 
   private boolean hasConfirmed(int voter, Tenure tenure, long arrival) {

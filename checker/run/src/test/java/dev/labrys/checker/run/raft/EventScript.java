@@ -30,7 +30,11 @@ final class EventScript {
   }
 
   EventScript(Set<Feature> features) {
-    invariants = new Invariants(features, List.of(1, 2, 3), 3);
+    this(features, Waivers.NONE);
+  }
+
+  EventScript(Set<Feature> features, Waivers waivers) {
+    invariants = new Invariants(features, List.of(1, 2, 3), List.of("n1", "n2", "n3"), waivers);
     play("1: follower 0 0 0\n2: follower 0 0 0\n3: follower 0 0 0");
   }
 

@@ -186,8 +186,7 @@ final class InvariantsTest {
         new Violation(
             Invariant.READ_QUORUM,
             "not a majority of the voters [2, 3]",
-            ELECTED
-                + "1: voters 2 3; heartbeat 2 1; request 5\n2: ack 1 1 0\n1: receive 2; read 5"),
+            ELECTED + "1: voters 2 3; heartbeat 2 1; request 5\n1: read 5"),
         new Violation(
             Invariant.READ_QUORUM,
             "no node has led",
@@ -593,5 +592,37 @@ final class InvariantsTest {
 
     assertThatThrownBy(() -> script.play("2: follower 0 0 0"))
         .hasMessageContaining("n2 voted for n1 in term 1, but restarted in term 0");
+  }
+
+  @Test
+  void oneOfTwoVotersRulesOutASuccessor() {
+    assertThatCode(() ->
+            new EventScript().play(ELECTED + "1: voters 1 2; heartbeat 2 1; request 5\n1: read 5"))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
+  void candidateMayReportItsFirstEntryBeforeItsVictory() {
+    String created = ELECTED + "3: candidate 2 3 0\n2: follower 2 3 0; grant 3 2\n3: entry 1 2 7\n";
+
+    assertThatCode(() -> new EventScript().play(created + "3: leader 2 3 0"))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(created + "3: follower 3 0 0"))
+        .hasMessageContaining("no leader created");
+  }
+
+  @Test
+  void waiverExcusesOnlyItsOwnInvariant() {
+    EventScript script =
+        new EventScript(
+            EnumSet.complementOf(EnumSet.of(Feature.FLEXIBLE, Feature.UNORDERED)),
+            Waivers.parse(List.of("own-term-commitment")));
+
+    script.play(REELECTED + "1: leader 2 1 1");
+
+    assertThatThrownBy(() -> script.play("1: entry 2 2 8; durable 2 2; leader 2 1 2"))
+        .hasMessageContaining("not on a majority");
+    assertThatThrownBy(() -> Waivers.parse(List.of("election-safety")))
+        .hasMessageContaining("can't be waived");
   }
 }

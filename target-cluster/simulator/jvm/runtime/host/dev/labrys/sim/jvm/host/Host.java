@@ -1,6 +1,7 @@
 package dev.labrys.sim.jvm.host;
 
 import dev.labrys.sdk.ProtocolServer;
+import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.jvm.rewrite.ProgramRewriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -25,7 +26,8 @@ public final class Host {
   private Host() {}
 
   public static void serve() throws IOException {
-    Task.prepareJvm();
+    boolean isDebugged = System.getenv(Debuggee.PORT_VARIABLE) != null;
+    Task.prepareJvm(isDebugged);
     // The JDK's own streams would hold a node's partial line until another node prints.
     System.setOut(
         new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8));
@@ -35,7 +37,9 @@ public final class Host {
       classes = Integer.parseInt(new String(count.readAllBytes(), StandardCharsets.US_ASCII));
     }
     Thread main = Thread.currentThread();
-    Thread.ofPlatform().daemon().name("watchdog").start(() -> watch(main));
+    if (!isDebugged) {
+      Thread.ofPlatform().daemon().name("watchdog").start(() -> watch(main));
+    }
     ProtocolServer.serve(() -> new HostedNode(classes), Set.of());
     Runtime.getRuntime().halt(0);
   }

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -63,6 +64,9 @@ public final class ProgramRewriter {
           "offer",
           "countDown",
           "compareAndSet");
+
+  private static final Pattern DEBUG_MESSAGE = Pattern.compile("(debug|trace)\\(.*\\)V");
+  private static final Pattern DEBUG_GUARD = Pattern.compile("is(Debug|Trace)Enabled\\(\\)Z");
 
   private final Hooks hooks;
   private final Map<String, ClassModel> classes;
@@ -215,10 +219,25 @@ public final class ProgramRewriter {
         case FieldInstruction field
             when field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC ->
             statics.access(code, field);
+        case InvokeInstruction call when callsLogger(call, DEBUG_MESSAGE) ->
+            setLogging(setLogging(code.iconst_1()).with(call).iconst_0());
+        // The arguments of a guarded message are part of the logging.
+        case InvokeInstruction call when callsLogger(call, DEBUG_GUARD) ->
+            setLogging(code.with(call).dup());
         case InvokeInstruction call -> invoke(code, call);
         case InvokeDynamicInstruction site -> link(code, site);
         default -> code.with(element);
       }
+    }
+
+    private static boolean callsLogger(InvokeInstruction call, Pattern method) {
+      String owner = call.owner().asInternalName();
+      return (owner.endsWith("Logger") || owner.endsWith("/Log"))
+          && method.matcher(call.name().stringValue() + call.type().stringValue()).matches();
+    }
+
+    private static CodeBuilder setLogging(CodeBuilder code) {
+      return code.invokestatic(CALLS, "setLogging", MethodTypeDesc.ofDescriptor("(Z)V"));
     }
 
     private void invoke(CodeBuilder code, InvokeInstruction call) {

@@ -18,8 +18,9 @@ use openraft::{EmptyNode, Raft, RaftNetwork, RaftNetworkFactory};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::report::{position, term_of};
-use crate::{Shared, Types, decode, encode};
+use super::{Types, term_of};
+use crate::report::position;
+use crate::{Shared, decode, encode};
 
 type RpcResult<T, E = RaftError<u64>> = Result<T, RPCError<u64, EmptyNode, E>>;
 
@@ -57,8 +58,8 @@ impl Request {
     }
 
     /// Passes this request to the library, and returns the response.
-    pub async fn handle(self, raft: &Raft<Types>) -> Message {
-        match self {
+    pub async fn handle(self, raft: &Raft<Types>) -> Option<Message> {
+        Some(match self {
             Request::Append(rpc) => {
                 // A response names neither the term nor the index that it accepts.
                 let term = term_of(rpc.vote);
@@ -82,7 +83,7 @@ impl Request {
             Request::Snapshot(rpc) => respond(raft.install_snapshot(rpc).await, |response| {
                 Summary::SnapshotResponse { term: term_of(response.vote) }
             }),
-        }
+        })
     }
 }
 
@@ -113,16 +114,12 @@ pub struct Client {
 }
 
 impl Client {
-    fn hits_limit(&self) -> bool {
-        self.shared.has_network_limits && self.shared.context.random(4) == 0
-    }
-
     async fn call<T: DeserializeOwned, E: DeserializeOwned + Error>(
         &self,
         request: Request,
     ) -> RpcResult<T, E> {
         let response = self.shared.context.call(self.target, request.to_message()).await;
-        let response = response.map_err(|error| match self.hits_limit() {
+        let response = response.map_err(|error| match self.shared.hits_limit() {
             true => RPCError::Network(NetworkError::new(&error)),
             false => RPCError::Unreachable(Unreachable::new(&error)),
         })?;
@@ -139,7 +136,7 @@ impl RaftNetwork<Types> for Client {
         mut rpc: AppendEntriesRequest<Types>,
         _: RPCOption,
     ) -> RpcResult<AppendEntriesResponse<u64>> {
-        if rpc.entries.len() < 2 || !self.hits_limit() {
+        if rpc.entries.len() < 2 || !self.shared.hits_limit() {
             return self.call(Request::Append(rpc)).await;
         }
         let count = self.shared.context.random(rpc.entries.len() as u64);

@@ -1,0 +1,129 @@
+package dev.labrys.cli.run;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.cli.terminal.CommandFailure;
+import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.experiment.RunChecker;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.record.RunRecord;
+import dev.labrys.record.node.Observer;
+import dev.labrys.report.Story;
+import dev.labrys.report.StoryText;
+import dev.labrys.sdk.node.Input;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that say where a replay waits for a debugger.
+final class DebugOptions {
+  private static final Pattern PLACE = Pattern.compile("n([1-9]\\d?)@(\\d{1,9}(?:\\.\\d{1,9})?)s?");
+
+  /// The trace rounds its times to microseconds.
+  private static final long ROUNDING_NANOS = 500;
+
+  @Option(
+      names = "--debug",
+      description =
+          "Build without optimizations, stop before the violating step, and wait for Delve, gdb,"
+              + " a JDWP debugger or pdb. Prints how to attach. Simulation only.")
+  private boolean debug;
+
+  @Option(
+      names = "--step",
+      paramLabel = "STEP",
+      description =
+          "Like --debug, but stop before the step of the story with this number, or before a"
+              + " node's first step from a time on, as in n2@1.25s.")
+  private @Nullable String step;
+
+  @Option(
+      names = "--debug-port",
+      paramLabel = "PORT",
+      description = "Loopback port for JDWP and pdb. Default: a free one.")
+  private int port;
+
+  boolean isEnabled() {
+    return debug || step != null;
+  }
+
+  /// Returns the session for a replay of `run`.
+  DebugSession session(RunFolder run, Terminal terminal) throws IOException {
+    Matcher place = PLACE.matcher(Objects.toString(step, ""));
+    DebugSession.Stop stop =
+        place.matches()
+            ? new DebugSession.Stop(
+                Integer.parseInt(place.group(1)),
+                new BigDecimal(place.group(2)).movePointRight(9).longValue() - ROUNDING_NANOS,
+                0,
+                "")
+            : inStory(run, terminal);
+    try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return new DebugSession(terminal, stop, free.getLocalPort());
+    } catch (IOException | IllegalArgumentException e) {
+      throw CommandFailure.usage(
+          "--debug-port %d can't be used: %s".formatted(port, e.getMessage()));
+    }
+  }
+
+  private DebugSession.Stop inStory(RunFolder run, Terminal terminal) throws IOException {
+    Optional<Violation.Id> target = run.readTarget();
+    Story story =
+        RunChecker.read(run).stories().stream()
+            .min(Comparator.comparing(each -> !target.equals(Optional.of(each.violation().id()))))
+            .orElseThrow(() ->
+                CommandFailure.usage(
+                    "this run has no violation; choose a step, as in --step n2@1.25s"));
+    terminal.warn(StoryText.of(story) + "\n");
+    List<Story.Step> steps = story.withoutContext().steps();
+    if (step != null && !(step.matches("[1-9]\\d?") && Integer.parseInt(step) <= steps.size())) {
+      throw CommandFailure.usage(
+          "--step takes a number from 1 to %d, or a node and a time such as n2@1.25s"
+              .formatted(steps.size()));
+    }
+    // An outage has no violating step, but its cycle shows what goes wrong.
+    Optional<Story.Step> chosen =
+        step != null
+            ? Optional.of(steps.get(Integer.parseInt(step) - 1))
+            : Stream.of(Story.Kind.VIOLATION, Story.Kind.REPEATED)
+                .flatMap(
+                    kind -> steps.stream().filter(each -> each.kind() == kind && each.input() > 0))
+                .findFirst();
+    return chosen
+        .map(each ->
+            each.input() > 0
+                ? new DebugSession.Stop(
+                    each.node(),
+                    each.nanos(),
+                    each.input(),
+                    "Step %d: %s\n".formatted(steps.indexOf(each) + 1, each.text()))
+                : new DebugSession.Stop(0, each.nanos(), 0, ""))
+        .orElse(new DebugSession.Stop(0, 0, lastInput(run, story.violation()), ""));
+  }
+
+  /// Returns the position of the last input up to a violation.
+  private static long lastInput(RunFolder run, Violation violation) throws IOException {
+    AtomicLong count = new AtomicLong();
+    RunRecord.read(run.files())
+        .replay(
+            violation.timeNanos(),
+            _ ->
+                new Observer() {
+                  @Override
+                  public void input(long nanos, int node, Input input) {
+                    count.incrementAndGet();
+                  }
+                });
+    return count.get();
+  }
+}

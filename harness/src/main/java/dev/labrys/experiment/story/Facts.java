@@ -1,0 +1,209 @@
+package dev.labrys.experiment.story;
+
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.history.Operation;
+import dev.labrys.record.Entry;
+import dev.labrys.record.RunEvents;
+import dev.labrys.record.RunRecord;
+import dev.labrys.report.RunReport;
+import dev.labrys.sdk.node.Feature;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the record shows up to a violation.
+record Facts(
+    RunReport report,
+    RunRecord record,
+    Violation violation,
+    Execution execution,
+    Estimates estimates,
+    Faults faults) {
+  private static final Pattern COMPLAINT = Pattern.compile("\\b(ERROR|SEVERE|WARN|WARNING)\\b");
+  private static final Pattern ERROR = Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b");
+  private static final int MAX_RESULTS = 4;
+
+  static Facts of(RunReport report, RunRecord record, Violation violation) throws IOException {
+    long end = record.events().origin().monotonicNanos() + violation.timeNanos();
+    Estimates estimates = record.replay(end, _ -> new Estimates()).orElseGet(Estimates::new);
+    Function<Set<Feature>, Execution> empty =
+        features ->
+            new Execution(
+                features, record.setup().nodes().size(), estimates, Waivers.of(record.events()));
+    return new Facts(
+        report,
+        record,
+        violation,
+        record.replay(end, empty).orElseGet(() -> empty.apply(Set.of())),
+        estimates,
+        new Faults(record.events()));
+  }
+
+  RunEvents events() {
+    return record.events();
+  }
+
+  /// Returns the time of the start of the history, on the clock of the nodes' events.
+  long originNanos() {
+    return events().origin().monotonicNanos();
+  }
+
+  int number(String node) {
+    return record.setup().nodes().indexOf(node) + 1;
+  }
+
+  /// Returns whether the nodes have reported their messages and writes.
+  boolean hasSteps() {
+    return execution.lastActive().isPresent() && !execution.has(Feature.PROCESS);
+  }
+
+  /// Returns the operations that contradict each other, in the order in which they ended.
+  List<Operation> operations() {
+    return report.checkResults().stream()
+        .filter(result -> result.violation().equals(Optional.of(violation)))
+        .flatMap(Facts::proof)
+        .filter(operation -> operation.callTime() <= violation.timeNanos())
+        .sorted(Comparator.comparingLong(this::endNanos))
+        .toList();
+  }
+
+  /// Of a list of lost writes, one and the read that lacks it are enough.
+  private static Stream<Operation> proof(CheckResult result) {
+    boolean isList =
+        result instanceof CheckResult.Violated found
+            && found.proven().kind() == Violation.Kind.LOST_WRITE;
+    return result.operations().stream().limit(isList ? 2 : Long.MAX_VALUE);
+  }
+
+  long endNanos(Operation operation) {
+    return operation.returnTime() > violation.timeNanos()
+        ? operation.callTime()
+        : operation.returnTime();
+  }
+
+  /// Returns the IDs of the requests of an operation.
+  List<Long> attempts(Operation operation) {
+    return execution.requestsCompletedAt(originNanos() + operation.returnTime());
+  }
+
+  Fact.Call call(Operation operation) {
+    return new Fact.Call(
+        operation, operation.returnTime() > violation.timeNanos(), clause(operation));
+  }
+
+  private Optional<String> clause(Operation operation) {
+    for (CheckResult result : report.checkResults()) {
+      if (result instanceof CheckResult.Violated violated && violated.proven().equals(violation)) {
+        return Optional.ofNullable(violated.clauses().get(operation));
+      }
+    }
+    return Optional.empty();
+  }
+
+  Fact.Stop stop(Moment crash) {
+    String node = NodeId.numbered(crash.node).name();
+    long nanos = crash.nanos - originNanos();
+    if (execution.has(Feature.UNORDERED) && !execution.has(Feature.PROCESS)) {
+      return new Fact.Stop(
+          node, crash, Fact.Stop.Cause.UNOBSERVED, List.of(), OptionalLong.empty());
+    }
+    // Other targets may have been down already.
+    List<String> others =
+        execution.moments().stream()
+            .filter(
+                other -> other.isCrash() && other.nanos == crash.nanos && other.node != crash.node)
+            .map(other -> NodeId.numbered(other.node).name())
+            .filter(other -> faults.stopping(node, nanos).anyMatch(fault -> fault.targets(other)))
+            .distinct()
+            .toList();
+    return new Fact.Stop(
+        node,
+        crash,
+        crash.isPanic ? Fact.Stop.Cause.PANIC : faults.causeOfStop(node, nanos),
+        others,
+        crash.writes.stream().mapToLong(write -> write.nanos - originNanos()).min());
+  }
+
+  Fact.Results results(long fromNanos) {
+    Map<Integer, String> errors = record.history().errors();
+    Map<Fact.Results.Result, Long> counts =
+        report.history().operations().stream()
+            .filter(operation ->
+                operation.returnTime() >= fromNanos
+                    && operation.returnTime() <= violation.timeNanos())
+            .collect(
+                Collectors.groupingBy(
+                    operation ->
+                        new Fact.Results.Result(
+                            operation.function(),
+                            operation.isOk(),
+                            errors.getOrDefault(operation.index(), "")),
+                    LinkedHashMap::new,
+                    Collectors.counting()));
+    return new Fact.Results(
+        fromNanos,
+        counts.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+            .limit(MAX_RESULTS)
+            .toList());
+  }
+
+  /// Returns the errors that nodes have logged since a time, the most frequent kind first.
+  Stream<Fact.Logged> complaints(
+      Predicate<String> nodes, long fromNanos, boolean includesWarnings) {
+    Map<String, Fact.Logged> alike = new LinkedHashMap<>();
+    for (RunReport.Node node : report.nodes()) {
+      node.log().stream()
+          .filter(line ->
+              nodes.test(node.name())
+                  && line.timeNanos() >= fromNanos
+                  && line.timeNanos() <= violation.timeNanos())
+          .filter(line -> (includesWarnings ? COMPLAINT : ERROR).matcher(line.text()).find())
+          .forEach(line ->
+              alike.merge(
+                  line.text().replaceAll("[\\w-]*\\d[\\w-]*", ""),
+                  new Fact.Logged(node.name(), line.text(), 1),
+                  (earlier, last) ->
+                      new Fact.Logged(last.node(), last.line(), earlier.count() + 1)));
+    }
+    return alike.values().stream().sorted(Comparator.comparingInt(logged -> -logged.count()));
+  }
+
+  /// Returns what a node has logged at the time of a moment.
+  List<String> log(Moment moment) {
+    return report.nodes().get(moment.node - 1).log().stream()
+        .filter(line ->
+            record.setup().isSimulated()
+                && !moment.isCrash()
+                && line.timeNanos() >= moment.nanos - originNanos()
+                && line.timeNanos() <= moment.endNanos - originNanos())
+        .map(RunReport.LogLine::text)
+        .toList();
+  }
+
+  /// Returns what the losses of simulated servers depend on.
+  Fact.Caveat fileSystem() {
+    if (execution.losses.isEmpty()) {
+      return Fact.Caveat.NOTHING_LOST;
+    }
+    return events().entries(Entry.Configured.class).stream()
+            .anyMatch(system ->
+                "posix".equals(system.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING)))
+        ? Fact.Caveat.POSIX_LOSSES
+        : Fact.Caveat.EXT4_LOSSES;
+  }
+}

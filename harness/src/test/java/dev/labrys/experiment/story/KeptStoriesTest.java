@@ -1,0 +1,68 @@
+package dev.labrys.experiment.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.experiment.Run;
+import dev.labrys.experiment.Samples;
+import dev.labrys.experiment.spec.RegressionTest;
+import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.report.Story;
+import dev.labrys.report.StoryText;
+import dev.labrys.system.file.Systems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Compares the story of each bug's regression test with the `story.txt` beside it.
+@Tag("full")
+@Timeout(600)
+final class KeptStoriesTest {
+  private static final Path FINDINGS = Path.of("../docs/findings");
+
+  /// These need few builds, and their runs are fast. `-Dbugs=REGEX` selects others.
+  private static final String LIBRARIES =
+      "(etcd-raft|hashicorp-raft|raft-rs|libraft|microraft|kraft)/.*|openraft/late-flush";
+
+  static Stream<String> bugs() {
+    return Systems.all().stream()
+        .flatMap(system -> system.bugs().stream())
+        .map(bug -> bug.system() + "/" + bug.name())
+        .filter(name -> name.matches(System.getProperty("bugs", LIBRARIES)))
+        .filter(name -> Files.exists(FINDINGS.resolve(name + "/regression.json")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void storyIsTheRecordedOne(String bug, @TempDir Path folder) throws Exception {
+    Path file = FINDINGS.resolve(bug + "/regression.json");
+    RegressionTest test = RegressionTest.read(file);
+    Path golden = file.resolveSibling("story.txt");
+
+    List<Story> stories =
+        Run.of(test.experiments(file).getFirst(), new RunFolder(folder), Samples.DRIVERS)
+            .perform()
+            .stories();
+
+    Story story =
+        stories.stream()
+            .filter(each -> test.isFor(each.violation(), Optional.empty()))
+            .findFirst()
+            .orElseThrow(() ->
+                new AssertionError(
+                    "keep the test again: its first run shows "
+                        + stories.stream().map(each -> each.violation().title()).toList()));
+    // Stack frames depend on the toolchain.
+    String text = StoryText.of(story).replaceAll("(?m)^\\s+at .*\n| +$", "");
+    if (Boolean.getBoolean("golden.rewrite")) {
+      Files.writeString(golden, text);
+    }
+    assertThat(golden).as("review the change, then add -Dgolden.rewrite=true").hasContent(text);
+  }
+}
