@@ -7,3 +7,4 @@ upstream:
   searched: 2026-12-29
 symptoms:
   - {finding: no-recovery, faults: [snapshot]}
+  - {finding: stuck-replica, faults: [snapshot]}

@@ -8,6 +8,7 @@ import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.system.file.BuildMode;
+import dev.labrys.system.file.Fixes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,7 +93,11 @@ public final class Hints implements AutoCloseable {
             (rarity(block) + rarity(block.inAnyContext()))
                 * recency
                 * similar.stream().filter(each -> each.contains(block)).count()));
-    return new Result(describe(scores), outlier);
+    List<String> notes = new ArrayList<>(describe(scores));
+    if (failing.cluster().settings().has(Fixes.SETTING)) {
+      notes.add("  (Line numbers are those after the patches for known bugs.)");
+    }
+    return new Result(notes, outlier);
   }
 
   private void extendBaseline(Deadline deadline) throws IOException {

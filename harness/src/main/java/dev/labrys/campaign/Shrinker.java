@@ -37,7 +37,9 @@ import java.util.stream.IntStream;
 ///
 /// A smaller run behaves differently, so each candidate is tried several times: on a real cluster
 /// twice as often as the violation has needed on average. In simulation, rounds with one attempt
-/// first make the run cheap, and then one thorough round tries further seeds.
+/// first make the run cheap, and then one thorough round tries further seeds, in up to half of the
+/// remaining time. Shrinking has finished when no single reduction of the result, with its seed,
+/// shows the violation.
 public final class Shrinker {
   /// The simulated time to spend on each candidate of the thorough round.
   private static final Duration MAX_SIMULATED_TIME = Duration.ofSeconds(20);
@@ -79,7 +81,12 @@ public final class Shrinker {
   private volatile Experiment best;
   private volatile Sample sample;
   private int accepted;
-  private boolean isThorough;
+
+  /// Present during the thorough round, which must leave time to reach a fixed point again.
+  private volatile Optional<Deadline> thorough = Optional.empty();
+
+  /// The simulated runs without the violation, which need not be repeated.
+  private final Set<Experiment> rejected = ConcurrentHashMap.newKeySet();
 
   private final AtomicLong attemptsLeft = new AtomicLong(Long.MAX_VALUE);
   private int attemptsOfAccepted;
@@ -151,7 +158,7 @@ public final class Shrinker {
   }
 
   private boolean isStopped() {
-    return deadline.isOver() || attemptsLeft.get() <= 0;
+    return thorough.orElse(deadline).isOver() || attemptsLeft.get() <= 0;
   }
 
   /// Returns the smallest run found, or empty if the violation was not reproduced. If it is
@@ -183,9 +190,9 @@ public final class Shrinker {
     }
     reduceToFixedPoint();
     if (!isReal()) {
-      isThorough = true;
+      thorough = Optional.of(deadline.within(deadline.remaining().dividedBy(2)));
       reduce();
-      isThorough = false;
+      thorough = Optional.empty();
       reduceToFixedPoint();
       // A shorter run heals its faults sooner than the plan says.
       attempt(with(sample.injected()));
@@ -262,7 +269,7 @@ public final class Shrinker {
               IntStream.range(from, Math.min(attempts, from + trials.parallel()))
                   .mapToObj(number -> variant(candidate, number))
                   .toList(),
-              this::run);
+              this::runUnlessRejected);
       int first = from;
       for (Optional<Sample> result : results) {
         first++;
@@ -287,7 +294,7 @@ public final class Shrinker {
           ? INITIAL_REAL_ATTEMPTS
           : Math.min(Math.ceilDiv(2 * attemptsOfAccepted, accepted), MAX_REAL_ATTEMPTS);
     }
-    return isThorough
+    return thorough.isPresent()
         ? Math.clamp(
             MAX_SIMULATED_TIME.toNanos()
                 / Math.min(horizonNanos(), candidate.load().time().toNanos()),
@@ -310,6 +317,14 @@ public final class Shrinker {
   /// it by then, its recovery and audit are a waste of time.
   private long horizonNanos() {
     return endsRun ? sample.nanos() * 3 / 2 + TRUNCATION_MARGIN.toNanos() : Long.MAX_VALUE;
+  }
+
+  private Optional<Sample> runUnlessRejected(Experiment experiment) {
+    Optional<Sample> result = rejected.contains(experiment) ? Optional.empty() : run(experiment);
+    if (result.isEmpty() && !isReal()) {
+      rejected.add(experiment);
+    }
+    return result;
   }
 
   private Optional<Sample> run(Experiment experiment) {
@@ -419,20 +434,11 @@ public final class Shrinker {
       if (pruned.isEmpty()) {
         return isSmaller;
       }
-      if (isReadable(pruned.get()) && attempt(best.toBuilder().plan(pruned.get()).build())) {
+      if (pruned.get().hasValidText() && attempt(best.toBuilder().plan(pruned.get()).build())) {
         isSmaller = true;
       } else {
         position++;
       }
-    }
-  }
-
-  /// The text of a plan has rules of its own, such as that a fault needs a length or nested steps.
-  private static boolean isReadable(Plan plan) {
-    try {
-      return Plan.parse(plan.text()).equals(plan);
-    } catch (InvalidInputException _) {
-      return false;
     }
   }
 

@@ -115,6 +115,15 @@ public record Plan(List<Step> steps, Ending ending) {
     return PlanWriter.write(this);
   }
 
+  /// Returns whether an edited plan still obeys the rules of the text form.
+  public boolean hasValidText() {
+    try {
+      return parse(text()).equals(this);
+    } catch (InvalidInputException _) {
+      return false;
+    }
+  }
+
   /// A task, and when to run it.
   ///
   /// @param atNanos the earliest start, relative to the start of the run

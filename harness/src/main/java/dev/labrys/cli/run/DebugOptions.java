@@ -68,6 +68,13 @@ final class DebugOptions {
                 0,
                 "")
             : inStory(run, terminal);
+    if (stop.node() > run.readExperiment().cluster().nodes()) {
+      throw CommandFailure.usage("--step: this run has no node n" + stop.node());
+    }
+    if (stop.node() == 0) {
+      terminal.warn(
+          "labrys: no node takes this step, so the replay stops at the nearest step of any node; to choose one, use --step n2@1.25s\n");
+    }
     try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return new DebugSession(terminal, stop, free.getLocalPort());
     } catch (IOException | IllegalArgumentException e) {

@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,11 @@ final class DebugSession implements Observer {
     return new BuildMode.Debug(port);
   }
 
-  void attachTo(Simulation target) {
+  void attachTo(Simulation target, List<Path> patchedCopies) {
+    patchedCopies.forEach(copy ->
+        terminal.warn(
+            "labrys: the fixes shift line numbers; set breakpoints on functions, or in the patched copy %s%n"
+                .formatted(copy)));
     simulation = target;
     target.observe(this);
   }

@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -241,9 +242,12 @@ public final class ReplayCommand implements Callable<Integer> {
     if (isTraced) {
       run.tracing(this::print);
     }
-    session.ifPresent(each -> run.preparing(each::attachTo));
+    session.ifPresent(
+        each -> run.preparing(simulation -> each.attachTo(simulation, patchedCopies(used))));
+    AtomicBoolean isInterrupted = new AtomicBoolean();
     try (Closeable _ =
         terminal.stopOnInterrupt(() -> {
+          isInterrupted.set(true);
           run.stop();
           session.ifPresent(DebugSession::cancel);
         })) {
@@ -255,13 +259,20 @@ public final class ReplayCommand implements Callable<Integer> {
         hintsFor(experiment, run.trial().mainViolation(source))
             .forEach(line -> verdict.accept(line + "\n"));
       }
-      if (isSimulated && !exactFaults) {
+      if (isSimulated && !exactFaults && !isInterrupted.get()) {
         compare(source, run.trial().record());
       }
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
     }
+  }
+
+  private static List<Path> patchedCopies(Drivers used) {
+    return used.builds().values().stream()
+        .map(folder -> Path.of(folder, "library"))
+        .filter(copy -> Files.exists(copy.resolveSibling("rejected-patches.txt")))
+        .toList();
   }
 
   private List<String> hintsFor(Experiment run, Optional<Violation> violation) {

@@ -20,7 +20,9 @@ record Causes(Execution execution) {
           .limit(1)
           .flatMap(write ->
               last(moment, each -> !each.isCrash() && each.writes.contains(write)).stream())
-          .filter(each -> each.changesRole() || each.changesLog());
+          .filter(each -> each.changesRole() || each.changesLog())
+          .flatMap(
+              each -> each.isStart() ? Stream.concat(Stream.of(each), of(each)) : Stream.of(each));
     }
     if (moment.isStart() || moment.revealsState()) {
       return last(moment, Moment::isCrash).stream();

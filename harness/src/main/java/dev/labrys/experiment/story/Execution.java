@@ -1,6 +1,5 @@
 package dev.labrys.experiment.story;
 
-import dev.labrys.raft.RaftOptions.Fsync;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.checker.run.raft.Waivers;

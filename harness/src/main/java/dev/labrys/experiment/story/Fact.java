@@ -102,6 +102,9 @@ sealed interface Fact {
     record Result(String function, boolean isOk, String error) {}
   }
 
+  /// No write has succeeded between this time and the violation.
+  record LastWrite(long nanos) implements Fact {}
+
   /// The messages that are missing since a time.
   record Silence(long fromNanos, List<Cycle.Gap> gaps) implements Fact {}
 

@@ -7,11 +7,13 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecord;
 import dev.labrys.report.RunReport;
 import dev.labrys.sdk.node.Feature;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ record Facts(
     Faults faults) {
   private static final Pattern COMPLAINT = Pattern.compile("\\b(ERROR|SEVERE|WARN|WARNING)\\b");
   private static final Pattern ERROR = Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b");
+  private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]+(Exception|Error)\\b");
   private static final int MAX_RESULTS = 4;
 
   static Facts of(RunReport report, RunRecord record, Violation violation) throws IOException {
@@ -138,6 +141,15 @@ record Facts(
         crash.writes.stream().mapToLong(write -> write.nanos - originNanos()).min());
   }
 
+  Optional<Fact.LastWrite> lastWrite() {
+    return report.history().operations().stream()
+        .filter(operation -> operation.isOk() && OperationEffects.isWrite(operation))
+        .map(Operation::returnTime)
+        .filter(nanos -> nanos <= violation.timeNanos())
+        .max(Long::compare)
+        .map(Fact.LastWrite::new);
+  }
+
   Fact.Results results(long fromNanos) {
     Map<Integer, String> errors = record.history().errors();
     Map<Fact.Results.Result, Long> counts =
@@ -167,7 +179,7 @@ record Facts(
       Predicate<String> nodes, long fromNanos, boolean includesWarnings) {
     Map<String, Fact.Logged> alike = new LinkedHashMap<>();
     for (RunReport.Node node : report.nodes()) {
-      node.log().stream()
+      withExceptions(node.log()).stream()
           .filter(line ->
               nodes.test(node.name())
                   && line.timeNanos() >= fromNanos
@@ -181,6 +193,27 @@ record Facts(
                       new Fact.Logged(last.node(), last.line(), earlier.count() + 1)));
     }
     return alike.values().stream().sorted(Comparator.comparingInt(logged -> -logged.count()));
+  }
+
+  /// Joins a message with the exception and the innermost frame that Java's loggers print below it.
+  private static List<RunReport.LogLine> withExceptions(List<RunReport.LogLine> log) {
+    List<RunReport.LogLine> joined = new ArrayList<>(log);
+    for (int i = 0; i + 2 < log.size(); i++) {
+      RunReport.LogLine message = log.get(i);
+      String exception = log.get(i + 1).text();
+      String frame = log.get(i + 2).text().strip();
+      if (log.get(i + 2).timeNanos() == message.timeNanos()
+          && frame.startsWith("at ")
+          && EXCEPTION.matcher(exception).lookingAt()) {
+        joined.set(
+            i,
+            new RunReport.LogLine(
+                message.timeNanos(),
+                message.level(),
+                "%s: %s %s".formatted(message.text(), exception, frame)));
+      }
+    }
+    return joined;
   }
 
   /// Returns what a node has logged at the time of a moment.

@@ -345,7 +345,7 @@ final class Illustration {
         hasState ? state.term() : polled.map(Story.Replica::term).orElse(-1L),
         state.vote(),
         state.commitIndex(),
-        execution.has(Feature.APPLY) ? state.applied() : -1,
+        execution.has(Feature.APPLY) && (hasState || state.applied() > 0) ? state.applied() : -1,
         execution.has(Feature.DURABLE) && !moment.isStart() && state.durable() > 0
             ? state.durable()
             : -1,

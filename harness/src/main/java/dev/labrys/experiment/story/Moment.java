@@ -102,6 +102,10 @@ final class Moment {
   }
 
   void deliver(long index, boolean isSnapshot) {
+    // An empty state machine is no snapshot.
+    if (isSnapshot && index == 0) {
+      return;
+    }
     boolean continues =
         !isSnapshot
             && !delivered.isEmpty()

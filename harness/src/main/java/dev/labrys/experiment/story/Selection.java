@@ -3,6 +3,7 @@ package dev.labrys.experiment.story;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
+import dev.labrys.nemesis.FaultKind;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RecordedFault;
@@ -11,6 +12,7 @@ import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Summary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -112,6 +114,7 @@ final class Selection {
     } else if (violation.kind().isLiveness()) {
       addCycle(stallNanos());
       notes.add(facts.results(stallNanos()));
+      facts.lastWrite().filter(write -> write.nanos() < stallNanos()).ifPresent(notes::add);
     } else if (violation.kind() == Violation.Kind.LIVELOCK) {
       addCycle(Math.max(0, violation.timeNanos() - LIVELOCK_NANOS));
     } else if (violation.kind() == Violation.Kind.HANG
@@ -231,6 +234,9 @@ final class Selection {
           kinds.put(moment, Story.Kind.REPEATED);
           remark(moment, new Fact.Repetition(alike, Cycle.isUnchanging(alike)));
         });
+    cycle.gaps().stream()
+        .filter(gap -> gap.kind() == Cycle.Gap.Kind.NONE_SENT)
+        .forEach(gap -> addSilence(gap.from()));
     if (!cycle.gaps().isEmpty()) {
       notes.add(new Fact.Silence(fromNanos, cycle.gaps()));
     }
@@ -239,6 +245,21 @@ final class Selection {
         .filter(moment -> moment.nanos < from)
         .findFirst()
         .ifPresent(slice::lastProgress);
+  }
+
+  /// Adds the last request of a running node that has fallen silent, and its last contact with a
+  /// leader.
+  private void addSilence(int node) {
+    List<Moment> sinceStart =
+        execution.moments().reversed().stream()
+            .filter(moment -> moment.node == node)
+            .takeWhile(moment -> !moment.isCrash())
+            .toList();
+    Stream.<Predicate<Moment>>of(
+            moment -> moment.sends(Summary::isRequest),
+            moment -> moment.receives(Summary.Kind.APPEND_REQUEST))
+        .flatMap(test -> sinceStart.stream().filter(test).limit(1))
+        .forEach(moment -> slice.ranks().merge(moment, Line.RELATED, Math::min));
   }
 
   private void addMoment(Moment moment, int rank) {
@@ -291,6 +312,12 @@ final class Selection {
     }
     if (fault.has(FaultEffect.CHANGES_MEMBERSHIP)
         && shows(moment -> moment.input instanceof Input.SetMembers)) {
+      return true;
+    }
+    if (change.fault().kind() == FaultKind.SNAPSHOT
+        && shows(moment ->
+            moment.input instanceof Input.TakeSnapshot
+                && moment.nanos == facts.originNanos() + change.nanos())) {
       return true;
     }
     return change.isHealing() && !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS);

@@ -84,7 +84,10 @@ final class Slice {
               && !showsApplies
               && !moment.changesMembers()
               && indexes.stream().noneMatch(moment::applies);
-      case Action.Sends(Message message) -> message.request == null && !dependsOn(message);
+      case Action.Sends(Message message) ->
+          message.request == null
+              && !dependsOn(message)
+              && (message.summary.kind() != Summary.Kind.PREVOTE_REQUEST || moment.changesRole());
       case Action.Replies(Output.Result result) -> result == Output.Result.OK;
       default -> false;
     };

@@ -61,6 +61,8 @@ record Wording(int nodes, boolean knowsRoles) {
                   results.counts().isEmpty()
                       ? "none completed"
                       : list(results.counts(), Wording::result));
+      case Fact.LastWrite(long nanos) ->
+          "Before the violation, a write last succeeded at %s.".formatted(time(nanos));
       case Fact.Silence(long from, List<Cycle.Gap> gaps) ->
           "From %s on, %s.".formatted(time(from), list(gaps, Wording::gap));
       case Fact.BadCommitEstimate(long nanos, int node, long commit, long applied) ->

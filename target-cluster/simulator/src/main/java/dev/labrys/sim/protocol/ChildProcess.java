@@ -1,5 +1,6 @@
 package dev.labrys.sim.protocol;
 
+import dev.labrys.cluster.host.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 final class ChildProcess {
   private static final int TAIL_BYTES = 2_000;
   private static final int MAX_UNREAD_BYTES = 1 << 20;
-  private static final long BUSY_POLL_NANOS = 50_000;
-  private static final long IDLE_POLL_NANOS = 10_000_000;
+  private static final Duration BUSY_POLL = Duration.ofNanos(50_000);
+  private static final Duration IDLE_POLL = Duration.ofMillis(10);
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final List<String> SETSID = List.of("/usr/bin/setsid", "/bin/setsid");
 
@@ -61,7 +61,7 @@ final class ChildProcess {
   /// Keeps the pipe from filling up. A blocking read could hold back the output of a finished step.
   private void readOutput() {
     while (process.isAlive()) {
-      LockSupport.parkNanos(drain() ? BUSY_POLL_NANOS : IDLE_POLL_NANOS);
+      Await.sleep(drain() ? BUSY_POLL : IDLE_POLL);
     }
     drain();
   }

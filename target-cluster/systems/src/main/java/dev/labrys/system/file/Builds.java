@@ -392,12 +392,16 @@ final class Builds implements AutoCloseable {
 
   /// Deletes `folder` when the result is closed, or else when the JVM exits.
   private static Closeable deleteLater(Path folder) {
-    ShutdownCleanup hook =
-        new ShutdownCleanup("a build is left behind", () -> FileTrees.delete(folder));
+    ShutdownCleanup hook = new ShutdownCleanup("a build is left behind", () -> delete(folder));
     hook.register();
     return () -> {
-      FileTrees.delete(folder);
+      delete(folder);
       hook.close();
     };
+  }
+
+  /// A command may end while its shutdown hooks run.
+  private static synchronized void delete(Path folder) throws IOException {
+    FileTrees.delete(folder);
   }
 }

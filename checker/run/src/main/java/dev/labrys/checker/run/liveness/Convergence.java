@@ -166,7 +166,7 @@ final class Convergence {
     return requirement.nodes().stream()
         .flatMap(node -> describeUnapplied(node, earlierLog).stream())
         .findFirst()
-        .map(reason -> new Violated(LivenessFailure.COMMIT_WITHOUT_APPLY, reason))
+        .map(reason -> new Violated(LivenessFailure.LAGGING_NODE, reason))
         .or(this::diagnoseUnresponsiveNode)
         .orElseGet(() -> new Violated(LivenessFailure.CLIENT_STUCK, describeUnanswered(leader)));
   }
@@ -235,7 +235,7 @@ final class Convergence {
     if (after - before <= TOLERATED_TERMS) {
       return new Violated(
           LivenessFailure.NO_LEADER,
-          after < 0 ? "no node reports a term" : "there is no leader in term " + after);
+          after < 0 ? "no node reports a term" : "no healthy node leads term " + after);
     }
     return new Violated(
         LivenessFailure.ELECTION_LIVELOCK,

@@ -11,7 +11,7 @@ enum LivenessFailure {
   /// The leader is stable, but does not commit its entries.
   LEADER_WITHOUT_COMMIT,
   /// Entries are committed, but not applied by all nodes.
-  COMMIT_WITHOUT_APPLY,
+  LAGGING_NODE,
   /// A running node does not report its status.
   UNRESPONSIVE_NODE,
   /// Entries are committed and applied, but clients receive no responses.

@@ -12,7 +12,7 @@ sealed interface LivenessVerdict {
   record Violated(LivenessFailure failure, String reason) implements LivenessVerdict {
     /// Returns whether there is a stable leader, and yet a node does not catch up.
     boolean isReplicationFailure() {
-      return failure == LivenessFailure.COMMIT_WITHOUT_APPLY
+      return failure == LivenessFailure.LAGGING_NODE
           || failure == LivenessFailure.LEADER_WITHOUT_COMMIT
           || failure == LivenessFailure.UNRESPONSIVE_NODE;
     }

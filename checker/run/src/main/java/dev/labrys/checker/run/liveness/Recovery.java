@@ -163,6 +163,16 @@ record Recovery(
       return "service resumed, but then no %s succeeded for %s, starting at %s"
           .formatted(kind, nanos, Timed.seconds(outage.fromNanos()));
     }
+    if (!remainingFaulty().isEmpty()) {
+      // The outage may have begun earlier, and may have ended only because these nodes returned.
+      return "no %s succeeded between %s and %s, while only %s remained faulty; the bound is %s"
+          .formatted(
+              kind,
+              Timed.seconds(outage.fromNanos()),
+              Timed.seconds(Math.min(outage.toNanos(), permanentEndNanos())),
+              String.join(" and ", remainingFaulty()),
+              Timed.seconds(boundNanos()));
+    }
     String description =
         requests.recovery(firstRequest) == RecordedFault.NEVER
             ? "no %s succeeded %s, for %s".formatted(kind, afterHealing(), nanos)
@@ -173,21 +183,30 @@ record Recovery(
   /// Describes the start of the quiet period, in which permanent faults remain.
   private String afterHealing() {
     long quietStart = events.start(Entry.Phase.QUIET).orElseThrow();
-    List<String> permanent =
-        events.faults().stream()
-            .filter(fault -> fault.overlaps(quietStart + 1, quietStart))
-            // Every membership is a healthy one, even if the cluster could not be asked to change
-            // it back.
-            .filter(fault -> !(fault.isFailed() && fault.has(FaultEffect.CHANGES_MEMBERSHIP)))
-            .flatMap(fault -> fault.fault().nodes().stream())
-            .distinct()
-            .toList();
+    List<String> permanent = remainingFaulty();
     if (!permanent.isEmpty()) {
       return "after only %s remained faulty".formatted(String.join(" and ", permanent));
     }
     return events.faults().isEmpty() || events.faults().stream().anyMatch(RecordedFault::isFailed)
         ? "after " + Timed.seconds(quietStart)
         : "after the last fault was healed";
+  }
+
+  private List<String> remainingFaulty() {
+    return remainingFaults().flatMap(fault -> fault.fault().nodes().stream()).distinct().toList();
+  }
+
+  private long permanentEndNanos() {
+    return remainingFaults().mapToLong(RecordedFault::healingNanos).max().orElseThrow();
+  }
+
+  private Stream<RecordedFault> remainingFaults() {
+    long quietStart = events.start(Entry.Phase.QUIET).orElseThrow();
+    return events.faults().stream()
+        .filter(fault -> fault.overlaps(quietStart + 1, quietStart))
+        // Every membership is a healthy one, even if the cluster could not be asked to change it
+        // back.
+        .filter(fault -> !(fault.isFailed() && fault.has(FaultEffect.CHANGES_MEMBERSHIP)));
   }
 
   /// Describes the liveness failure, if one was observed.

@@ -314,9 +314,13 @@ final class Logs {
       return;
     }
     Position entry = node.log.at(index);
-    if (entry.term() == LogView.UNKNOWN) {
-      return;
+    if (entry.term() != LogView.UNKNOWN) {
+      acknowledged(node, leader, message, entry);
     }
+  }
+
+  private void acknowledged(NodeView node, NodeView leader, Summary message, Position entry) {
+    long index = entry.index();
     // A crash may separate a snapshot from the term in which it arrived.
     if (isOrdered && entry.term() > message.term() && index > node.log.snapshot().index()) {
       throw Invariant.LOG_MATCHING

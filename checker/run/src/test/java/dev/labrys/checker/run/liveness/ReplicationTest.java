@@ -59,7 +59,7 @@ final class ReplicationTest {
     assertThat(reasons("replicas"))
         .singleElement()
         .asString()
-        .contains("commit without apply", "n2 has only applied up to entry 3");
+        .contains("lagging node", "n2 has only applied up to entry 3");
   }
 
   @ParameterizedTest
@@ -149,7 +149,7 @@ final class ReplicationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, no leader: there is no leader in term 1",
+    "0, no leader: no healthy node leads term 1",
     "1, election livelock: terms grew from 1 to 7"
   })
   void explainsOutageWithoutLeader(int termsPerSecond, String diagnosis) {
