@@ -249,10 +249,8 @@ async fn watch(raft: Raft, shared: Arc<Shared>, log: Log) {
         } else if metrics.state == ServerState::Learner {
             shared.reporter().step_down(metrics.vote);
         }
-        // The metrics may be behind the log, or ahead of it during an installation.
-        if shared.installations.load(Relaxed) == 0
-            && metrics.last_log_index == log.last().map(|last| last.index)
-        {
+        // The metrics may be behind the log, or ahead of it while a command is postponed.
+        if shared.installations.load(Relaxed) == 0 && version::last_log(&raft) == log.last() {
             shared.reporter().check_voters(metrics.vote, &metrics.membership_config);
         }
     }

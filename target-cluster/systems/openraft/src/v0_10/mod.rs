@@ -89,3 +89,7 @@ impl Node {
             && self.log.has_appended(request)
     }
 }
+
+pub fn last_log(raft: &Raft) -> Option<LogId> {
+    raft.data_metrics().borrow_watched().last_log
+}

@@ -67,3 +67,7 @@ impl Node {
         self.log.has_appended(request)
     }
 }
+
+pub fn last_log(raft: &Raft) -> Option<LogId> {
+    raft.data_metrics().borrow().last_log
+}

@@ -111,6 +111,7 @@ final class RunRecordTest {
               Value.sequence(Value.keyword("r"), Value.of("a")),
               Value.set(List.of(Value.of(2)))),
           new Entry.AuditEnded(),
+          new Entry.InvariantWaived("commitment"),
           new Entry.Remark("note"));
   private static final int NODE_EVENTS = 5_000;
 

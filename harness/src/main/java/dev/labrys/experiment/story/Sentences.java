@@ -275,7 +275,7 @@ final class Sentences {
         + (last == 0
             ? ""
             : first == last || first == 0
-                ? " (term %d)".formatted(last)
+                ? " (%sterm %d)".formatted(first == last ? "" : "the last of ", last)
                 : " (terms %d to %d)".formatted(first, last));
   }
 

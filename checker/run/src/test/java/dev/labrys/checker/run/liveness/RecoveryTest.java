@@ -226,7 +226,7 @@ final class RecoveryTest {
     script.at(1).phase(Entry.Phase.QUIET);
     script.serveUntil(3);
 
-    assertThat(script.result("recovery").reason()).contains("only fault:target=n1 remained");
+    assertThat(script.result("recovery").reason()).contains("only n1 remained faulty");
   }
 
   @ParameterizedTest
