@@ -48,6 +48,8 @@ public final class Hints implements AutoCloseable {
   private int runs;
   private int passes;
 
+  /// The hints for one violation.
+  ///
   /// @param notes the sentences for the story
   /// @param outlier another run with the same symptom, in which very different code ran
   public record Result(List<String> notes, Optional<Experiment> outlier) {}

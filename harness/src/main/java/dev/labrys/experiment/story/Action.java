@@ -14,6 +14,8 @@ sealed interface Action {
   /// It handles a request, a completed sync, or the end of a connection.
   record Handles(Input input) implements Action {}
 
+  /// It becomes the leader.
+  ///
   /// @param isSeenLate whether it may have won in an earlier step
   record Wins(List<Integer> voters, boolean isSeenLate) implements Action {}
 

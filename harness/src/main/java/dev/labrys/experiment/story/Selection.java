@@ -97,7 +97,8 @@ final class Selection {
             .sorted(Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos()))
             .toList()) {
       if (steps.size() < MAX_STEPS && steps.add(line)) {
-        List<Moment> needed = Stream.ofNullable(line.moment()).flatMap(causes::of).toList();
+        List<Moment> needed =
+            Optional.ofNullable(line.moment()).stream().flatMap(causes::of).toList();
         lines.stream().filter(other -> needed.contains(other.moment())).forEach(steps::add);
       }
     }
