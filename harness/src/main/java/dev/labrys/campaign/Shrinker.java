@@ -252,6 +252,7 @@ public final class Shrinker {
   private boolean isPossible(Experiment candidate) throws IOException {
     try {
       Run.check(candidate, trials.drivers());
+      candidate.nemesis().plan().ending().requireMajority(candidate.cluster().nodes());
       return true;
     } catch (InvalidInputException | UnsupportedOperationException _) {
       return false;

@@ -107,7 +107,7 @@ final class SabotagedRaftTest {
   void messageStormIsALivelock() throws IOException {
     insertAfter("retry=0):", "if self.term > 1: self.broadcast(); self.broadcast()");
 
-    assertThat(run(1, "register", KILL_LEADER)).contains("Livelock", "steps of this kind");
+    assertThat(run(1, "register", KILL_LEADER)).contains("Livelock", "similar steps");
   }
 
   @Test

@@ -277,7 +277,7 @@ public record Plan(List<Step> steps, Ending ending) {
     /// Checks that the permanent faults always leave a majority of `nodes` unaffected.
     ///
     /// @throws InvalidInputException if they might not
-    void requireMajority(int nodes) {
+    public void requireMajority(int nodes) {
       int affected =
           permanent.stream().mapToInt(fault -> TargetResolver.maxAffected(fault, nodes)).sum();
       if (affected > 0 && nodes - affected <= nodes / 2) {

@@ -40,9 +40,14 @@ final class FaultEffectsTest {
       if (!fault.isEvent()) {
         Fault resolved = targets.resolve(fault, Optional.of(NODES.getFirst()));
 
+        Set<FaultEffect> expected = effectsOf(DesiredState.of(NODES, List.of(resolved)));
+        if (kind == FaultKind.RETIRE) {
+          // No single state shows that a removal is final.
+          expected.add(FaultEffect.RETIRES_NODE);
+        }
         assertThat(fault.effects())
             .as("%s", fault)
-            .isEqualTo(effectsOf(DesiredState.of(NODES, List.of(resolved))))
+            .isEqualTo(expected)
             .isEqualTo(resolved.effects());
       }
     }

@@ -25,8 +25,14 @@ final class PageData {
   private final Excerpt excerpt;
   private final Map<String, Integer> texts = new LinkedHashMap<>();
   private final long epoch;
+  private final Map<String, String> faultLabels;
 
-  private PageData(JsonGenerator json, CheckedHistory checkedHistory, Excerpt excerpt) {
+  private PageData(
+      JsonGenerator json,
+      CheckedHistory checkedHistory,
+      Excerpt excerpt,
+      Map<String, String> faultLabels) {
+    this.faultLabels = faultLabels;
     this.json = json;
     this.arrays = new JsonArrays(json);
     this.checkedHistory = checkedHistory;
@@ -34,9 +40,14 @@ final class PageData {
     this.epoch = excerpt.operations().stream().mapToLong(Operation::callTime).min().orElse(0L);
   }
 
-  static void write(JsonGenerator json, CheckedHistory checkedHistory, Excerpt excerpt)
+  /// @param faultLabels what to show in place of the text and the targets of a fault
+  static void write(
+      JsonGenerator json,
+      CheckedHistory checkedHistory,
+      Excerpt excerpt,
+      Map<String, String> faultLabels)
       throws IOException {
-    PageData data = new PageData(json, checkedHistory, excerpt);
+    PageData data = new PageData(json, checkedHistory, excerpt, faultLabels);
     json.writeStartObject();
     json.writeStringField("kind", checkedHistory.word());
     json.writeNumberField("epoch", data.epoch);
@@ -137,8 +148,9 @@ final class PageData {
   }
 
   private void fault(FaultInterval fault) throws IOException {
-    json.writeNumberField("label", text(fault.fault()));
-    json.writeNumberField("targets", text(fault.targets()));
+    json.writeNumberField("label", text(faultLabels.getOrDefault(fault.fault(), fault.fault())));
+    json.writeNumberField(
+        "targets", faultLabels.containsKey(fault.fault()) ? text("") : text(fault.targets()));
     json.writeNumberField("from", fault.from() - epoch);
     json.writeNumberField("to", fault.to() - epoch);
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The report of a run, as a self-contained [HtmlFile]. It contains the verdict, charts, the
@@ -75,9 +76,16 @@ public final class RunPage {
     }
     CheckedHistory checkedHistory = selected.get();
     Excerpt excerpt = Excerpt.of(checkedHistory, MAX_OPERATIONS);
+    Map<String, String> labels =
+        report.faults().stream()
+            .collect(
+                Collectors.toMap(
+                    RunReport.Fault::text, RunReport.Fault::label, (first, _) -> first));
     slots.put("stage", VerdictPage.stage(RunSummary.stageTitle(checkedHistory, excerpt)));
     slots.put("table", new PageSummary(checkedHistory, excerpt).table());
-    slots.put("data", HtmlFile.data("data", json -> PageData.write(json, checkedHistory, excerpt)));
+    slots.put(
+        "data",
+        HtmlFile.data("data", json -> PageData.write(json, checkedHistory, excerpt, labels)));
   }
 
   /// Returns the check result to show in the timeline: the first invalid one, or else the first

@@ -6,6 +6,7 @@ import static dev.labrys.report.Html.fact;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Effort;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Interval;
 import dev.labrys.report.Latencies.FunctionStats;
 import dev.labrys.report.RunReport.Availability;
@@ -173,14 +174,18 @@ record RunTables(RunReport report) {
         : "";
   }
 
-  private static String bound(Availability measured) {
+  private String bound(Availability measured) {
     if (measured.boundNanos() == RunReport.NEVER) {
       return "none set";
     }
+    // An outage under a permanent fault follows no healing, so it is not among the recoveries.
+    boolean isViolated =
+        report.violations().stream()
+            .anyMatch(violation -> violation.kind() == Violation.Kind.NO_RECOVERY);
     if (measured.recoveries().isEmpty()) {
       return duration(measured.boundNanos());
     }
-    return measured.holds()
+    return measured.holds() && !isViolated
         ? duration(measured.boundNanos()) + " <span class=\"pill valid\">met</span>"
         : duration(measured.boundNanos()) + " <span class=\"pill invalid\">exceeded</span>";
   }

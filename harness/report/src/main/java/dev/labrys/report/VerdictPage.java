@@ -60,7 +60,9 @@ public final class VerdictPage {
             "header", summary.header(),
             "stage", stage("<h2 id=\"stagetitle\" class=\"unseen\">Timeline</h2>"),
             "table", summary.table(),
-            "data", HtmlFile.data("data", json -> PageData.write(json, checkedHistory, excerpt)));
+            "data",
+                HtmlFile.data(
+                    "data", json -> PageData.write(json, checkedHistory, excerpt, Map.of())));
     FILE.write(slots, out);
   }
 

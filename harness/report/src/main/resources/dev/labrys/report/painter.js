@@ -120,6 +120,7 @@ class Painter {
 
   #faults() {
     const { ctx, palette, lanes } = this;
+    const bars = [];
     for (const { fault, lane, from, to } of lanes.placed) {
       const left = Math.max(this.x(from), GUTTER);
       const right = Math.min(this.x(to), this.width);
@@ -129,7 +130,10 @@ class Painter {
       ctx.fillRect(left, 14, barWidth, this.top + this.body - 14);
       ctx.fillStyle = palette.faultHatch;
       ctx.fillRect(left, this.top, barWidth, this.body);
-      const y = 14 + lane * LANE;
+      bars.push({ fault, left, barWidth, y: 14 + lane * LANE });
+    }
+    // The background of one fault must not cover the label of another.
+    for (const { fault, left, barWidth, y } of bars) {
       ctx.fillStyle = palette.faultEdge;
       ctx.fillRect(left, y, barWidth, 2);
       const text = fault.label + (fault.targets ? " " + fault.targets : "");

@@ -117,9 +117,9 @@ class FaultPanel {
         ctx.fillRect(left, y, right - left, 2.5);
         ctx.font = "600 11px " + palette.sans;
         const width = ctx.measureText(fault.text).width;
-        const x = Math.max(GUTTER, Math.min(left + 2, board.width - width - 2));
-        // A label that would overlap another appears when the reader zooms in.
-        if (x < (taken[lane] ?? 0)) continue;
+        const x = Math.max(taken[lane] ?? GUTTER, Math.min(left + 2, board.width - width - 2));
+        // A label that would be pushed off its fault appears when the reader zooms in.
+        if (x > left + 2 && x + width > right) continue;
         taken[lane] = x + width + 6;
         inside(board, fault.text, x, y + STRIP / 2 + 1.5, board.width - x, palette.faultInk, "600 ");
       }

@@ -327,7 +327,10 @@ final class Execution implements Observer {
       case Event.Apply apply -> moment.deliver(apply.index(), false);
       case Event.Restore(long index) -> moment.deliver(index, true);
       case Event.Config config -> moment.configs.add(config.index());
-      case Event.Read(long request) -> moment.read = request;
+      case Event.Read(long request) -> {
+        moment.read = request;
+        moment.reads++;
+      }
       default -> {}
     }
     // An estimated state says more than a reported one, but may not show an election yet.

@@ -86,8 +86,8 @@ sealed interface Fact {
   /// A check has proven the violation at no particular step.
   record Verdict(Violation violation) implements Fact {}
 
-  /// A node has logged a line, and `count` lines like it in all.
-  record Logged(String node, String line, int count) implements Fact {}
+  /// A node has logged a line, and the nodes have logged `count` lines like it since a time.
+  record Logged(String node, String line, int count, long fromNanos) implements Fact {}
 
   /// An adversary was enabled.
   record Adversary(long fromNanos, long toNanos, List<Tactic.Kind> tactics) implements Fact {}

@@ -188,9 +188,10 @@ record Facts(
           .forEach(line ->
               alike.merge(
                   line.text().replaceAll("[\\w-]*\\d[\\w-]*", ""),
-                  new Fact.Logged(node.name(), line.text(), 1),
+                  new Fact.Logged(node.name(), line.text(), 1, Math.max(0, fromNanos)),
                   (earlier, last) ->
-                      new Fact.Logged(last.node(), last.line(), earlier.count() + 1)));
+                      new Fact.Logged(
+                          last.node(), last.line(), earlier.count() + 1, last.fromNanos())));
     }
     return alike.values().stream().sorted(Comparator.comparingInt(logged -> -logged.count()));
   }

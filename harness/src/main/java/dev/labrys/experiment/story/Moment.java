@@ -40,8 +40,10 @@ final class Moment {
   /// What it wrote or, for a crash, the writes that were not synced.
   final List<Write> writes = new ArrayList<>(0);
 
-  /// The ID of the read that it served; 0 for none.
+  /// The ID of the last read that it served; 0 for none.
   long read;
+
+  int reads;
 
   /// The position of its step among the inputs of all nodes, from 1.
   long step;

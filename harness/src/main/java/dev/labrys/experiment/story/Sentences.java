@@ -8,6 +8,7 @@ import dev.labrys.sim.ReplicaState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -102,13 +103,18 @@ final class Sentences {
           (isLater ? "later " : "") + verb(response);
       case Action.Replies(Output.Result result) ->
           switch (result) {
-            case OK -> "replies to a client";
-            case FAIL -> "tells a client that its request failed";
-            case REDIRECT -> "redirects a client";
-            case UNKNOWN -> "tells a client that the outcome is unknown";
-          };
+                case OK -> "replies to a client";
+                case FAIL -> "tells a client that its request failed";
+                case REDIRECT -> "redirects a client";
+                case UNKNOWN -> "tells a client that the outcome is unknown";
+              }
+              + times(Collections.frequency(all, action));
       case Action.Change change -> change(change);
     };
+  }
+
+  private static String times(int count) {
+    return count == 1 ? "" : " (%d times)".formatted(count);
   }
 
   private static List<Integer> receivers(Summary summary, List<Action> actions) {
@@ -134,7 +140,7 @@ final class Sentences {
       case COMMIT_INDEX ->
           "moves its commit index from %d to %d"
               .formatted(before.commitIndex(), after.commitIndex());
-      case READ -> "serves a read";
+      case READ -> moment.reads == 1 ? "serves a read" : "serves %d reads".formatted(moment.reads);
       case VOTERS -> "switches to " + voters(Objects.requireNonNull(after.members()));
     };
   }

@@ -303,6 +303,7 @@ final class Slice {
       recent(end, node, Moment::changesRole, 1, 3);
       recent(end, node, Moment::changesMembers, 1, 2);
       recent(end, node, Moment::installsSnapshot, 1, 2);
+      recent(end, node, moment -> moment.receives(Summary.Kind.SNAPSHOT_REQUEST), 1, 2);
       recent(end, node, moment -> moment.input instanceof Input.Transfer, 1, 3);
       recent(end, node, Moment::changesLog, 1, 4);
       background(node, end, 1);

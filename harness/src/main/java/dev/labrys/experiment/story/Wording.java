@@ -41,12 +41,15 @@ record Wording(int nodes, boolean knowsRoles) {
       case Fact.Verdict(Violation violation) ->
           (violation.kind() == Violation.Kind.INVARIANT ? "%s is violated." : "Violation: %s.")
               .formatted(violation.title());
-      case Fact.Logged(String node, String line, int count) ->
+      case Fact.Logged(String node, String line, int count, long from) ->
           "%s logs: %s%s"
               .formatted(
                   node,
                   shorten(line),
-                  count == 1 ? "" : " (%,d such lines on all nodes)".formatted(count));
+                  count == 1
+                      ? ""
+                      : " (%,d similar lines from %s to the violation)"
+                          .formatted(count, time(from)));
       case Fact.Adversary(long from, long to, List<Tactic.Kind> tactics) ->
           "Between %s and %s, an adversary may act. It %s."
               .formatted(time(from), time(to), list(tactics, Tactic.Kind::action));
@@ -55,7 +58,7 @@ record Wording(int nodes, boolean knowsRoles) {
       case Fact.ChangedSettings(List<String> assignments) ->
           "Settings that differ from their defaults: %s.".formatted(String.join(", ", assignments));
       case Fact.Results results ->
-          "Client operations from %s on: %s."
+          "Client operations that ended from %s to the violation: %s."
               .formatted(
                   time(results.fromNanos()),
                   results.counts().isEmpty()
@@ -64,7 +67,7 @@ record Wording(int nodes, boolean knowsRoles) {
       case Fact.LastWrite(long nanos) ->
           "Before the violation, a write last succeeded at %s.".formatted(time(nanos));
       case Fact.Silence(long from, List<Cycle.Gap> gaps) ->
-          "From %s on, %s.".formatted(time(from), list(gaps, Wording::gap));
+          "From %s to the violation, %s.".formatted(time(from), list(gaps, Wording::gap));
       case Fact.BadCommitEstimate(long nanos, int node, long commit, long applied) ->
           "Commit indexes are not shown: at %s, the field of n%d has the value %d, although it has applied entry %d."
               .formatted(time(nanos), node, commit, applied);
@@ -121,7 +124,7 @@ record Wording(int nodes, boolean knowsRoles) {
   }
 
   private static String repetition(Fact.Repetition repetition) {
-    return "(%,d steps of this kind%s, on %s)"
+    return "(%,d similar steps%s, on %s)"
         .formatted(
             repetition.alike().size(),
             repetition.isUnchanging() ? " with the same term and indexes" : "",

@@ -47,7 +47,7 @@ final class StoriesTest {
         "commits-old-terms | moves its commit index",
         "no-fsync | restarts with .* Before the crash, it had",
         "commits-unmatched-entries | receives .*AppendEntries .* moves its commit index",
-        "reads-skip-read-index | serves a read",
+        "reads-skip-read-index | serves \\w+ read",
         "reads-locally | Client \\d+: .* returns"
       })
   void showsBugInLastStep(String mutant, String pattern) throws Exception {

@@ -93,7 +93,9 @@ final class ChildPoolTest {
         try (Nodes nodes = pool.open()) {
           List<Output> outputs = step(nodes, TIMER);
 
-          assertThat(outputs).hasSize(2).startsWith(new Output.Fsync());
+          assertThat(outputs)
+              .hasExactlyElementsOfTypes(
+                  Output.Print.class, Output.Fsync.class, Output.Crash.class);
           assertThat(((Output.Crash) outputs.getLast()).reason())
               .startsWith("the program exited with code 1")
               .endsWith("out of range")
