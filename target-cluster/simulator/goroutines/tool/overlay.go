@@ -40,6 +40,9 @@ var commonPatches = []patch{
 
 var patchesSinceGo122 = []patch{
 	{"rand.go", `func rand\(\) uint64 \{`, "${0}" + onUserGoroutine + "{ return labrysRandom() };"},
+}
+
+var patchesForGo122To126 = []patch{
 	{"rand.go", `mp\.cheaprand = rand\(\)`, "mp.cheaprand = seed[0]"},
 	{"alg.go", `bootstrapRand\(\)`, "labrysRandom()"},
 }
@@ -56,9 +59,23 @@ const mapsDir = "../internal/runtime/maps/"
 var patchesSinceGo126 = []patch{
 	{mapsDir + "map.go", `typ\.Hasher\(`, "labrysHash(typ, "},
 	{mapsDir + "runtime.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+	{mapsDir + "table.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+}
+
+var patchesForGo126 = []patch{
 	{mapsDir + "runtime_fast32.go", `typ\.Hasher\(`, "labrysHash(typ, "},
 	{mapsDir + "runtime_fast64.go", `typ\.Hasher\(`, "labrysHash(typ, "},
-	{mapsDir + "table.go", `typ\.Hasher\(`, "labrysHash(typ, "},
+}
+
+const hashOfKey = "labrysHash(typ, abi.NoEscape(unsafe.Pointer(&key)), m.seed)"
+
+// Go 1.27 has moved the hash functions to the maps, whose fast paths call them directly.
+var patchesSinceGo127 = []patch{
+	{"rand.go", `mp\.cheaprand = uint32\(rand\(\)\)`, "mp.cheaprand = uint32(seed[0])"},
+	{"rand.go", `mp\.cheaprand64 = rand\(\)`, "mp.cheaprand64 = seed[1]"},
+	{mapsDir + "runtime_alg.go", `bootstrapRand\(\)`, "0x9e3779b97f4a7c15 * uint64(2*i+1)"},
+	{mapsDir + "runtime_fast32.go", `memHash32(AES|Fallback)\(.*\)`, hashOfKey},
+	{mapsDir + "runtime_fast64.go", `memHash64(AES|Fallback)\(.*\)`, hashOfKey},
 }
 
 const mapsAddition = `package maps
@@ -138,7 +155,13 @@ func (w *workspace) patches() []patch {
 	if w.minorVersion >= 26 {
 		patches = append(patches, patchesSinceGo126...)
 	}
-	return patches
+	if w.minorVersion >= 27 {
+		return append(patches, patchesSinceGo127...)
+	}
+	if w.minorVersion == 26 {
+		patches = append(patches, patchesForGo126...)
+	}
+	return append(patches, patchesForGo122To126...)
 }
 
 // writeOverlay writes a build overlay that makes the runtime deterministic, and returns its path. It

@@ -101,7 +101,7 @@ type Process struct {
 func Serve(features string, start func(*Process) Service) {
 	p := &Process{started: make(chan struct{}), pending: map[uint64]chan Call{}}
 	if !hook.IsExact {
-		features += " inexact"
+		features = strings.TrimSpace(features + " inexact")
 	}
 	in := bufio.NewReaderSize(wire.Pipe(0), 1<<14)
 	host := labrys.NewHost(features, func(env *labrys.Env) labrys.Node { return p.begin(env, start) })

@@ -65,7 +65,8 @@ fn exchange(inputs: &[&str]) -> Vec<String> {
     let mut outputs = Vec::new();
     for input in inputs {
         writeln!(pipe, "{input}").unwrap();
-        outputs.push(lines.by_ref().take_while(|line| line != "done").collect());
+        let step = lines.by_ref().take_while(|line| line != "done");
+        outputs.push(step.filter(|line| !line.starts_with("cause ")).collect());
     }
     drop(pipe);
     child.wait().unwrap();

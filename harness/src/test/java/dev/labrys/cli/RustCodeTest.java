@@ -28,7 +28,9 @@ final class RustCodeTest {
   @CsvSource({"simulator/sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
   void checksCrate(String directory, boolean hasTests) throws Exception {
     cargo(directory, "fmt --check");
-    cargo(directory, "clippy --locked --all-targets --all-features -- -D warnings");
+    // The features of openraft's adapter exclude each other.
+    String features = directory.endsWith("openraft") ? "--features one" : "--all-features";
+    cargo(directory, "clippy --locked --all-targets %s -- -D warnings".formatted(features));
     if (hasTests) {
       cargo(directory, "test --locked --all-features");
     }

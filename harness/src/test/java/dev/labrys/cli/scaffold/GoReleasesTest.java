@@ -19,6 +19,9 @@ final class GoReleasesTest {
       """
       order := fmt.Sprint(os.Getpid(), rand.Int(), time.Now().UnixNano())
       for key := range map[int]bool{1: true, 2: true, 3: true, 4: true} { order += fmt.Sprint(key) }
+      pointers := map[*int]int{}
+      for i := 0; i < 50; i++ { pointers[new(int)] = i }
+      for key := range pointers { order += fmt.Sprint(pointers[key]) }
       select {
       case <-time.After(time.Millisecond): order += "a"
       case <-time.After(time.Millisecond): order += "b"
@@ -44,6 +47,6 @@ final class GoReleasesTest {
             "GOTOOLCHAIN=%s $LABRYS systems check mine/mine.yaml"
                 .formatted(isInstalled ? "local" : release));
 
-    assertThat(output).contains("deterministic").doesNotContain("warning");
+    assertThat(output).contains("events were identical").doesNotContain("warning");
   }
 }
