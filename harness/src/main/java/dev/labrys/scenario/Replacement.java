@@ -17,7 +17,7 @@ final class Replacement {
   static final Scenario SCENARIO =
       new Scenario(
           "replacement",
-          "Nodes are removed for good, and others join under new identities, during failovers",
+          "Nodes leave for good, and others join under new identities",
           new Scenario.Weight(60, 1, 1),
           List.of(
               Need.SIMULATION,

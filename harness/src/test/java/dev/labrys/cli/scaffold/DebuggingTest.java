@@ -69,12 +69,13 @@ final class DebuggingTest {
     Insertion rust =
         new Insertion(
             "if !Store::is_read",
-            "#[inline(never)] fn fail(command: &str) { println!(\"about to fail\"); assert!(command.is_empty()); } fail(&command);");
+            "fn fail(command: &str) {\nprintln!(\"about to fail\"); assert!(command.is_empty());\n} fail(&command);");
     Insertion rustStart =
         new Insertion(
             "for command in",
             "if env.id == 4 { eprintln!(\"no license\"); std::process::exit(3); }");
-    List<String> gdb = List.of("rbreak ^adapter::.*::fail$\ncontinue", "register/", "detach", "");
+    List<String> gdb =
+        List.of("break main.rs:{line}\ncontinue\nprint command", "register/", "detach", "");
     String goStart = "if %s.ID == 4 { println(\"no license\"); os.Exit(3) };";
     return Stream.of(
         new Driver(
@@ -160,8 +161,20 @@ final class DebuggingTest {
     assertThat(
             debug(
                 "crash/" + FileTrees.names(project.root().resolve("crash")).getFirst(),
-                driver.dialog()))
+                dialog(driver)))
         .contains("stopped before a step of n1", "the same events as the saved run");
+  }
+
+  /// Fills in the number of the line that prints.
+  private List<String> dialog(Driver driver) throws IOException {
+    long line =
+        1
+            + project
+                .read("mine/" + driver.file())
+                .lines()
+                .takeWhile(text -> !text.contains("about to fail"))
+                .count();
+    return driver.dialog().stream().map(text -> text.replace("{line}", "" + line)).toList();
   }
 
   private void create(Driver driver) throws IOException {
