@@ -125,7 +125,8 @@ public final class DeterminismCheck {
       cause = "state that survives 'stop', such as a global variable or a shared random generator";
     } else if (isRepeatedSame) {
       cause =
-          "a value that differs between processes, such as the process ID or the iteration order of a hash set";
+          "a value that differs between processes, such as the process ID or the iteration order of"
+              + " a hash set";
     } else {
       cause =
           "unseeded randomness, the system clock, a thread, or the iteration order of a map; no"

@@ -178,7 +178,8 @@ final class ShrinkerTest {
   void prunesAPlanStepByStep() {
     Plan plan =
         Plan.parse(
-            "plan: [{wait: 1s}, {together: [{fault: 'kill:target=n1', for: 1s}, {steps: [{wait: 2s}]}]}]");
+            "plan: [{wait: 1s}, {together: [{fault: 'kill:target=n1', for: 1s}, {steps: [{wait:"
+                + " 2s}]}]}]");
 
     assertThat(plan.withoutStep(1)).contains(Plan.parse("plan: [{wait: 1s}]"));
     assertThat(plan.withoutStep(4))

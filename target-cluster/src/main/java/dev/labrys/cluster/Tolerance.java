@@ -14,8 +14,8 @@ public enum Tolerance {
           + " disrupt the others."),
 
   NEW_NODES(
-      "A simulated node that is not an initial voter starts with no log and no"
-          + " configuration, and can be added. Hunts also need `membership-changes` or `replacements`."),
+      "A simulated node that is not an initial voter starts with no log and no configuration, and"
+          + " can be added. Hunts also need `membership-changes` or `replacements`."),
   REPLACEMENTS(
       "With `new-nodes`, a simulated node can be removed for good, and another added under a new"
           + " identity. The removed one keeps running, and must not disrupt the others."),

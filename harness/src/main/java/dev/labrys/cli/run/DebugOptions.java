@@ -73,7 +73,8 @@ final class DebugOptions {
     }
     if (stop.node() == 0) {
       terminal.warn(
-          "labrys: no node takes this step, so the replay stops at the nearest step of any node; to choose one, use --step n2@1.25s\n");
+          "labrys: no node takes this step, so the replay stops at the nearest step of any node; to"
+              + " choose one, use --step n2@1.25s\n");
     }
     try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return new DebugSession(terminal, stop, free.getLocalPort());

@@ -137,8 +137,8 @@ public final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--trace",
       description =
-          "Print every message, timer, write, state change, log line and fault, one per line. The verdict"
-              + " goes to standard error. Simulation only.")
+          "Print every message, timer, write, state change, log line and fault, one per line. The"
+              + " verdict goes to standard error. Simulation only.")
   private boolean trace;
 
   @Option(names = "--json", description = "Like --trace, with one JSON object per line.")
@@ -178,8 +178,8 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     if (isTest && (isInspecting() || exactFaults)) {
       throw CommandFailure.usage(
-          "--trace, --json, --debug, --hints, --log-level and --exact-faults need the directory of a run,"
-              + " which a failing test saves");
+          "--trace, --json, --debug, --hints, --log-level and --exact-faults need the directory of"
+              + " a run, which a failing test saves");
     }
   }
 

@@ -154,10 +154,12 @@ record Wording(int nodes, boolean knowsRoles) {
       case NO_COMMON_CLOCK ->
           "The nodes share no clock: each of their events has the time at which it was read.";
       case ESTIMATED ->
-          "Logs, votes and commit indexes are estimated from the nodes' fields, and roles from what they do.";
+          "Logs, votes and commit indexes are estimated from the nodes' fields, and roles from what"
+              + " they do.";
       case NOTHING_LOST -> "No unsynced change was lost, so the file system does not matter.";
       case POSIX_LOSSES ->
-          "These losses are allowed by POSIX, but may not occur on ext4. To find out, replay with --set file-system=ext4.";
+          "These losses are allowed by POSIX, but may not occur on ext4. To find out, replay with"
+              + " --set file-system=ext4.";
       case EXT4_LOSSES -> "These losses follow the model of ext4 with default options.";
     };
   }

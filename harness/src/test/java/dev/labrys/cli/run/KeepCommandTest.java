@@ -120,7 +120,11 @@ final class KeepCommandTest {
   void bisectionBlamesOnlyTheKeptFinding() throws IOException {
     Files.writeString(
         folder.resolve("broken.yaml"),
-        "name: broken\nbuild: \"false\"\nsimulate: node\nelection-timeout: 1s\nsettings: {mutant: none}\n");
+        "name: broken\n"
+            + "build: \"false\"\n"
+            + "simulate: node\n"
+            + "election-timeout: 1s\n"
+            + "settings: {mutant: none}\n");
 
     assertThat(replay(" --bisect").exitCode()).isOne();
     assertThat(replay(" --bisect --set mutant=reads-via-log").exitCode()).isZero();

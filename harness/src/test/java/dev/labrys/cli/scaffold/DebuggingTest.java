@@ -69,7 +69,9 @@ final class DebuggingTest {
     Insertion rust =
         new Insertion(
             "if !Store::is_read",
-            "fn fail(command: &str) {\nprintln!(\"about to fail\"); assert!(command.is_empty());\n} fail(&command);");
+            "fn fail(command: &str) {\n"
+                + "println!(\"about to fail\"); assert!(command.is_empty());\n"
+                + "} fail(&command);");
     Insertion rustStart =
         new Insertion(
             "for command in",

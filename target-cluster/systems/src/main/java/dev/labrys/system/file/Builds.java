@@ -367,7 +367,9 @@ final class Builds implements AutoCloseable {
   /// Identifies the environment variables that change the code that a compiler generates.
   private String compilerSettings() {
     Map<String, String> variables = new TreeMap<>(System.getenv());
-    variables.keySet().removeIf(name -> !name.matches("CARGO_PROFILE_.*|(RUST|GO|C)FLAGS"));
+    variables
+        .keySet()
+        .removeIf(name -> !name.matches("CARGO_PROFILE_.*|(RUST|GO|C)FLAGS|GOTOOLCHAIN"));
     variables.putAll(mode.buildVariables());
     return variables.entrySet().stream()
         .map(variable -> " " + variable)

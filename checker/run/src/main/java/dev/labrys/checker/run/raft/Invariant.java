@@ -84,7 +84,8 @@ public enum Invariant {
   READ_QUORUM(
       Violation.READ_QUORUM,
       "§8",
-      "A read is served only after at least half of the voters have confirmed the leader since it arrived",
+      "A read is served only after at least half of the voters have confirmed the leader since it"
+          + " arrived",
       "state",
       "read with read-index"),
   CURRENT_VOTERS(
