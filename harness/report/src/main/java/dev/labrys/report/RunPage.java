@@ -80,7 +80,7 @@ public final class RunPage {
         report.faults().stream()
             .collect(
                 Collectors.toMap(
-                    RunReport.Fault::text, RunReport.Fault::label, (first, _) -> first));
+                    RunReport.Fault::text, RunReport.Fault::label, (first, second) -> first));
     slots.put("stage", VerdictPage.stage(RunSummary.stageTitle(checkedHistory, excerpt)));
     slots.put("table", new PageSummary(checkedHistory, excerpt).table());
     slots.put(
