@@ -57,7 +57,7 @@ sealed interface Fact {
       implements Fact {
     enum Effect {
       USUAL,
-      /// Another fault makes the usual description untrue.
+      /// An overlapping fault overrides the effect of this change.
       MASKED,
       /// It found nothing to damage.
       NONE,
