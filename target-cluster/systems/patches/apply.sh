@@ -16,7 +16,10 @@ for fix in "$2"/*/fix.patch; do
   bug=${fix%/*}
   # A library with several release lines has separate bugs for each.
   [ -z "${LIBRARY_SERIES:-}" ] || grep -q "^versions:.*$LIBRARY_SERIES\." "$bug/bug.yaml" || continue
+  series=-${LIBRARY_SERIES:-}
+  [ -f "$bug/fix$series.patch" ] || series=
   # Within some other checkout, Git would silently skip all files.
-  cat "$fix" "$bug/probe.patch" | GIT_DIR=/dev/null git -C "library/${3:-.}" apply >&2 ||
+  cat "$bug/fix$series.patch" "$bug/probe$series.patch" |
+    GIT_DIR=/dev/null git -C "library/${3:-.}" apply >&2 ||
     echo "${bug##*/}" >>rejected-patches.txt
 done

@@ -1,6 +1,7 @@
 title: A restarted node deletes committed membership changes before it installs a snapshot
 effect: data-loss
-versions: [0.9.26]
+# The benchmark uses the last one.
+versions: [0.10.2, 0.9.26]
 needs: no save_committed
 found-by: hunt
 upstream:
