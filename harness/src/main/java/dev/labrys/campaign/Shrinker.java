@@ -7,10 +7,8 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
-import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.Experiment.Load;
 import dev.labrys.experiment.spec.KnownFinding;
-import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.TimedFault;
 import dev.labrys.report.Seconds;
@@ -36,16 +34,17 @@ import java.util.stream.IntStream;
 /// violation is never replaced by a known one.
 ///
 /// A smaller run behaves differently, so each candidate is tried several times: on a real cluster
-/// twice as often as the violation has needed on average. In simulation, rounds with one attempt
-/// first make the run cheap, and then one thorough round tries further seeds, in up to half of the
-/// remaining time. Shrinking has finished when no single reduction of the result, with its seed,
-/// shows the violation.
+/// twice as often as the violation has needed on average. In simulation, a round that reduces
+/// nothing is repeated with more seeds, and each reduction returns to a single seed, so that the
+/// cheapest attempts come first. Shrinking has finished when a round with all seeds reduces
+/// nothing.
 public final class Shrinker {
-  /// The simulated time to spend on each candidate of the thorough round.
-  private static final Duration MAX_SIMULATED_TIME = Duration.ofSeconds(20);
+  /// The simulated time to spend on each candidate.
+  private static final Duration MAX_SIMULATED_TIME = Duration.ofSeconds(120);
 
-  private static final int MIN_ATTEMPTS = 2;
-  private static final int MAX_ATTEMPTS = 30;
+  private static final int SEED_GROWTH = 4;
+  private static final int MIN_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 60;
 
   /// The number of attempts on a real cluster until the violation has been reproduced once.
   private static final int INITIAL_REAL_ATTEMPTS = 5;
@@ -82,8 +81,8 @@ public final class Shrinker {
   private volatile Sample sample;
   private int accepted;
 
-  /// Present during the thorough round, which must leave time to reach a fixed point again.
-  private volatile Optional<Deadline> thorough = Optional.empty();
+  /// The number of seeds with which no single reduction of the best run has shown the violation.
+  private int exhaustedSeeds;
 
   /// The simulated runs without the violation, which need not be repeated.
   private final Set<Experiment> rejected = ConcurrentHashMap.newKeySet();
@@ -158,7 +157,7 @@ public final class Shrinker {
   }
 
   private boolean isStopped() {
-    return thorough.orElse(deadline).isOver() || attemptsLeft.get() <= 0;
+    return deadline.isOver() || attemptsLeft.get() <= 0;
   }
 
   /// Returns the smallest run found, or empty if the violation was not reproduced. If it is
@@ -176,7 +175,13 @@ public final class Shrinker {
       }
     }
     state().failures().forEach(reason -> monitor.log("a candidate run failed: " + reason));
-    monitor.log("shrinking %s %s".formatted(isStopped() ? "stopped early" : "finished", state()));
+    String minimality =
+        isReal() || exhaustedSeeds == 0
+            ? ""
+            : "; no single reduction fails with " + CheckResult.count(exhaustedSeeds, "seed");
+    monitor.log(
+        "shrinking %s %s%s"
+            .formatted(isStopped() ? "stopped early" : "finished", state(), minimality));
     return smallest;
   }
 
@@ -188,23 +193,29 @@ public final class Shrinker {
       }
       return Optional.empty();
     }
-    reduceToFixedPoint();
-    if (!isReal()) {
-      thorough = Optional.of(deadline.within(deadline.remaining().dividedBy(2)));
-      reduce();
-      thorough = Optional.empty();
-      reduceToFixedPoint();
-      // A shorter run heals its faults sooner than the plan says.
-      attempt(with(sample.injected()));
+    while (!isStopped() && !isFinished()) {
+      int seeds = nextSeeds();
+      if (!reduce() && !isStopped()) {
+        if (!isReal() && seeds == 1) {
+          // A shorter run heals its faults sooner than the plan says.
+          attempt(with(sample.injected()));
+        }
+        exhaustedSeeds = seeds;
+      }
     }
     return Optional.of(best);
   }
 
-  private void reduceToFixedPoint() throws IOException {
-    boolean isSmaller = true;
-    while (isSmaller && !isStopped()) {
-      isSmaller = reduce();
-    }
+  private boolean isFinished() {
+    return exhaustedSeeds >= (isReal() ? 1 : maxSeeds());
+  }
+
+  private int nextSeeds() {
+    return Math.clamp((long) exhaustedSeeds * SEED_GROWTH, 1, maxSeeds());
+  }
+
+  private int maxSeeds() {
+    return Math.clamp(MAX_SIMULATED_TIME.dividedBy(best.load().time()), MIN_ATTEMPTS, MAX_ATTEMPTS);
   }
 
   /// Tries each kind of reduction, and returns whether any has succeeded.
@@ -262,8 +273,9 @@ public final class Shrinker {
   /// Runs `candidate` until it shows the violation. Results are considered in submission order, so
   /// the parallelism does not affect the outcome in simulation.
   private boolean perform(Experiment candidate) throws IOException {
-    int attempts = attempts(candidate);
-    for (int from = 0; from < attempts && !isStopped(); from += trials.parallel()) {
+    int attempts = attempts();
+    int skipped = exhaustedSeeds;
+    for (int from = skipped; from < attempts && !isStopped(); from += trials.parallel()) {
       int failed = failures.size();
       List<Optional<Sample>> results =
           trials.inParallel(
@@ -276,7 +288,7 @@ public final class Shrinker {
         first++;
         if (result.isPresent()) {
           accept(result.get(), first);
-          attemptsLeft.addAndGet(-first);
+          attemptsLeft.addAndGet(skipped - first);
           return true;
         }
       }
@@ -285,23 +297,17 @@ public final class Shrinker {
         return false;
       }
     }
-    attemptsLeft.addAndGet(-attempts);
+    attemptsLeft.addAndGet(skipped - attempts);
     return false;
   }
 
-  private int attempts(Experiment candidate) {
+  private int attempts() {
     if (isReal()) {
       return accepted == 0
           ? INITIAL_REAL_ATTEMPTS
           : Math.min(Math.ceilDiv(2 * attemptsOfAccepted, accepted), MAX_REAL_ATTEMPTS);
     }
-    return thorough.isPresent()
-        ? Math.clamp(
-            MAX_SIMULATED_TIME.toNanos()
-                / Math.min(horizonNanos(), candidate.load().time().toNanos()),
-            MIN_ATTEMPTS,
-            MAX_ATTEMPTS)
-        : 1;
+    return nextSeeds();
   }
 
   /// Returns the experiment for an attempt. Real runs vary by timing alone, and only need a unique
@@ -352,6 +358,7 @@ public final class Shrinker {
   private void accept(Sample smaller, int attempts) {
     sample = smaller;
     best = smaller.experiment();
+    exhaustedSeeds = 0;
     accepted++;
     attemptsOfAccepted += attempts;
   }
@@ -528,7 +535,7 @@ public final class Shrinker {
         isSmaller = true;
       }
     }
-    for (int size : smallerSizes()) {
+    for (int size : new ClusterReductions(best).smallerSizes()) {
       if (!attempt(with(size, best.cluster().settings()))) {
         break;
       }
@@ -536,48 +543,11 @@ public final class Shrinker {
     }
     for (String option : best.cluster().settings().names()) {
       Settings rest = best.cluster().settings().without(option);
-      if (isRemovable(option, rest)) {
+      if (new ClusterReductions(best).isRemovable(option, rest)) {
         isSmaller |= attempt(with(best.cluster().nodes(), rest));
       }
     }
     return isSmaller;
-  }
-
-  /// Returns the smaller numbers of nodes that the user and the system allow, the largest first.
-  private List<Integer> smallerSizes() {
-    List<Integer> declared = best.cluster().tested().clusterSizes();
-    Plan plan = best.nemesis().plan();
-    // With fewer nodes, those that are lost could be half of the remaining voters.
-    boolean needsAllNodes =
-        !plan.ending().permanent().isEmpty()
-            && plan.faults().stream().anyMatch(Fault::changesMembers);
-    return best.huntContext().isSizePinned() || needsAllNodes
-        ? List.of()
-        : IntStream.range(1, best.cluster().nodes())
-            .boxed()
-            .filter(size -> declared.isEmpty() || declared.contains(size))
-            .toList()
-            .reversed();
-  }
-
-  /// Returns whether `setting` may be removed, which requires that a hunt has drawn it. Settings
-  /// that all hunts use, such as short timeouts, are kept. So are those that the system needs to
-  /// tolerate the faults of the run.
-  private boolean isRemovable(String setting, Settings rest) {
-    ClusterPlan cluster = best.cluster();
-    return best.huntContext().drawnSettings().contains(setting)
-        && cluster.tested().variedSettings(cluster.deployment(), Settings.NONE).stream()
-            .noneMatch(varied -> varied.values().size() == 1 && varied.name().equals(setting))
-        && keepsTolerances(cluster, rest);
-  }
-
-  private static boolean keepsTolerances(ClusterPlan cluster, Settings settings) {
-    try {
-      return cluster.with(cluster.nodes(), settings).tolerances().containsAll(cluster.tolerances());
-    } catch (InvalidInputException _) {
-      // Another setting depends on the removed one.
-      return false;
-    }
   }
 
   private static Load with(Load load, String workload, int clients, double rate) {
