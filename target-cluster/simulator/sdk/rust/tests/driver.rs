@@ -66,7 +66,7 @@ fn exchange(inputs: &[&str]) -> Vec<String> {
     for input in inputs {
         writeln!(pipe, "{input}").unwrap();
         let step = lines.by_ref().take_while(|line| line != "done");
-        outputs.push(step.filter(|line| !line.starts_with("cause ")).collect());
+        outputs.push(step.collect::<Vec<_>>().join("\n"));
     }
     drop(pipe);
     child.wait().unwrap();
@@ -75,7 +75,7 @@ fn exchange(inputs: &[&str]) -> Vec<String> {
 
 fn sleeps_in_virtual_time() {
     let outputs = exchange(&["1 5 start 1 1", "1 5 request 7 sleep", "1 20000005 timer 0"]);
-    let delay: u64 = outputs[1].strip_prefix("timer 0 ").unwrap().parse().unwrap();
+    let delay: u64 = outputs[1].strip_prefix("cause 1\ntimer 0 ").unwrap().parse().unwrap();
     assert!((20_000_000..23_000_000).contains(&delay), "{delay}");
     assert_eq!(outputs[2], "ok 7 20ms");
 }

@@ -39,7 +39,7 @@ final class CommandReferenceTest {
                 .flatMap(command -> command.options().stream())
                 .filter(option -> !option.inherited())
                 .count())
-        .isLessThan(115);
+        .isLessThan(110);
   }
 
   @Test

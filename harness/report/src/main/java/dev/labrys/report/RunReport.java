@@ -200,7 +200,7 @@ public record RunReport(
   /// A line of a node's log.
   public record LogLine(long timeNanos, Level level, String text) {}
 
-  /// The level of a log line.
+  /// The level of a log line, the most severe first.
   public enum Level {
     ERROR,
     WARNING,

@@ -11,55 +11,67 @@ import dev.labrys.report.Story;
 import dev.labrys.report.StoryText;
 import dev.labrys.sdk.node.Input;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Stack;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/// The options that say where a replay waits for a debugger.
+/// The option that says where a replay waits for a debugger.
 final class DebugOptions {
   private static final Pattern PLACE = Pattern.compile("n([1-9]\\d?)@(\\d{1,9}(?:\\.\\d{1,9})?)s?");
+
+  private static final Pattern AGENT_PORT =
+      Pattern.compile("-agentlib:jdwp=\\S*:(\\d{1,5}),onthrow=");
 
   /// The trace rounds its times to microseconds.
   private static final long ROUNDING_NANOS = 500;
 
   @Option(
       names = "--debug",
-      description =
-          "Build without optimizations, stop before the violating step, and wait for Delve, gdb,"
-              + " a JDWP debugger or pdb. Prints how to attach. Simulation only.")
-  private boolean debug;
-
-  @Option(
-      names = "--step",
+      arity = "0..1",
       paramLabel = "STEP",
+      preprocessor = AttachedValueOnly.class,
       description =
-          "Like --debug, but stop before the step of the story with this number, or before a"
-              + " node's first step from a time on, as in n2@1.25s.")
+          "Stop before the violating step, and wait for Delve, gdb, a JDWP debugger or pdb. Prints"
+              + " how to attach. --debug=7 stops before step 7 of the story, and --debug=n2@1.25s"
+              + " before the first step of n2 from that time on. Simulation only.")
   private @Nullable String step;
 
-  @Option(
-      names = "--debug-port",
-      paramLabel = "PORT",
-      description = "Loopback port for JDWP and pdb. Default: a free one.")
-  private int port;
+  /// Keeps `--debug RUN` from taking the run for a step.
+  static final class AttachedValueOnly implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      if (" ".equals(info.get("separator"))) {
+        arguments.push("");
+      }
+      return false;
+    }
+  }
 
   boolean isEnabled() {
-    return debug || step != null;
+    return step != null;
   }
 
   /// Returns the session for a replay of `run`.
   DebugSession session(RunFolder run, Terminal terminal) throws IOException {
-    Matcher place = PLACE.matcher(Objects.toString(step, ""));
+    String chosen = Objects.requireNonNull(step);
+    Matcher place = PLACE.matcher(chosen);
     DebugSession.Stop stop =
         place.matches()
             ? new DebugSession.Stop(
@@ -67,41 +79,50 @@ final class DebugOptions {
                 new BigDecimal(place.group(2)).movePointRight(9).longValue() - ROUNDING_NANOS,
                 0,
                 "")
-            : inStory(run, terminal);
+            : inStory(chosen, run, terminal);
     if (stop.node() > run.readExperiment().cluster().nodes()) {
-      throw CommandFailure.usage("--step: this run has no node n" + stop.node());
+      throw CommandFailure.usage("--debug: this run has no node n" + stop.node());
     }
     if (stop.node() == 0) {
       terminal.warn(
           "labrys: no node takes this step, so the replay stops at the nearest step of any node; to"
-              + " choose one, use --step n2@1.25s\n");
+              + " choose one, use --debug=n2@1.25s\n");
     }
-    try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return new DebugSession(terminal, stop, free.getLocalPort());
-    } catch (IOException | IllegalArgumentException e) {
-      throw CommandFailure.usage(
-          "--debug-port %d can't be used: %s".formatted(port, e.getMessage()));
+    return new DebugSession(terminal, stop, port());
+  }
+
+  /// Returns the port of this JVM's own agent if it has one, and otherwise a free one.
+  private static int port() throws IOException {
+    Matcher agent =
+        AGENT_PORT.matcher(
+            String.join(" ", ManagementFactory.getRuntimeMXBean().getInputArguments()));
+    if (agent.find()) {
+      return Integer.parseInt(agent.group(1));
+    }
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return free.getLocalPort();
     }
   }
 
-  private DebugSession.Stop inStory(RunFolder run, Terminal terminal) throws IOException {
+  private static DebugSession.Stop inStory(String step, RunFolder run, Terminal terminal)
+      throws IOException {
     Optional<Violation.Id> target = run.readTarget();
     Story story =
         RunChecker.read(run).stories().stream()
             .min(Comparator.comparing(each -> !target.equals(Optional.of(each.violation().id()))))
             .orElseThrow(() ->
                 CommandFailure.usage(
-                    "this run has no violation; choose a step, as in --step n2@1.25s"));
+                    "this run has no violation; choose a step, as in --debug=n2@1.25s"));
     terminal.warn(StoryText.of(story) + "\n");
     List<Story.Step> steps = story.withoutContext().steps();
-    if (step != null && !(step.matches("[1-9]\\d?") && Integer.parseInt(step) <= steps.size())) {
+    if (!step.isEmpty() && !(step.matches("[1-9]\\d?") && Integer.parseInt(step) <= steps.size())) {
       throw CommandFailure.usage(
-          "--step takes a number from 1 to %d, or a node and a time such as n2@1.25s"
+          "--debug takes a number from 1 to %d, or a node and a time such as n2@1.25s"
               .formatted(steps.size()));
     }
     // An outage has no violating step, but its cycle shows what goes wrong.
     Optional<Story.Step> chosen =
-        step != null
+        !step.isEmpty()
             ? Optional.of(steps.get(Integer.parseInt(step) - 1))
             : Stream.of(Story.Kind.VIOLATION, Story.Kind.REPEATED)
                 .flatMap(

@@ -87,8 +87,7 @@ final class DebugSession implements Observer {
     if (debuggee.pid() == ProcessHandle.current().pid()
         && !ManagementFactory.getRuntimeMXBean().getInputArguments().contains(agent)) {
       throw CommandFailure.usage(
-          "these nodes run in Labrys's own JVM; add --debug-port %d, and set JAVA_TOOL_OPTIONS=%s"
-              .formatted(port, agent));
+          "these nodes run in Labrys's own JVM; set JAVA_TOOL_OPTIONS=" + agent);
     }
     hasStopped = true;
     long nanos = Objects.requireNonNull(simulation).nowNanos();

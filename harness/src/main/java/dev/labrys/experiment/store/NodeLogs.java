@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Reads node logs and converts their timestamps to times relative to the start of the run.
 ///
@@ -23,6 +25,8 @@ public final class NodeLogs {
   private static final int MAX_LINES = 100_000;
   private static final int MAX_LINE_LENGTH = 2_000;
   private static final JsonFactory JSON = new JsonFactory();
+  private static final Pattern LEVEL =
+      Pattern.compile("\\b(FATAL|SEVERE|ERROR|WARN|WARNING|INFO|DEBUG|TRACE)\\b");
 
   /// Fields that the report shows in separate columns.
   private static final List<String> COLUMN_FIELDS = List.of("time", "nanos", "node", "level");
@@ -70,7 +74,7 @@ public final class NodeLogs {
 
   private static RunReport.LogLine parse(String line, long originNanos, long lastTimestamp) {
     long time = lastTimestamp;
-    RunReport.Level level = RunReport.Level.INFO;
+    RunReport.Level level = null;
     StringBuilder text = new StringBuilder();
     try (JsonParser json = JSON.createParser(line)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
@@ -93,18 +97,25 @@ public final class NodeLogs {
     } catch (IOException e) {
       return parsePlainText(line, lastTimestamp);
     }
-    return new RunReport.LogLine(time, level, text.toString().strip());
+    return new RunReport.LogLine(
+        time, level == null ? levelIn(text) : level, text.toString().strip());
   }
 
   private static RunReport.LogLine parsePlainText(String line, long time) {
     boolean isError = line.contains("Exception") || line.contains("Error");
     return new RunReport.LogLine(
-        time, isError ? RunReport.Level.ERROR : RunReport.Level.INFO, line.strip());
+        time, isError ? RunReport.Level.ERROR : levelIn(line), line.strip());
+  }
+
+  /// Returns the level that a logger has written into a line of text.
+  private static RunReport.Level levelIn(CharSequence line) {
+    Matcher name = LEVEL.matcher(line);
+    return name.find() ? level(name.group()) : RunReport.Level.INFO;
   }
 
   private static RunReport.Level level(String word) {
     return switch (word.toLowerCase(Locale.ROOT)) {
-      case "error", "fatal" -> RunReport.Level.ERROR;
+      case "error", "severe", "fatal" -> RunReport.Level.ERROR;
       case "warn", "warning" -> RunReport.Level.WARNING;
       case "debug", "trace" -> RunReport.Level.DEBUG;
       default -> RunReport.Level.INFO;

@@ -35,8 +35,6 @@ record Facts(
     Execution execution,
     Estimates estimates,
     Faults faults) {
-  private static final Pattern COMPLAINT = Pattern.compile("\\b(ERROR|SEVERE|WARN|WARNING)\\b");
-  private static final Pattern ERROR = Pattern.compile("\\b(ERROR|SEVERE|FATAL)\\b");
   private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]+(Exception|Error)\\b");
   private static final int MAX_RESULTS = 4;
 
@@ -176,7 +174,7 @@ record Facts(
 
   /// Returns the errors that nodes have logged since a time, the most frequent kind first.
   Stream<Fact.Logged> complaints(
-      Predicate<String> nodes, long fromNanos, boolean includesWarnings) {
+      Predicate<String> nodes, long fromNanos, RunReport.Level minLevel) {
     Map<String, Fact.Logged> alike = new LinkedHashMap<>();
     for (RunReport.Node node : report.nodes()) {
       withExceptions(node.log()).stream()
@@ -184,7 +182,7 @@ record Facts(
               nodes.test(node.name())
                   && line.timeNanos() >= fromNanos
                   && line.timeNanos() <= violation.timeNanos())
-          .filter(line -> (includesWarnings ? COMPLAINT : ERROR).matcher(line.text()).find())
+          .filter(line -> line.level().compareTo(minLevel) <= 0)
           .forEach(line ->
               alike.merge(
                   line.text().replaceAll("[\\w-]*\\d[\\w-]*", ""),

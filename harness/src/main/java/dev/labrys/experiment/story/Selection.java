@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// Chooses the facts of a story: from the nodes' events if the run has them, and otherwise from its
 /// faults, leaders and operations alone.
 final class Selection {
-  private static final int MAX_STEPS = 18;
+  private static final int MAX_STEPS = 15;
   private static final int MAX_OPERATIONS = 4;
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
@@ -96,10 +96,16 @@ final class Selection {
             .filter(line -> line.rank() <= Line.REMOTE)
             .sorted(Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos()))
             .toList()) {
-      if (steps.size() < MAX_STEPS && steps.add(line)) {
-        List<Moment> needed =
-            Optional.ofNullable(line.moment()).stream().flatMap(causes::of).toList();
-        lines.stream().filter(other -> needed.contains(other.moment())).forEach(steps::add);
+      List<Moment> needed =
+          Optional.ofNullable(line.moment()).stream().flatMap(causes::of).toList();
+      List<Line> added =
+          Stream.concat(
+                  Stream.of(line), lines.stream().filter(other -> needed.contains(other.moment())))
+              .filter(each -> !steps.contains(each))
+              .distinct()
+              .toList();
+      if (!steps.contains(line) && steps.size() + added.size() <= MAX_STEPS) {
+        steps.addAll(added);
       }
     }
     return List.copyOf(steps);
@@ -426,10 +432,16 @@ final class Selection {
   private void addNotes() {
     // The times of a real node's log are unknown.
     if (facts.record().setup().isSimulated() && violation.kind().isLiveness()) {
-      facts.complaints(_ -> true, stallNanos(), true).limit(MAX_COMPLAINTS).forEach(notes::add);
+      facts
+          .complaints(_ -> true, stallNanos(), RunReport.Level.WARNING)
+          .limit(MAX_COMPLAINTS)
+          .forEach(notes::add);
     } else if (execution.has(Feature.PROCESS) && violation.kind() == Violation.Kind.CRASH) {
       facts
-          .complaints(violation.nodes()::contains, violation.timeNanos() - CRASH_NANOS, false)
+          .complaints(
+              violation.nodes()::contains,
+              violation.timeNanos() - CRASH_NANOS,
+              RunReport.Level.ERROR)
           .limit(MAX_COMPLAINTS)
           .forEach(notes::add);
     }

@@ -197,7 +197,7 @@ final class DebuggingTest {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     Terminal terminal = CommandLineResult.terminal(project.root(), "", output, output);
     FutureTask<Integer> replay =
-        new FutureTask<>(() -> Labrys.run(terminal, "replay", run, "--trust", "--debug"));
+        new FutureTask<>(() -> Labrys.run(terminal, "replay", "--trust", "--debug", run));
     Thread thread = Thread.ofPlatform().name("replay").start(replay);
     Process debugger = null;
     try {

@@ -54,7 +54,7 @@ final class StoriesTest {
     Story story = story(mutant);
 
     assertThat(steps(story))
-        .hasSizeBetween(3, 21)
+        .hasSizeBetween(3, 15)
         .isSortedAccordingTo(Comparator.comparingLong(Story.Step::order));
     assertThat(steps(story).getLast().kind()).isEqualTo(Story.Kind.VIOLATION);
     assertThat(steps(story).getLast().text()).containsPattern(pattern);
