@@ -92,6 +92,7 @@
           <include>sdk/**</include>
           <include>goroutines/**</include>
           <include>jvm/runtime/**</include>
+          <include>stub/**</include>
           <include>templates/**</include>
         </includes>
         <excludes>

@@ -1,11 +1,11 @@
 name: consul
 description: HashiCorp Consul, a service registry with a key/value store
-needs:
-  consul: "install Consul, such as conda-forge's package consul"
-version: consul version
-build: "{java-home}/bin/javac -cp {labrys-classpath} -d {build} {here}/ConsulGateway.java"
+program: consul
+install: [sh, "{here}/../install/conda.sh", "consul={version}"]
+version: "{program} version"
+build: [sh, "{here}/../gateway/build.sh", "{here}"]
 start:
-  - consul
+  - "{program}"
   - agent
   - -server
   - -bootstrap-expect=3
@@ -24,24 +24,14 @@ start:
   - -hcl=disable_update_check = true
   - "{others}"
 member-format: "-retry-join={dial-host}"
-gateway:
-  - "{java-home}/bin/java"
-  - -Xmx128m
-  - -XX:+UseSerialGC
-  - -XX:TieredStopAtLevel=1
-  - -cp
-  - "{build}:{labrys-classpath}"
-  - ConsulGateway
-  - "{listen-host}"
-  - "{listen-port}"
-  - "{node}"
-  - "{reads}"
+gateway: "{build}/gateway -listen={listen} -node={node} -reads={reads}"
 credentials: [tls, server-name, password]
 addresses: ip
 log-patterns: {snapshot-transfer: Installed remote snapshot, compaction: compacting logs}
 election-timeout: 2s
 status: true
 settings:
+  version: installed
   reads: consistent
 verify:
   - expect: valid

@@ -103,6 +103,7 @@ upgrade:
 downgrade:
   before: [{request: "downgrade {target-version}", on: each}]
   after: [{request: "cluster-version {target-version}", on: each}]
+cluster-sizes: [3, 3, 3, 3, 1, 4, 5]
 vary:
   learners: [true, false]
   pre-vote: [true, false]

@@ -117,15 +117,19 @@ public final class SavedRuns {
                   run.experiment(), finding.violation().id(), campaign.examples(finding), deadline);
           List<String> notes = new ArrayList<>(result.notes());
           if (result.outlier().isPresent()) {
-            Reproduction second =
-                Reproduction.write(trials, result.outlier().get(), finding.violation());
-            second.withNotes(
-                hints
-                    .of(second.experiment(), finding.violation().id(), List.of(), deadline)
-                    .notes());
-            notes.add(
-                "Another run has this symptom, but ran other code, and may have another cause. Its story is in %s."
-                    .formatted(second.folder().name()));
+            attempt(
+                "no second story",
+                () -> {
+                  Reproduction second =
+                      Reproduction.write(trials, result.outlier().get(), finding.violation());
+                  second.withNotes(
+                      hints
+                          .of(second.experiment(), finding.violation().id(), List.of(), deadline)
+                          .notes());
+                  notes.add(
+                      "Another run has this symptom, but ran other code, and may have another cause. Its story is in %s."
+                          .formatted(second.folder().name()));
+                });
           }
           Reproduction hinted = run.withNotes(notes);
           if (shrunk.replace(finding.key(), hinted) == null) {

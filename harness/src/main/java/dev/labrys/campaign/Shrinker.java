@@ -84,6 +84,8 @@ public final class Shrinker {
   /// The number of seeds with which no single reduction of the best run has shown the violation.
   private int exhaustedSeeds;
 
+  private boolean isNormalized;
+
   /// The simulated runs without the violation, which need not be repeated.
   private final Set<Experiment> rejected = ConcurrentHashMap.newKeySet();
 
@@ -195,15 +197,20 @@ public final class Shrinker {
     }
     while (!isStopped() && !isFinished()) {
       int seeds = nextSeeds();
-      if (!reduce() && !isStopped()) {
-        if (!isReal() && seeds == 1) {
-          // A shorter run heals its faults sooner than the plan says.
-          attempt(with(sample.injected()));
-        }
+      boolean hasChanged = reduce() || (!isReal() && normalize());
+      if (!hasChanged && !isStopped()) {
         exhaustedSeeds = seeds;
       }
     }
     return Optional.of(best);
+  }
+
+  /// Replaces the plan by what it has injected, because a shorter run heals its faults sooner than
+  /// the plan says.
+  private boolean normalize() throws IOException {
+    boolean hasChanged = !isNormalized && attempt(with(sample.injected()));
+    isNormalized = true;
+    return hasChanged;
   }
 
   private boolean isFinished() {
@@ -359,6 +366,7 @@ public final class Shrinker {
     sample = smaller;
     best = smaller.experiment();
     exhaustedSeeds = 0;
+    isNormalized = false;
     accepted++;
     attemptsOfAccepted += attempts;
   }

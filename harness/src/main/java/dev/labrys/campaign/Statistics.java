@@ -3,6 +3,7 @@ package dev.labrys.campaign;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.Trial;
 import dev.labrys.record.Entry;
@@ -21,8 +22,10 @@ public record Statistics(
     long operations,
     long slowestRecoveryNanos,
     long partlyAuditedRuns,
-    Coverage coverage) {
-  public static final Statistics NONE = new Statistics(List.of(), 0, 0, 0, Coverage.NONE);
+    Coverage coverage,
+    CrashPointCoverage crashPoints) {
+  public static final Statistics NONE =
+      new Statistics(List.of(), 0, 0, 0, Coverage.NONE, CrashPointCoverage.NONE);
 
   static Statistics of(Trial trial) {
     boolean isPartlyAudited =
@@ -41,7 +44,8 @@ public record Statistics(
             .max()
             .orElse(0),
         isPartlyAudited ? 1 : 0,
-        trial.coverage());
+        trial.coverage(),
+        CrashPointCoverage.of(trial.record().events()));
   }
 
   Statistics plus(Statistics other) {
@@ -50,6 +54,7 @@ public record Statistics(
         operations + other.operations,
         Math.max(slowestRecoveryNanos, other.slowestRecoveryNanos),
         partlyAuditedRuns + other.partlyAuditedRuns,
-        coverage.plus(other.coverage));
+        coverage.plus(other.coverage),
+        crashPoints.plus(other.crashPoints));
   }
 }

@@ -7,7 +7,6 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.watch.LogTail;
-import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.experiment.host.HostMonitor;
 import dev.labrys.experiment.host.StallCause;
 import dev.labrys.record.Entry;
@@ -26,10 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/// Polls each node ten times a second, and records its status, exits and logged crashes, until it
-/// is closed.
+/// Polls each node, and records its status, exits and logged crashes, until it is closed.
 final class ClusterMonitor implements AutoCloseable {
-  static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -93,7 +90,7 @@ final class ClusterMonitor implements AutoCloseable {
           observe(node);
         },
         failure -> {
-          long next = timeline.nowNanos() + INTERVAL_NANOS;
+          long next = timeline.nowNanos() + cluster.pollInterval().toNanos();
           timeline.at(next, () -> poll(node, next));
           if (failure.orElse(null) instanceof RuntimeException bug) {
             throw bug;
@@ -131,18 +128,16 @@ final class ClusterMonitor implements AutoCloseable {
                 new UnexpectedExit(exit.code(), exit.isMemoryKill(), excerpt, exit.start())));
       }
       long nowNanos = timeline.nowNanos();
-      cluster
-          .liveLog(node)
-          .flatMap(ClusterMonitor::takeCrashLine)
+      takeCrashLine(node)
           .ifPresent(line ->
               recorder.record(new Entry.CrashLogged(node.name(), line, watch.searchedNanos)));
       watch.searchedNanos = nowNanos;
     }
   }
 
-  private static Optional<String> takeCrashLine(NodeLog log) {
+  private Optional<String> takeCrashLine(NodeId node) {
     try {
-      return log.takeCrashLine().map(LogTail::truncateLine);
+      return cluster.takeCrashLine(node).map(LogTail::truncateLine);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -255,7 +255,8 @@ final class RealRun {
           drive(
               phases,
               plan,
-              new RealConnector(started, experiment.load().timeout(), timeline),
+              new ProgramConnector(
+                  started.program(), started.cluster(), experiment.load().timeout(), timeline),
               started);
         } catch (IOException | RuntimeException e) {
           phases.heal();

@@ -196,7 +196,7 @@ final class RunPhases implements ClientPool.Listener {
     finish(load);
     if (!plan.ending().permanent().isEmpty()) {
       // The record must show that those nodes are back before the audit ends.
-      clock.advance(ClusterMonitor.INTERVAL_NANOS);
+      clock.advance(cluster.pollInterval().toNanos());
     }
   }
 
@@ -223,7 +223,7 @@ final class RunPhases implements ClientPool.Listener {
 
   private boolean mayEndEarly() {
     return experiment.nemesis().plan().ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED
-        && quiet.hasRecovered(timeline.nowNanos() - 2 * ClusterMonitor.INTERVAL_NANOS);
+        && quiet.hasRecovered(timeline.nowNanos() - 2 * cluster.pollInterval().toNanos());
   }
 
   private void onPlanFinished() {

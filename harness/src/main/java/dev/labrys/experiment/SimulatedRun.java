@@ -6,8 +6,11 @@ import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
@@ -15,6 +18,7 @@ import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.FaultOption;
 import dev.labrys.nemesis.Target;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Milestone;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
@@ -29,10 +33,14 @@ import dev.labrys.sim.SimClient;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimTimeline;
 import dev.labrys.sim.Simulation;
+import dev.labrys.sim.binary.BinaryCluster;
+import dev.labrys.sim.binary.BinarySystem;
 import dev.labrys.workload.ClientPool;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
@@ -69,6 +77,17 @@ final class SimulatedRun {
         if (leadership.map(before -> !isLeader || before.term() != state.term()).orElse(isLeader)) {
           recorder.record(new Entry.RoleChanged(node, isLeader, state.term()));
         }
+      }
+    }
+  }
+
+  /// Counts the milestones in what each node prints.
+  private record LoggedMilestones(LogPatterns patterns, Map<Integer, Map<Milestone, Long>> counts)
+      implements Observer {
+    @Override
+    public void output(long nanos, int node, Output output) {
+      if (output instanceof Output.Print(String line)) {
+        patterns.count(line, counts.computeIfAbsent(node, _ -> new TreeMap<>()));
       }
     }
   }
@@ -110,9 +129,15 @@ final class SimulatedRun {
       simulation.observe(new FeatureObserver(recorder, simulation.features()));
       simulation.observe(raft);
       simulation.onCrash((node, reason) -> onCrash(recorder, node, reason));
+      SimCluster cluster = new SimCluster(simulation);
+      cluster.crashPoints().onCrash(recorder::record);
       simulation.onNewSituation(() -> recorder.record(new Entry.Reached(simulation.reached())));
       try {
-        run(simulation, recorder);
+        if (system instanceof BinarySystem binaries) {
+          runBinaries(binaries, simulation, cluster, recorder);
+        } else {
+          run(simulation, cluster, recorder);
+        }
       } catch (ViolationException _) {
         // The record shows it.
       } catch (LimitException e) {
@@ -127,6 +152,9 @@ final class SimulatedRun {
         recorder.record(new Entry.Remark(Feature.INEXACT_REPLAY));
       }
       recorder.record(new Entry.Reached(simulation.reached()));
+      if (simulation.features().contains(Feature.PROCESS)) {
+        recorder.record(new Entry.CrashPointsSeen(cluster.crashPoints().seen()));
+      }
       recorder.finish();
       return new Result(recorder, raft);
     } catch (InterruptedException e) {
@@ -151,7 +179,9 @@ final class SimulatedRun {
     List<Integer> all = IntStream.rangeClosed(1, experiment.cluster().nodes()).boxed().toList();
     List<Integer> rest =
         all.stream().filter(node -> !removed.contains(NodeId.numbered(node))).toList();
-    return !rest.isEmpty() && experiment.cluster().tolerances().contains(Tolerance.NEW_NODES)
+    return !(system instanceof BinarySystem)
+            && !rest.isEmpty()
+            && experiment.cluster().tolerances().contains(Tolerance.NEW_NODES)
         ? rest
         : all;
   }
@@ -182,9 +212,9 @@ final class SimulatedRun {
     return continues;
   }
 
-  private void run(Simulation simulation, RunRecorder recorder)
+  private void run(Simulation simulation, SimCluster cluster, RunRecorder recorder)
       throws IOException, InterruptedException {
-    SimCluster cluster = new SimCluster(simulation);
+
     FaultPlan plan = FaultPlan.of(context, cluster);
     PendingRequests requests = new PendingRequests();
     if (simulation.features().contains(Feature.ALWAYS_REPLIES)) {
@@ -192,29 +222,63 @@ final class SimulatedRun {
     }
     simulation.start();
     SimTimeline timeline = new SimTimeline(simulation);
-    RunPhases phases =
-        new RunPhases(
-            context,
-            cluster,
-            timeline,
-            recorder,
-            nanos -> {
-              context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
-              simulation.run(nanos);
-            });
-    phases.run(
-        plan,
-        (nodes, routing, operations, listener) ->
-            ClientPool.simulated(
-                nodes.stream()
-                    .map(node -> client(simulation, cluster.nodes().indexOf(node) + 1, routing))
-                    .toList(),
-                timeline,
-                operations,
-                listener));
+    phases(simulation, cluster, timeline, recorder)
+        .run(
+            plan,
+            (nodes, routing, operations, listener) ->
+                ClientPool.simulated(
+                    nodes.stream()
+                        .map(node -> client(simulation, cluster.nodes().indexOf(node) + 1, routing))
+                        .toList(),
+                    timeline,
+                    operations,
+                    listener));
     simulation.runUntil(
         requests::isEmpty, simulation.nowNanos() + experiment.nemesis().recovery().toNanos());
     requests.oldest().ifPresent(recorder::record);
+  }
+
+  private void runBinaries(
+      BinarySystem binaries, Simulation simulation, SimCluster hardware, RunRecorder recorder)
+      throws IOException, InterruptedException {
+    LoggedMilestones milestones =
+        new LoggedMilestones(experiment.cluster().tested().logPatterns(), new TreeMap<>());
+    simulation.observe(milestones);
+    try (BinaryCluster cluster = new BinaryCluster(simulation, hardware, binaries)) {
+      FaultPlan plan = FaultPlan.of(context, cluster);
+      if (plan.plan().initialFaults().stream()
+          .anyMatch(fault -> fault.kind() == FaultKind.CRASH_POINT)) {
+        cluster.startCold();
+      } else {
+        cluster.start();
+      }
+      phases(simulation, cluster, cluster.fibers(), recorder)
+          .run(
+              plan,
+              new ProgramConnector(
+                  cluster.program(), cluster, experiment.load().timeout(), cluster.fibers()));
+      cluster
+          .program()
+          .malformedStatuses()
+          .forEach(reason -> recorder.record(new Entry.AdapterFailed(reason)));
+    }
+    milestones.counts.forEach((node, counts) ->
+        counts.forEach((milestone, count) ->
+            recorder.record(
+                new Entry.MilestoneLogged(NodeId.numbered(node).name(), milestone, count))));
+  }
+
+  private RunPhases phases(
+      Simulation simulation, Cluster cluster, Timeline timeline, RunRecorder recorder) {
+    return new RunPhases(
+        context,
+        cluster,
+        timeline,
+        recorder,
+        nanos -> {
+          context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
+          simulation.run(nanos);
+        });
   }
 
   private SimClient client(Simulation simulation, int node, Client.Routing routing) {

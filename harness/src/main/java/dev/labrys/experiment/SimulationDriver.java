@@ -6,12 +6,14 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sim.SimCluster;
+import dev.labrys.sim.binary.BinarySystem;
 import dev.labrys.system.file.Workspace;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Runs nodes in the simulator: in its own process, in an adapter's, or on the simulated JVM.
+/// Runs nodes in the simulator: in its own process, in an adapter's, or on the simulated operating
+/// system.
 public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements Driver {
   @Override
   public void check() {
@@ -20,12 +22,16 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return SimCluster.capabilities(system().features());
+    return system() instanceof BinarySystem binaries
+        ? binaries.capabilities()
+        : SimCluster.capabilities(system().features());
   }
 
   @Override
   public Optional<String> version() {
-    return workspace.version(plan.tested(), plan.settings());
+    return system() instanceof BinarySystem binaries
+        ? Optional.of(binaries.version())
+        : workspace.version(plan.tested(), plan.settings());
   }
 
   @Override

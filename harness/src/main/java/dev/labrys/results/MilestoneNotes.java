@@ -12,7 +12,7 @@ final class MilestoneNotes {
   private MilestoneNotes() {}
 
   static List<String> of(Scope scope, Coverage coverage) {
-    if (scope.isSimulated() || scope.scenarios().isEmpty() || coverage.milestones().isEmpty()) {
+    if (scope.scenarios().isEmpty() || coverage.milestones().isEmpty()) {
       return List.of();
     }
     List<String> reached = new ArrayList<>();

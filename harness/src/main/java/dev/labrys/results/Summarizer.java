@@ -7,6 +7,7 @@ import dev.labrys.campaign.Tally;
 import dev.labrys.campaign.Undecided;
 import dev.labrys.campaign.Verdict;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.spec.KnownFinding;
@@ -130,6 +131,17 @@ public record Summarizer(
       String prefix = results.night().isPresent() ? part.label() + ": " : "";
       MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
           .forEach(note -> notes.add(prefix + note));
+      CrashPointCoverage points = part.tally().statistics().crashPoints();
+      if (!points.seen().isEmpty() && !part.scope().scenarios().isEmpty()) {
+        notes.add(
+            "%s%,d of the %,d crash points seen were tried: %,d with a kill, and %,d with a power loss"
+                .formatted(
+                    prefix,
+                    points.tried(),
+                    points.seen().size(),
+                    points.killed().size(),
+                    points.poweredOff().size()));
+      }
       long partlyAudited = part.tally().statistics().partlyAuditedRuns();
       if (partlyAudited > 0) {
         notes.add(

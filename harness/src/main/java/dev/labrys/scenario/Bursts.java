@@ -38,7 +38,7 @@ final class Bursts {
           "step-bursts",
           "Faults hit a node and its peer right after a random step",
           new Scenario.Weight(40, 1, 1),
-          List.of(Need.SIMULATION, Need.nodes(2)),
+          List.of(Need.STEPS, Need.nodes(2)),
           run ->
               draw(run, List.of(repeated(run, new Condition(Condition.Kind.STEP, 1), run.end()))));
 
@@ -47,7 +47,7 @@ final class Bursts {
           "situation-bursts",
           "Faults hit the nodes of a rare situation as soon as it occurs",
           new Scenario.Weight(50, 1, 1),
-          List.of(Need.SIMULATION, Need.nodes(2)),
+          List.of(Need.STEPS, Need.nodes(2)),
           run -> draw(run, inSituations(run, run.end())));
 
   private Bursts() {}

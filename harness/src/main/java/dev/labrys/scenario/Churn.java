@@ -34,7 +34,7 @@ final class Churn {
           "Voters and learners change constantly, down to a single voter",
           new Scenario.Weight(90, 1, 1),
           List.of(
-              Need.SIMULATION,
+              Need.STEPS,
               Need.nodes(2),
               Need.tolerance(Tolerance.MEMBERSHIP_CHANGES),
               Need.fault(REMOVE.on(ONE))),

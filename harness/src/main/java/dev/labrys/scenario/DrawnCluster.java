@@ -40,6 +40,7 @@ record DrawnCluster(
       EnumSet.of(
           FaultKind.KILL,
           FaultKind.CRASH,
+          FaultKind.CRASH_POINT,
           FaultKind.PAUSE,
           FaultKind.POWER_LOSS,
           FaultKind.DISK_STALL,
@@ -67,7 +68,8 @@ record DrawnCluster(
 
   /// Returns whether a removed node must reach the others to rejoin, which rules out other faults.
   boolean rejoinsEmpty() {
-    return !profile.isSimulated() && system.rejoinsEmpty(plan.systemSettings());
+    return (profile == Profile.BINARIES || !profile.isSimulated())
+        && system.rejoinsEmpty(plan.systemSettings());
   }
 
   /// Returns the families of commands that the cluster allows.

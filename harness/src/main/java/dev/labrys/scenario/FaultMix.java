@@ -66,6 +66,7 @@ import dev.labrys.cluster.Runbook;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
@@ -173,6 +174,9 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
                 () -> CUT_CLIENTS.on(minorityTarget()),
                 () -> TRANSFER.on(ONE),
                 () -> SNAPSHOT.on(draw.any(LEADER, ONE, ALL))));
+    if (cluster.profile() == Profile.BINARIES) {
+      generators.add(() -> FaultKind.STALL_SLEEP.on(minorityTarget()));
+    }
     generators.add(this::hardware);
     generators.add(() -> CAMPAIGN.on(ONE));
     if (cluster.profile().mixesMembershipChanges()) {

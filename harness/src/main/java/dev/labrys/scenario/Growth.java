@@ -25,7 +25,7 @@ final class Growth {
           "The cluster starts with few voters, and empty nodes join during failovers",
           new Scenario.Weight(30, 1, 1),
           List.of(
-              Need.SIMULATION,
+              Need.STEPS,
               Need.nodes(2),
               Need.tolerance(Tolerance.NEW_NODES),
               Need.fault(REMOVE.on(ONE))),

@@ -38,7 +38,7 @@ final class Interruption {
           "interruption",
           "The last faults interrupt one election, catch-up or admin operation",
           new Scenario.Weight(140, 1, 1),
-          List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ISOLATE.on(LEADER))),
+          List.of(Need.STEPS, Need.SPARE_NODE, Need.fault(ISOLATE.on(LEADER))),
           Interruption::draw);
 
   private static final List<Operation> OPERATIONS =

@@ -55,7 +55,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     int clients = (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20));
     double rate =
         switch (cluster.profile()) {
-          case SIMULATED, SERVERS -> simulatedRate(choice, time);
+          case SIMULATED, SERVERS, BINARIES -> simulatedRate(choice, time);
           // The processors are the limit, and are better spent on elections than on requests.
           case FAST -> draw.any(25, 25, 50, 100);
           case SLOW -> slowRate();
@@ -90,7 +90,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
       return new Choice(draw.anyOf(own));
     }
     // Without events, a write that one node lacks shows only until its key is written again.
-    if (cluster.profile() == Profile.SERVERS && draw.chance(50)) {
+    if (cluster.profile().simulatesServers() && draw.chance(50)) {
       return MANY_KEYS;
     }
     if (system.defaultWorkload().equals(REGISTER.workload())) {
@@ -98,7 +98,9 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
       return draw.anyOf(List.of(REGISTER, READS));
     }
     // With only get, put and cas, other workloads read and rewrite an ever-growing value.
-    if (cluster.hasKeyValueClients() || (isReal && !ownsAll && draw.chance(60))) {
+    if (cluster.hasKeyValueClients()
+        || cluster.profile() == Profile.BINARIES
+        || (isReal && !ownsAll && draw.chance(60))) {
       return draw.anyOf(List.of(REGISTER, REGISTER, READS, CAS, CAS));
     }
     return isReal && draw.chance(40) ? READS : draw.anyOf(ALL_WORKLOADS);
@@ -111,7 +113,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
     double drawn = (choice.isMostlyReads() ? 20 : draw.any(4, 10, 20)) / election;
     double min = (choice.isMostlyReads() ? 10 : 4) / election;
-    if (cluster.profile() == Profile.SERVERS) {
+    if (cluster.profile().simulatesServers()) {
       // A request costs a whole server as much as many timers.
       return Math.ceil(draw.chance(10) ? drawn : (choice.isMostlyReads() ? 5 : 3) / election);
     }

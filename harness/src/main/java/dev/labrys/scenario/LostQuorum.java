@@ -49,7 +49,11 @@ final class LostQuorum {
                 .after(
                     outage + recovery,
                     inject(
-                        draw.any(KILL, KILL, ISOLATE).on(draw.any(ACTOR, ACTOR, ACTOR, MINORITY)),
+                        draw.any(KILL, KILL, ISOLATE)
+                            .on(
+                                Need.STEPS.unmetBy(run.cluster()).isEmpty()
+                                    ? draw.any(ACTOR, ACTOR, ACTOR, MINORITY)
+                                    : MINORITY),
                         draw.range(0.1, 1))));
     // The actor remains the first leader, even while there is none.
     Step once = run.steps().after(1.5, Steps.batch(steps)).when(Condition.of(Situation.NEW_LEADER));

@@ -1,5 +1,6 @@
 package dev.labrys.scenario;
 
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
@@ -16,6 +17,13 @@ interface Need {
   Need SIMULATION =
       that(cluster -> cluster.profile().isSimulated(), "it needs a simulated cluster");
 
+  /// The nemesis can react to single steps of the nodes.
+  Need STEPS =
+      cluster ->
+          SIMULATION
+              .unmetBy(cluster)
+              .or(() -> cluster.capabilities().unsupportedReason(Capability.OBSERVE_STEPS));
+
   /// The many runs of a simulated library reach the same states by chance.
   Need SERVERS =
       that(
@@ -23,7 +31,7 @@ interface Need {
 
   /// Libraries reach the same states sooner under the adversary.
   Need SIMULATED_SERVERS =
-      that(cluster -> cluster.profile() == Profile.SERVERS, "it needs simulated servers");
+      that(cluster -> cluster.profile().simulatesServers(), "it needs simulated servers");
 
   /// Returns why `cluster` does not meet this need, for users; empty if it does.
   Optional<String> unmetBy(DrawnCluster cluster);

@@ -14,6 +14,8 @@ enum Profile {
   SIMULATED(1.7, 0, 15, 45, 95),
   /// Simulated servers. Like real ones, they are mostly observed through their clients.
   SERVERS(1.7, 50, 50, 35, 100),
+  /// Simulated binaries, which are also started and administered like real ones.
+  BINARIES(0, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.
   FAST(0, 65, 75, 35, 100),
   /// Any other real cluster.
@@ -71,11 +73,18 @@ enum Profile {
     if (cluster.deployment() != Deployment.SIMULATION) {
       return real;
     }
+    if (cluster.tested().simulatesBinaries(cluster.deployment())) {
+      return BINARIES;
+    }
     return cluster.tested().simulatesServers(cluster.deployment()) ? SERVERS : SIMULATED;
   }
 
   boolean isSimulated() {
-    return this == SIMULATED || this == SERVERS;
+    return this == SIMULATED || simulatesServers();
+  }
+
+  boolean simulatesServers() {
+    return this == SERVERS || this == BINARIES;
   }
 
   static List<Integer> sizes(ClusterPlan cluster) {
@@ -95,8 +104,11 @@ enum Profile {
     if (isSimulated()) {
       long timeout = draw.nanos(draw.any(2, 5, 10));
       // Each step of a child process costs a round trip.
-      double length = cluster.hasKeyValueClients() ? draw.any(6, 6, 10, 15) : draw.any(8, 15, 25);
-      if (this == SERVERS) {
+      double length =
+          cluster.hasKeyValueClients() || this == BINARIES
+              ? draw.any(6, 6, 10, 15)
+              : draw.any(8, 15, 25);
+      if (simulatesServers()) {
         recovery = Math.max(recovery, MIN_RECOVERY);
       }
       return new Timing(timeout, recovery + timeout, length, 1, Double.POSITIVE_INFINITY);

@@ -20,7 +20,7 @@ final class Replacement {
           "Nodes leave for good, and others join under new identities",
           new Scenario.Weight(60, 1, 1),
           List.of(
-              Need.SIMULATION,
+              Need.STEPS,
               Need.nodes(3),
               Need.tolerance(Tolerance.REPLACEMENTS),
               Need.tolerance(Tolerance.NEW_NODES),

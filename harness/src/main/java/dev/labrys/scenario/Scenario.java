@@ -36,6 +36,7 @@ public record Scenario(
       return switch (profile) {
         case SIMULATED -> simulated;
         case SERVERS -> simulated + 2 * fast;
+        case BINARIES -> simulated / 2 + 2 * fast;
         case FAST -> fast;
         case SLOW -> slow;
       };

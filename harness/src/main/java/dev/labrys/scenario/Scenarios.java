@@ -44,7 +44,9 @@ public final class Scenarios {
           Interruption.SCENARIO,
           LostQuorum.SCENARIO,
           StaggeredReturn.SCENARIO,
-          Replacement.SCENARIO);
+          Replacement.SCENARIO,
+          CrashPointScenarios.FIRST_START,
+          CrashPointScenarios.MAINTENANCE);
 
   private Scenarios() {}
 

@@ -49,7 +49,7 @@ final class SoleWitness {
     Step after =
         inject(absence(run, nodes.subList(middle + 1, nodes.size())), draw.exactly(length));
     double start = run.cluster().profile().warmUp + draw.between(0.1, 1) * length;
-    if (run.cluster().profile().isSimulated()
+    if (Need.STEPS.unmetBy(run.cluster()).isEmpty()
         && run.cluster().system().reportsStatus()
         && draw.chance(70)) {
       return run.healed(rotation(run), run.cluster().profile().warmUp + 8);

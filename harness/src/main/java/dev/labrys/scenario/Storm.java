@@ -34,7 +34,7 @@ final class Storm {
 
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
-    double end = run.cluster().profile() == Profile.SERVERS ? draw.any(5, 10) : draw.any(10, 20);
+    double end = run.cluster().profile().simulatesServers() ? draw.any(5, 10) : draw.any(10, 20);
     List<Step> steps = new ArrayList<>();
     List<Step> deposing =
         run.cluster().possible(Steps.DEPOSING).stream()

@@ -3,6 +3,7 @@ package dev.labrys.campaign;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.KnownFinding;
@@ -62,7 +63,7 @@ public final class Tallies {
           evidence,
           findings,
           undecided,
-          new Statistics(List.of(version), 100, 0, 0, Coverage.NONE));
+          new Statistics(List.of(version), 100, 0, 0, Coverage.NONE, CrashPointCoverage.NONE));
     }
   }
 

@@ -126,6 +126,21 @@ final class EtcdRaftHuntTest {
   }
 
   @Test
+  void savesASecondRunIfOtherCodeCausesTheSameSymptom() throws IOException {
+    editLibrary(
+        "func \\(r \\*raft\\) Step\\(.*",
+        """
+        $0
+        if m.GetType() == pb.MsgSnap && r.Term == 3 || m.GetType() == pb.MsgTimeoutNow && r.Term == 2 { panic("planted") }\
+        """);
+
+    CommandLineResult hunt = hunt("--set library=./raft --set fixes=all --runs 40");
+
+    assertThat(hunt.out()).contains("Another run has this symptom, but ran other code");
+    assertThat(RunStore.list(folder.resolve("runs"))).hasSize(3);
+  }
+
+  @Test
   void namesTheFixes() {
     CommandLineResult hunt = hunt("--set fixes=all-but:typo");
 

@@ -13,6 +13,7 @@ import dev.labrys.campaign.Tally;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.report.Summary;
 import dev.labrys.report.Summary.Novelty;
@@ -206,7 +207,7 @@ final class SummaryTest {
             List.of(),
             List.of(),
             List.of(),
-            new Statistics(List.of(), 0, 0, 1, Coverage.NONE));
+            new Statistics(List.of(), 0, 0, 1, Coverage.NONE, CrashPointCoverage.NONE));
 
     assertThat(summarize(Tallies.of(Status.VALID, "1").plus(partly)).notes())
         .anyMatch(note -> note.contains("1 valid run did not audit every replica"));

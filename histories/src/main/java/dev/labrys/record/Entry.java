@@ -62,6 +62,15 @@ public sealed interface Entry {
   /// The trigger of a fault has fired, so the node was terminated and restarted.
   record TriggerFired(String node) implements Entry {}
 
+  /// A trigger has crashed a simulated server right after a file operation.
+  ///
+  /// @param point identifies such operations across runs; empty if it is a routine one
+  record CrashedAfter(String node, String operation, String point, boolean isPowerLoss)
+      implements Entry {}
+
+  /// The crash points that the simulated servers have passed.
+  record CrashPointsSeen(List<String> points) implements Entry {}
+
   /// The fault with this ID may make its target crash with `message`.
   record CrashArmed(long fault, String message) implements Entry {}
 

@@ -36,6 +36,7 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeConditions.Disk;
 import dev.labrys.cluster.NodeConditions.Timers;
 import dev.labrys.cluster.NodeFiles;
@@ -173,6 +174,19 @@ public enum FaultKind {
               FaultEffect.LOSES_UNSYNCED_DATA)
           .conditions(fault -> DEFAULT.with(trigger(fault)))
           .phrases("%s may crash after a message or write", "")),
+  CRASH_POINT(
+      define(
+              "Crashes the target right after the numbered one of its next distinct file operations, and restarts it at once")
+          .targets(ALL, LEADER, ONE)
+          .option(FaultOption.NUMBER, 1, 2, 3, 5, 8, 13)
+          .option(LOSS, CrashTrigger.Loss.values())
+          .needsAll(fault -> point(fault).needs())
+          .effects(FaultEffect.MAY_RESTART_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
+          .effectIf(
+              fault -> fault.get(LOSS) == CrashTrigger.Loss.POWER_LOSS,
+              FaultEffect.LOSES_UNSYNCED_DATA)
+          .conditions(fault -> DEFAULT.with(point(fault)))
+          .phrases("%s may crash after a file operation", "")),
   STOP(
       define("Shuts the target down gracefully, and restarts it when the fault is healed")
           .targets(LEADER, ONE, ALL)
@@ -194,6 +208,15 @@ public enum FaultKind {
           .hazard(Hazard.PAUSE)
           .conditions(_ -> DEFAULT.with(Timers.STALLED))
           .phrases("the timers of %s stop", "the timers of %s resume")),
+  STALL_SLEEP(
+      define("Makes one thread of the target oversleep, while its other threads keep running")
+          .targets(LEADER, ONE)
+          .needs(Capability.STALL_THREADS)
+          .hazard(Hazard.PAUSE)
+          .conditions(_ -> DEFAULT.with(new Timers(NodeConditions.Stall.ONE_THREAD, 0)))
+          .phrases(
+              "the sleeps and timeouts of one thread of %s stop expiring",
+              "the stalled thread of %s resumes")),
   TIMER_DRIFT(
       define("Speeds up or slows down the target's monotonic clock, and therefore its timers")
           .targets(LEADER, ONE, MINORITY, MAJORITY)
@@ -527,6 +550,10 @@ public enum FaultKind {
 
   private static CrashTrigger trigger(Fault fault) {
     return new CrashTrigger(fault.get(AFTER), millionths(fault, CHANCE), fault.get(LOSS));
+  }
+
+  private static CrashTrigger point(Fault fault) {
+    return CrashTrigger.atPoint(fault.get(FaultOption.NUMBER), fault.get(LOSS));
   }
 
   private static boolean truncates(Fault fault) {

@@ -49,6 +49,14 @@ public final class FaultOption<T> {
   public static final FaultOption<CrashTrigger.After> AFTER =
       choice("after", CrashTrigger.After.class);
   public static final FaultOption<CrashTrigger.Loss> LOSS = choice("how", CrashTrigger.Loss.class);
+  public static final FaultOption<Integer> NUMBER =
+      of(
+          "number",
+          Integer.class,
+          text -> {
+            require(text.matches("[1-9]\\d{0,5}"), "expected a positive number");
+            return Integer.valueOf(text);
+          });
   public static final FaultOption<Percentage> CHANCE = probability("chance");
 
   public static final FaultOption<Percentage> TIMER_RATE = nonZero("rate", Timers::drifting);

@@ -2,7 +2,6 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
@@ -187,7 +186,7 @@ final class Rollouts {
                 cluster.state(node) == NodeState.RUNNING
                     && (hasStatus
                         ? cluster.status(node).isPresent() && cluster.leader().isPresent()
-                        : cluster.access(node).address(Program.CLIENT_PORT).isOpen())),
+                        : cluster.access(node).acceptsClients())),
         _ -> {
           if (hasRejoined.get() || obstacle.isPresent() || timeline.nowNanos() >= deadlineNanos) {
             next.run();

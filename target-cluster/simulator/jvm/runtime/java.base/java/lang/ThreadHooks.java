@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.labrys.sim.os.Clock;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,6 @@ import jdk.internal.sim.Calls;
 import jdk.internal.sim.Hook;
 import jdk.internal.sim.Machine;
 import jdk.internal.sim.ProcessHooks;
-import jdk.internal.sim.Scheduler;
 import jdk.internal.sim.Task;
 import jdk.internal.vm.annotation.ChangesCurrentThread;
 
@@ -121,7 +121,7 @@ public final class ThreadHooks {
 
   @Hook(THREAD)
   public static void join(Thread thread, long millis) throws InterruptedException {
-    Scheduler clock = Machine.current().scheduler;
+    Clock clock = Machine.current().clock;
     long startNanos = clock.nowNanos();
     Calls.enter(thread);
     LockSupport.setCurrentBlocker(thread);
@@ -176,7 +176,7 @@ public final class ThreadHooks {
 
   @Hook(UNSAFE)
   public static void park(Object unsafe, boolean isAbsolute, long time) {
-    long relative = time == 0 ? Scheduler.NEVER : time;
+    long relative = time == 0 ? Clock.NEVER : time;
     Task.current()
         .park(
             isAbsolute

@@ -1,10 +1,11 @@
 package java.net;
 
+import dev.labrys.sim.os.net.Network;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.Enumeration;
 import jdk.internal.sim.Hook;
 import jdk.internal.sim.Machine;
-import jdk.internal.sim.net.Network;
 
 /// Host names, and the only network interface.
 public final class NameHooks {
@@ -34,7 +35,7 @@ public final class NameHooks {
   }
 
   @Hook(ADDRESS)
-  public static String getHostFromNameService(InetAddress address) throws SocketException {
+  public static String getHostFromNameService(InetAddress address) throws IOException {
     if (!address.isLoopbackAddress()) {
       return address.getHostAddress();
     }

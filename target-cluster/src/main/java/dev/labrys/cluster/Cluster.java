@@ -193,6 +193,11 @@ public interface Cluster extends AutoCloseable {
   /// Returns the status that `node` reports; empty if the request times out or is not supported.
   Optional<NodeStatus> status(NodeId node);
 
+  /// Returns how often a run should ask for the [#status] of each node.
+  default Duration pollInterval() {
+    return Duration.ofMillis(100);
+  }
+
   /// Returns the leader. If several nodes claim leadership, returns the one with the highest term.
   default Optional<NodeId> leader() {
     Optional<NodeId> leader = Optional.empty();
@@ -225,6 +230,12 @@ public interface Cluster extends AutoCloseable {
   /// Returns the log of `node` if this cluster captures and trims it while the node runs.
   default Optional<NodeLog> liveLog(NodeId node) {
     return Optional.empty();
+  }
+
+  /// Returns the next line with one of the [Program#crashMessages] that `node` has logged.
+  default Optional<String> takeCrashLine(NodeId node) throws IOException {
+    Optional<NodeLog> log = liveLog(node);
+    return log.isPresent() ? log.get().takeCrashLine() : Optional.empty();
   }
 
   /// Returns whether a node whose writes were made to fail may have stopped serving without an

@@ -8,11 +8,23 @@ import java.util.Set;
 /// @param after the kind of action
 /// @param chanceMillionths the probability that an action of that kind triggers the crash
 /// @param loss what the node loses
-public record CrashTrigger(After after, long chanceMillionths, Loss loss) {
+/// @param point if positive, the trigger counts only the writes that are crash points, and fires at
+///   this one
+public record CrashTrigger(After after, long chanceMillionths, Loss loss, int point) {
+  public CrashTrigger(After after, long chanceMillionths, Loss loss) {
+    this(after, chanceMillionths, loss, 0);
+  }
+
+  public static CrashTrigger atPoint(int point, Loss loss) {
+    return new CrashTrigger(After.WRITE, 1_000_000, loss, point);
+  }
 
   /// Returns the capabilities that this trigger needs.
   public Set<Capability> needs() {
     Set<Capability> needs = EnumSet.copyOf(after.needs());
+    if (point > 0) {
+      needs.add(Capability.OBSERVE_FILES);
+    }
     if (loss == Loss.POWER_LOSS) {
       needs.add(Capability.LOSE_UNSYNCED_WRITES);
     }

@@ -27,13 +27,15 @@ public record LogPatterns(Map<Milestone, Pattern> patterns) {
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        for (Map.Entry<Milestone, Pattern> entry : patterns.entrySet()) {
-          if (entry.getValue().matcher(line).find()) {
-            counts.merge(entry.getKey(), 1L, Long::sum);
-          }
-        }
+        count(line, counts);
       }
     }
     return counts;
+  }
+
+  /// Adds one line to the counts.
+  public void count(String line, Map<Milestone, Long> counts) {
+    patterns.forEach((milestone, pattern) ->
+        counts.merge(milestone, pattern.matcher(line).find() ? 1L : 0L, Long::sum));
   }
 }

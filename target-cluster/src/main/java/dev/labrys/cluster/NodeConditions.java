@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /// The faults that currently apply to a node's clocks, disk and files.
@@ -30,17 +32,17 @@ public record NodeConditions(
 
   /// The state of a node's timers.
   ///
-  /// @param areStalled whether timers are prevented from firing
+  /// @param stall which timers are prevented from firing
   /// @param driftMillionths the drift of the monotonic clock in parts per million; negative if it
   ///   runs slow. Independent of the wall clock
-  public record Timers(boolean areStalled, long driftMillionths) {
+  public record Timers(Stall stall, long driftMillionths) {
     private static final long MAX_DRIFT = 500_000;
 
     /// Timers that fire on time.
-    public static final Timers ON_TIME = new Timers(false, 0);
+    public static final Timers ON_TIME = new Timers(Stall.NONE, 0);
 
     /// Timers that never fire.
-    public static final Timers STALLED = new Timers(true, 0);
+    public static final Timers STALLED = new Timers(Stall.ALL, 0);
 
     public Timers {
       if (driftMillionths < -MAX_DRIFT || driftMillionths > MAX_DRIFT) {
@@ -49,15 +51,19 @@ public record NodeConditions(
       }
     }
 
+    public boolean areStalled() {
+      return stall == Stall.ALL;
+    }
+
     /// Returns timers that fire early, or late if negative.
     public static Timers drifting(long millionths) {
-      return new Timers(false, millionths);
+      return new Timers(Stall.NONE, millionths);
     }
 
     /// Returns the combined effect of both. Drifts add up and are clamped to the valid range.
     public Timers and(Timers other) {
       return new Timers(
-          areStalled || other.areStalled,
+          Collections.max(List.of(stall, other.stall)),
           Math.clamp(driftMillionths + other.driftMillionths, -MAX_DRIFT, MAX_DRIFT));
     }
   }
@@ -137,6 +143,9 @@ public record NodeConditions(
     if (timers.areStalled()) {
       capabilities.require(Capability.STALL_TIMERS);
     }
+    if (timers.stall() == Stall.ONE_THREAD) {
+      capabilities.require(Capability.STALL_THREADS);
+    }
     if (timers.driftMillionths() != 0) {
       capabilities.require(Capability.DRIFT_TIMERS);
     }
@@ -146,5 +155,12 @@ public record NodeConditions(
     if (syncDelayNanos != 0) {
       capabilities.require(Capability.DELAY_SYNCS);
     }
+  }
+
+  /// The threads whose timers don't fire.
+  public enum Stall {
+    NONE,
+    ONE_THREAD,
+    ALL
   }
 }

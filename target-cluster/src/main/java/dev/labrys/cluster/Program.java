@@ -58,6 +58,11 @@ public interface Program {
   /// Returns the command that starts the node described by `setup`.
   Launch launch(NodeSetup setup);
 
+  /// Returns the command of the gateway to run beside a simulated node, if clients need one.
+  default Optional<List<String>> gateway(NodeSetup setup, Address listen) {
+    return Optional.empty();
+  }
+
   /// Returns how to tell that a node is ready, if something else has launched it.
   default Readiness readiness() {
     return new Readiness.Port(CLIENT_PORT);

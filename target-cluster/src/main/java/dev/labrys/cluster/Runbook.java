@@ -46,6 +46,14 @@ public record Runbook(
 
     Release release();
 
+    default Ticker ticker() {
+      return Ticker.REAL;
+    }
+
+    default boolean acceptsClients() {
+      return address(Program.CLIENT_PORT).isOpen();
+    }
+
     /// Runs a command in the node's container or namespace, with the node's environment.
     ///
     /// @throws IOException if it fails or times out; the message includes its last output
@@ -171,7 +179,7 @@ public record Runbook(
   ///
   /// @throws IOException if they have not succeeded within the [#timeout]
   public void perform(List<Step> steps, List<Node> nodes) throws IOException {
-    long deadline = System.nanoTime() + timeout().toNanos();
+    long deadline = nodes.getFirst().ticker().nanos() + timeout().toNanos();
     for (Step step : steps) {
       if (step.isOnEachNode()) {
         for (Node node : nodes) {
@@ -190,7 +198,7 @@ public record Runbook(
         step.task().perform(node);
         return;
       } catch (IOException e) {
-        if (System.nanoTime() - deadline >= 0) {
+        if (node.ticker().nanos() - deadline >= 0) {
           throw new IOException(
               "%s did not succeed within %s; the last error, on %s: %s"
                   .formatted(
@@ -201,11 +209,8 @@ public record Runbook(
               e);
         }
       }
-      try {
-        // A step may start a process, so it is repeated less often than a condition is polled.
-        Thread.sleep(RETRY_INTERVAL);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+      // A step may start a process, so it is repeated less often than a condition is polled.
+      if (!node.ticker().sleep(RETRY_INTERVAL)) {
         throw new InterruptedIOException(step.name() + " was interrupted");
       }
     }

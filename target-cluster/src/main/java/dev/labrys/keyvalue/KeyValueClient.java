@@ -3,6 +3,7 @@ package dev.labrys.keyvalue;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class KeyValueClient implements Client {
 
   @Override
   public Reply invoke(Action action, Duration timeout) {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = store.ticker().nanos() + timeout.toNanos();
     try {
       KeyValueStep step = KeyValueStep.first(action, prefix);
       while (true) {
@@ -36,7 +37,7 @@ public final class KeyValueClient implements Client {
           }
           case KeyValueStep.Get get -> step = get.next().apply(get(get.key(), deadline));
           case KeyValueStep.Put put -> {
-            store.put(put.key(), put.value(), remaining(deadline));
+            store.put(put.key(), put.value(), remaining(store.ticker(), deadline));
             step = put.next();
           }
           case KeyValueStep.Cas cas ->
@@ -44,7 +45,10 @@ public final class KeyValueClient implements Client {
                   cas.next()
                       .apply(
                           store.compareAndPut(
-                              cas.key(), cas.expected(), cas.value(), remaining(deadline)));
+                              cas.key(),
+                              cas.expected(),
+                              cas.value(),
+                              remaining(store.ticker(), deadline)));
         }
       }
     } catch (IOException e) {
@@ -76,15 +80,15 @@ public final class KeyValueClient implements Client {
   /// Reads a key. A get has no effect, so its failure is never an unknown outcome.
   private Optional<String> get(String key, long deadline) throws NotDoneException {
     try {
-      return store.get(key, remaining(deadline));
+      return store.get(key, remaining(store.ticker(), deadline));
     } catch (IOException e) {
       throw new NotDoneException(reason(e), e);
     }
   }
 
-  /// Returns the timeout for the next request, given a deadline in [System#nanoTime].
-  public static Duration remaining(long deadline) throws NotDoneException {
-    long nanos = deadline - System.nanoTime();
+  /// Returns the timeout for the next request.
+  public static Duration remaining(Ticker ticker, long deadline) throws NotDoneException {
+    long nanos = deadline - ticker.nanos();
     if (nanos <= 0) {
       throw new NotDoneException("timed-out");
     }

@@ -1,5 +1,6 @@
 package dev.labrys.keyvalue;
 
+import dev.labrys.cluster.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,6 +34,11 @@ public interface KeyValueStore extends AutoCloseable {
   /// Returns the node that served the last request; empty if this store never switches nodes.
   default String currentNode() {
     return "";
+  }
+
+  /// Returns the time in which timeouts are measured.
+  default Ticker ticker() {
+    return Ticker.REAL;
   }
 
   @Override

@@ -148,8 +148,18 @@ public final class ClientPool implements AutoCloseable {
       Timeline timeline,
       OperationRecorder recorder,
       Listener listener) {
+    return simulated(clients, timeline, recorder, listener, List.of());
+  }
+
+  /// @param resources closed with the pool
+  public static ClientPool simulated(
+      List<? extends AsyncClient> clients,
+      Timeline timeline,
+      OperationRecorder recorder,
+      Listener listener,
+      List<? extends AutoCloseable> resources) {
     Executor executor = task -> timeline.at(timeline.nowNanos(), task);
-    return new ClientPool(clients, timeline, executor, recorder, listener, List.of());
+    return new ClientPool(clients, timeline, executor, recorder, listener, List.copyOf(resources));
   }
 
   /// Makes these clients continue the processes of `previous`, which has no pending action and at

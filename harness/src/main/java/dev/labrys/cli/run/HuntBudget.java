@@ -130,7 +130,9 @@ final class HuntBudget {
   /// @param isLibrary whether runs are so fast that shrinking can be allowed to finish
   Hunt.Shrinking shrinking(Deployment deployment, boolean isLibrary) {
     if (isLibrary) {
-      return new Hunt.Shrinking(time(deployment).map(all -> all.dividedBy(2)), Long.MAX_VALUE);
+      return new Hunt.Shrinking(
+          time(deployment).map(all -> all.dividedBy(2)),
+          time(deployment).isPresent() ? Long.MAX_VALUE : MAX_SHRINKING_RUNS);
     }
     return new Hunt.Shrinking(
         time(deployment).map(all -> all.dividedBy(PARTS)),

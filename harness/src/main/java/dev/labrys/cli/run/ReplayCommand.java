@@ -44,7 +44,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -173,7 +172,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private void checkOptions(boolean isTest) {
     if (seeds != null && (isInspecting() || seeds < 0 || seeds > RegressionTest.MAX_SEEDS)) {
       throw CommandFailure.usage(
-          "--seeds must be from 0 to %d, and cannot be combined with --trace, --debug or --log-level"
+          "--seeds must be from 0 to %d, and cannot be combined with --trace, --json, --debug, --hints or --log-level"
               .formatted(RegressionTest.MAX_SEEDS));
     }
     if (isTest && (isInspecting() || exactFaults)) {
@@ -244,10 +243,10 @@ public final class ReplayCommand implements Callable<Integer> {
     }
     session.ifPresent(
         each -> run.preparing(simulation -> each.attachTo(simulation, patchedCopies(used))));
-    AtomicBoolean isInterrupted = new AtomicBoolean();
+    Deadline deadline = Deadline.none();
     try (Closeable _ =
         terminal.stopOnInterrupt(() -> {
-          isInterrupted.set(true);
+          deadline.interrupt();
           run.stop();
           session.ifPresent(DebugSession::cancel);
         })) {
@@ -256,10 +255,10 @@ public final class ReplayCommand implements Callable<Integer> {
       Consumer<String> verdict = isTraced ? terminal::warn : terminal::print;
       verdict.accept(RunText.of(report, terminal.displayPath(folder.path())));
       if (hints) {
-        hintsFor(experiment, run.trial().mainViolation(source))
+        hintsFor(experiment, run.trial().mainViolation(source), deadline)
             .forEach(line -> verdict.accept(line + "\n"));
       }
-      if (isSimulated && !exactFaults && !isInterrupted.get()) {
+      if (isSimulated && !exactFaults && !deadline.isInterrupted()) {
         compare(source, run.trial().record());
       }
       return ExitCode.of(report.conclusion().status()).code();
@@ -275,7 +274,7 @@ public final class ReplayCommand implements Callable<Integer> {
         .toList();
   }
 
-  private List<String> hintsFor(Experiment run, Optional<Violation> violation) {
+  private List<String> hintsFor(Experiment run, Optional<Violation> violation, Deadline deadline) {
     if (violation.isEmpty()) {
       return List.of();
     }
@@ -290,7 +289,7 @@ public final class ReplayCommand implements Callable<Integer> {
             PlannedRun.drawnFrom(
                 new Swarm(cluster, OptionalInt.empty(), drivers.of(cluster).capabilities()),
                 new Seed(run.seed())))) {
-      return all.of(run, violation.get().id(), List.of(), Deadline.none()).notes();
+      return all.of(run, violation.get().id(), List.of(), deadline).notes();
     } catch (IOException e) {
       return List.of("No hints: " + e.getMessage());
     }

@@ -39,6 +39,7 @@ record Cycle(Map<Moment, List<Moment>> steps, List<Gap> gaps) {
       boolean isBehind,
       boolean isNewTerm,
       boolean changesLog,
+      boolean takesSnapshot,
       List<Exchange> received,
       Set<Exchange> sent) {}
 
@@ -121,6 +122,7 @@ record Cycle(Map<Moment, List<Moment>> steps, List<Gap> gaps) {
         moment.after.log().lastIndex() < progress,
         moment.before.term() != moment.after.term(),
         moment.changesLog(),
+        moment.hasNewSnapshot(),
         moment.received == null
             ? List.of()
             : List.of(Exchange.of(moment.received), Exchange.of(moment.received.response)),

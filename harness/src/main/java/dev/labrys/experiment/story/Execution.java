@@ -15,6 +15,7 @@ import dev.labrys.sdk.node.Summary;
 import dev.labrys.sim.ReplicaState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -247,7 +248,10 @@ final class Execution implements Observer {
                 moment.after = moment.after.after(event);
                 estimated.accept(observer -> observer.output(nanos, node, withoutVote(event)));
               });
-      case Output.Crash _ -> cursor.hasPanicked = true;
+      case Output.Crash _ -> {
+        cursor.hasPanicked = true;
+        moment.panics = true;
+      }
       // A state that is reported only at startup would soon be outdated.
       case Event.State _ when has(Feature.VOTES) && !has(Feature.STATE) -> {}
       case Event event -> record(moment, event);
@@ -350,6 +354,14 @@ final class Execution implements Observer {
     moment.source = "";
     moment.sent.add(message);
     messages.put(++sends, message);
+    if (moment.received != null
+        && moment.receives(Summary.Kind.SNAPSHOT_REQUEST)
+        && message.isAcknowledgment()
+        && moment.received.summary.index() == send.summary().index()
+        && !send.summary().answers(moment.received.summary)) {
+      // Some libraries acknowledge a snapshot as they do entries.
+      return;
+    }
     // The most recent request comes first. An acknowledgment belongs to the one with its entries.
     List<Message> candidates =
         cursor.pendingRequests.stream()
@@ -367,6 +379,11 @@ final class Execution implements Observer {
     requests.stream()
         .filter(request -> request.equals(moment.received))
         .findFirst()
+        .or(() ->
+            requests.reversed().stream()
+                .filter(request ->
+                    message.isAcknowledgment() && request.summary.index() < send.summary().index())
+                .max(Comparator.comparingLong(request -> request.summary.index())))
         .or(() ->
             requests.stream()
                 .filter(request -> request.summary.index() < send.summary().index())

@@ -25,12 +25,14 @@ sealed interface Fact {
   /// @param moment null if only the harness has observed it
   /// @param others the nodes that the same fault has stopped
   /// @param unsyncedNanos the time of its first write that no sync has covered
+  /// @param fileOperation the one that has triggered the crash
   record Stop(
       String node,
       @Nullable Moment moment,
       Cause cause,
       List<String> others,
-      OptionalLong unsyncedNanos)
+      OptionalLong unsyncedNanos,
+      Optional<String> fileOperation)
       implements Fact {
     enum Cause {
       PANIC,
@@ -98,7 +100,8 @@ sealed interface Fact {
   record ChangedSettings(List<String> assignments) implements Fact {}
 
   /// The most frequent results of the operations since a time.
-  record Results(long fromNanos, List<Map.Entry<Result, Long>> counts) implements Fact {
+  record Results(long fromNanos, List<Map.Entry<Result, Long>> counts, long others)
+      implements Fact {
     record Result(String function, boolean isOk, String error) {}
   }
 

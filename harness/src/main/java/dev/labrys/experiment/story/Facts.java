@@ -120,7 +120,12 @@ record Facts(
     long nanos = crash.nanos - originNanos();
     if (execution.has(Feature.UNORDERED) && !execution.has(Feature.PROCESS)) {
       return new Fact.Stop(
-          node, crash, Fact.Stop.Cause.UNOBSERVED, List.of(), OptionalLong.empty());
+          node,
+          crash,
+          Fact.Stop.Cause.UNOBSERVED,
+          List.of(),
+          OptionalLong.empty(),
+          Optional.empty());
     }
     // Other targets may have been down already.
     List<String> others =
@@ -136,7 +141,16 @@ record Facts(
         crash,
         crash.isPanic ? Fact.Stop.Cause.PANIC : faults.causeOfStop(node, nanos),
         others,
-        crash.writes.stream().mapToLong(write -> write.nanos - originNanos()).min());
+        crash.writes.stream().mapToLong(write -> write.nanos - originNanos()).min(),
+        fileOperation(node, nanos));
+  }
+
+  /// Returns the file operation at which a trigger has crashed a node, if it has.
+  Optional<String> fileOperation(String node, long nanos) {
+    return events().all(Entry.CrashedAfter.class).stream()
+        .filter(crash -> crash.nanos() == nanos && crash.entry().node().equals(node))
+        .map(crash -> crash.entry().operation())
+        .findFirst();
   }
 
   Optional<Fact.LastWrite> lastWrite() {
@@ -169,7 +183,12 @@ record Facts(
         counts.entrySet().stream()
             .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .limit(MAX_RESULTS)
-            .toList());
+            .toList(),
+        counts.values().stream()
+            .sorted(Comparator.reverseOrder())
+            .skip(MAX_RESULTS)
+            .mapToLong(Long::longValue)
+            .sum());
   }
 
   /// Returns the errors that nodes have logged since a time, the most frequent kind first.

@@ -126,7 +126,8 @@ final class Illustration {
         .sorted(
             Comparator.comparingLong(this::order)
                 .thenComparingLong(Line::nanos)
-                .thenComparing(Line::kind))
+                .thenComparing(Line::kind)
+                .thenComparing(line -> line.fact() instanceof Fact.Loss))
         .toList();
   }
 

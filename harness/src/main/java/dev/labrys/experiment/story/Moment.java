@@ -65,6 +65,9 @@ final class Moment {
   /// For a crash, whether the node has caused it.
   boolean isPanic;
 
+  /// Whether this step ends in a panic. The crash is the next moment.
+  boolean panics;
+
   /// The code that it ran, if the node has named it and no message carries it.
   String source = "";
 
@@ -182,6 +185,7 @@ final class Moment {
             || input instanceof Input.Closed
             || input instanceof Input.Message)
         || received != null
+        || panics
         || hasActed();
   }
 

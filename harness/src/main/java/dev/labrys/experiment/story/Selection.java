@@ -322,9 +322,12 @@ final class Selection {
       return true;
     }
     if (change.fault().kind() == FaultKind.SNAPSHOT
-        && shows(moment ->
-            moment.input instanceof Input.TakeSnapshot
-                && moment.nanos == facts.originNanos() + change.nanos())) {
+        && lines.stream()
+            .map(Line::moment)
+            .anyMatch(moment ->
+                moment != null
+                    && moment.input instanceof Input.TakeSnapshot
+                    && moment.nanos == facts.originNanos() + change.nanos())) {
       return true;
     }
     return change.isHealing() && !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS);
@@ -384,7 +387,8 @@ final class Selection {
                     null,
                     facts.faults().causeOfStop(node, nanos),
                     List.of(),
-                    OptionalLong.empty())));
+                    OptionalLong.empty(),
+                    facts.fileOperation(node, nanos))));
       }
     }
   }

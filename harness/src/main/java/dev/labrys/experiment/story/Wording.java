@@ -48,7 +48,7 @@ record Wording(int nodes, boolean knowsRoles) {
                   shorten(line),
                   count == 1
                       ? ""
-                      : " (%,d similar lines from %s to the violation)"
+                      : " (%,d similar lines in all logs from %s to the violation)"
                           .formatted(count, time(from)));
       case Fact.Adversary(long from, long to, List<Tactic.Kind> tactics) ->
           "Between %s and %s, an adversary may act. It %s."
@@ -58,12 +58,13 @@ record Wording(int nodes, boolean knowsRoles) {
       case Fact.ChangedSettings(List<String> assignments) ->
           "Settings that differ from their defaults: %s.".formatted(String.join(", ", assignments));
       case Fact.Results results ->
-          "Client operations that ended from %s to the violation: %s."
+          "Client operations that ended from %s to the violation: %s%s."
               .formatted(
                   time(results.fromNanos()),
-                  results.counts().isEmpty()
-                      ? "none completed"
-                      : list(results.counts(), Wording::result));
+                  results.counts().isEmpty() ? "none" : list(results.counts(), Wording::result),
+                  results.others() == 0
+                      ? ""
+                      : "; %,d had other results".formatted(results.others()));
       case Fact.LastWrite(long nanos) ->
           "Before the violation, a write last succeeded at %s.".formatted(time(nanos));
       case Fact.Silence(long from, List<Cycle.Gap> gaps) ->
@@ -96,7 +97,7 @@ record Wording(int nodes, boolean knowsRoles) {
     return "%s %s%s%s."
         .formatted(
             stop.node(),
-            verb,
+            verb + stop.fileOperation().map(" right after "::concat).orElse(""),
             stop.others().isEmpty() ? "" : " together with " + String.join(", ", stop.others()),
             stop.moment() == null ? " and restarts" : writes);
   }
@@ -124,7 +125,7 @@ record Wording(int nodes, boolean knowsRoles) {
   }
 
   private static String repetition(Fact.Repetition repetition) {
-    return "(%,d similar steps%s, on %s)"
+    return "(at least %,d similar steps%s, on %s)"
         .formatted(
             repetition.alike().size(),
             repetition.isUnchanging() ? " with the same term and indexes" : "",

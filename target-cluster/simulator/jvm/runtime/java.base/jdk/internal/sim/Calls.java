@@ -1,5 +1,6 @@
 package jdk.internal.sim;
 
+import dev.labrys.sim.os.Clock;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -90,8 +91,8 @@ public final class Calls {
       Thread.sleep(10);
       return;
     }
-    long timeout = Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Scheduler.NEVER) + nanos;
-    current.machine.monitors.await(current, lock, timeout == 0 ? Scheduler.NEVER : timeout);
+    long timeout = Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Clock.NEVER) + nanos;
+    current.machine.monitors.await(current, lock, timeout == 0 ? Clock.NEVER : timeout);
   }
 
   public static void notify(Object lock) {

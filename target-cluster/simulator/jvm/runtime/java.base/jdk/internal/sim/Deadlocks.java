@@ -22,7 +22,7 @@ final class Deadlocks {
   static void check(Task task) {
     List<Task> cycle = owner(task) == null ? List.of() : cycle(task);
     if (!cycle.isEmpty()) {
-      task.machine.scheduler.after(
+      task.machine.clock.after(
           CONFIRMATION_NANOS,
           () -> {
             if (cycle.equals(cycle(task))) {

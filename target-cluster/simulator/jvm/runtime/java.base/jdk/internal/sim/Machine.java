@@ -1,6 +1,18 @@
 package jdk.internal.sim;
 
+import dev.labrys.sim.os.Clock;
+import dev.labrys.sim.os.Descriptor;
+import dev.labrys.sim.os.Devices;
+import dev.labrys.sim.os.Errno;
+import dev.labrys.sim.os.Kernel;
+import dev.labrys.sim.os.SharedMemory;
+import dev.labrys.sim.os.file.Volume;
+import dev.labrys.sim.os.net.Network;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.PortUnreachableException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,12 +24,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import jdk.internal.sim.file.Volume;
-import jdk.internal.sim.net.Network;
+import sun.net.ConnectionResetException;
+import sun.nio.ch.MemoryHooks;
 
 /// One process with its operating system. All that it owns is reachable only from here, so a kill
 /// needs no cooperation from the program.
-public final class Machine {
+public final class Machine implements Kernel {
   private static final int FIRST_DESCRIPTOR = 1 << 30;
   private static final int MAX_LINE_BYTES = 2_000;
 
@@ -25,6 +37,7 @@ public final class Machine {
   public final long seed;
   public final Hardware hardware;
   public final Scheduler scheduler;
+  public final Clock clock;
   public final Network network;
   public final Volume volume;
 
@@ -33,6 +46,10 @@ public final class Machine {
 
   public final Properties properties = new Properties();
   public final Map<String, String> environment = new TreeMap<>();
+
+  /// The numbers of the descriptors in non-blocking mode.
+  public final Set<Integer> nonBlocking = new HashSet<>();
+
   final Monitors monitors = new Monitors();
   final Statics.Table statics;
 
@@ -54,6 +71,7 @@ public final class Machine {
     this.hardware = hardware;
     this.random = new SplittableRandom(seed);
     this.scheduler = new Scheduler(random.split(), nowNanos);
+    this.clock = scheduler.clock;
     this.network = new Network(this, random.split());
     this.volume = new Volume(this);
     this.statics = new Statics.Table(classes);
@@ -69,8 +87,55 @@ public final class Machine {
     new Task(new Thread(null, main, "main", 0, false), this).start();
   }
 
-  /// Passes everything that is buffered to the hardware. This must precede any other effect, so
-  /// that a kill never keeps an effect and loses its cause.
+  /// Returns whether a path belongs to the volume of the calling thread, as all relative ones do.
+  public static boolean isSimulated(Object path) {
+    return Calls.isSimulated()
+        && (!path.toString().startsWith("/") || (path + "/").startsWith(Volume.MOUNT_POINT + "/"));
+  }
+
+  @Override
+  public int number() {
+    return host;
+  }
+
+  @Override
+  public Clock clock() {
+    return clock;
+  }
+
+  @Override
+  public Devices devices() {
+    return hardware.devices();
+  }
+
+  @Override
+  public void markBusy() {
+    Task.markBusy();
+  }
+
+  @Override
+  public SharedMemory share() throws IOException {
+    return new Mapping(MemoryHooks.reserve(SharedMemory.MAX_BYTES));
+  }
+
+  /// Returns what the native code of the JDK would throw.
+  @Override
+  public IOException failure(Errno errno) {
+    return switch (errno) {
+      case ECONNRESET -> new ConnectionResetException(errno.message());
+      case ECONNREFUSED -> new PortUnreachableException();
+      case EADDRINUSE, EADDRNOTAVAIL -> new BindException(errno.message());
+      case ENETUNREACH, EMSGSIZE -> new SocketException(errno.message());
+      default -> new IOException(errno.message());
+    };
+  }
+
+  @Override
+  public void unsupported(String feature) {
+    Calls.unsupported(feature);
+  }
+
+  @Override
   public void flush() {
     volume.saveMappings();
     network.flush();

@@ -1,5 +1,6 @@
 package jdk.internal.sim;
 
+import dev.labrys.sim.os.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -15,7 +16,7 @@ final class Monitors {
     while (owner(lock) != null) {
       task.monitor = lock;
       contenders.add(task);
-      task.block(Task.Wait.MONITOR, Scheduler.NEVER);
+      task.block(Task.Wait.MONITOR, Clock.NEVER);
       contenders.remove(task);
     }
     if (task.monitorCount == task.monitors.length) {

@@ -2,6 +2,7 @@ package jdk.internal.sim;
 
 import static jdk.internal.sim.Hook.Kind.STATIC_FIELD;
 
+import dev.labrys.sim.os.Clock;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.foreign.Linker;
@@ -34,18 +35,17 @@ public final class ProcessHooks {
 
   @Hook(SYSTEM)
   public static long nanoTime() {
-    return Machine.current().scheduler.nowNanos()
-        + Machine.current().host * HOST_CLOCK_OFFSET_NANOS;
+    return Machine.current().clock.nowNanos() + Machine.current().host * HOST_CLOCK_OFFSET_NANOS;
   }
 
   @Hook(SYSTEM)
   public static long currentTimeMillis() {
-    return Machine.current().scheduler.wallNanos() / 1_000_000;
+    return Machine.current().clock.wallNanos() / 1_000_000;
   }
 
   @Hook("java.time.Clock")
   public static Instant currentInstant() {
-    return Instant.ofEpochSecond(0, Machine.current().scheduler.wallNanos());
+    return Instant.ofEpochSecond(0, Machine.current().clock.wallNanos());
   }
 
   @Hook(RUNTIME)
@@ -81,7 +81,7 @@ public final class ProcessHooks {
       name = {"exit", "halt"})
   public static void exit(Runtime runtime, int code) {
     Machine.current().exit(code);
-    Task.current().block(Task.Wait.KERNEL, Scheduler.NEVER);
+    Task.current().block(Task.Wait.KERNEL, Clock.NEVER);
   }
 
   @Hook("jdk.internal.misc.Signal")

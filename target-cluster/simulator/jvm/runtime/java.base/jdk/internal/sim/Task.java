@@ -1,5 +1,6 @@
 package jdk.internal.sim;
 
+import dev.labrys.sim.os.Clock;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class Task {
   Wait wait;
 
   /// The end of its wait, if that is timed.
-  Scheduler.Alarm timeout;
+  Clock.Alarm timeout;
 
   private final Runnable waker = this::wake;
   private Continuation continuation;
@@ -172,7 +173,7 @@ public final class Task {
     wait = reason;
     isLogging = false;
     spins = 0;
-    timeout = nanos < Scheduler.NEVER ? machine.scheduler.after(nanos, waker) : null;
+    timeout = nanos < Clock.NEVER ? machine.clock.after(nanos, waker) : null;
     machine.monitors.suspended(this);
     Deadlocks.check(this);
     if (!Continuation.yield(SCOPE)) {
@@ -184,7 +185,7 @@ public final class Task {
   public void wake() {
     if (wait != null) {
       wait = null;
-      machine.scheduler.cancel(timeout);
+      machine.clock.cancel(timeout);
       machine.scheduler.makeRunnable(this);
       markBusy();
     }
@@ -200,11 +201,11 @@ public final class Task {
   /// Blocks for at least the given time, unless woken. A thread that keeps waking up without an
   /// effect, such as a timer wheel, oversleeps until the next tick.
   public void sleep(Wait reason, long nanos) {
-    boolean isIdle = ++idleWakeups > MAX_IDLE_WAKEUPS && nanos < Scheduler.NEVER;
-    long startNanos = machine.scheduler.nowNanos();
+    boolean isIdle = ++idleWakeups > MAX_IDLE_WAKEUPS && nanos < Clock.NEVER;
+    long startNanos = machine.clock.nowNanos();
     long extraNanos = isIdle ? Math.floorMod(-startNanos - nanos, IDLE_TICK_NANOS) : 0;
     block(reason, nanos + extraNanos);
-    long lateNanos = machine.scheduler.nowNanos() - startNanos - nanos;
+    long lateNanos = machine.clock.nowNanos() - startNanos - nanos;
     if (nanos > IDLE_TICK_NANOS && lateNanos >= 0 && lateNanos < extraNanos) {
       // Oversleeping has suppressed a timeout. Doing so every time could cause a false livelock.
       idleWakeups = 0;

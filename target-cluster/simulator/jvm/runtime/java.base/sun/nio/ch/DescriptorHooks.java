@@ -1,16 +1,22 @@
 package sun.nio.ch;
 
+import dev.labrys.sim.os.Descriptor;
+import dev.labrys.sim.os.SharedMemory;
+import dev.labrys.sim.os.file.Inode;
+import dev.labrys.sim.os.file.OpenFile;
+import dev.labrys.sim.os.net.Pollable;
+import dev.labrys.sim.os.net.UdpSocket;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.SyncFailedException;
+import java.util.Optional;
 import jdk.internal.access.SharedSecrets;
+import jdk.internal.sim.Blocking;
 import jdk.internal.sim.Calls;
-import jdk.internal.sim.Descriptor;
 import jdk.internal.sim.Hook;
 import jdk.internal.sim.Machine;
+import jdk.internal.sim.Mapping;
 import jdk.internal.sim.Memory;
-import jdk.internal.sim.file.Inode;
-import jdk.internal.sim.file.OpenFile;
 
 /// The system calls of channels on open descriptors. Those on real files pass through.
 public final class DescriptorHooks {
@@ -33,7 +39,7 @@ public final class DescriptorHooks {
     return Machine.isDescriptor(fd);
   }
 
-  private static int number(FileDescriptor fd) {
+  static int number(FileDescriptor fd) {
     return SharedSecrets.getJavaIOFileDescriptorAccess().get(fd);
   }
 
@@ -49,32 +55,53 @@ public final class DescriptorHooks {
       value = {FILES, SOCKETS, DATAGRAMS},
       when = SIMULATED)
   public static int read0(FileDescriptor fd, long address, int length) throws IOException {
-    return of(fd).read(address, length);
+    boolean hasDatagram = of(fd) instanceof UdpSocket socket && socket.nextSender().isPresent();
+    byte[] data = of(fd).take(length);
+    return data == null
+        ? IOStatus.EOF
+        : copy(data, address, hasDatagram ? 0 : IOStatus.UNAVAILABLE);
+  }
+
+  /// Stores the result of a read, and returns its status.
+  private static int copy(byte[] data, long address, int statusIfEmpty) {
+    Memory.write(address, data, 0, data.length);
+    return data.length == 0 ? statusIfEmpty : data.length;
   }
 
   @Hook(
       value = {FILES, SOCKETS, DATAGRAMS},
       when = SIMULATED)
   public static int write0(FileDescriptor fd, long address, int length) throws IOException {
-    return of(fd).write(address, length);
+    Descriptor target = of(fd);
+    int done = 0;
+    // The JDK polls only if nothing was written, and leaves the rest of a blocking write to the
+    // kernel.
+    do {
+      int count = Math.min(length - done, target.writable());
+      Blocking.write(target, Memory.read(address + done, count));
+      done += count;
+    } while (done < length
+        && !Machine.current().nonBlocking.contains(number(fd))
+        && (Blocking.poll((Pollable) target, Pollable.OUT, -1) & Pollable.ERROR) == 0);
+    return done == 0 && length > 0 ? IOStatus.UNAVAILABLE : done;
   }
 
   @Hook(
       value = {FILES, SOCKETS, DATAGRAMS},
       when = SIMULATED)
   public static long readv0(FileDescriptor fd, long vector, int count) throws IOException {
-    return transferVector(of(fd), vector, count, false);
+    return transferVector(fd, vector, count, false);
   }
 
   @Hook(
       value = {FILES, SOCKETS, DATAGRAMS},
       when = SIMULATED)
   public static long writev0(FileDescriptor fd, long vector, int count) throws IOException {
-    return transferVector(of(fd), vector, count, true);
+    return transferVector(fd, vector, count, true);
   }
 
   /// Goes through one buffer, so that a vector is one datagram, or one synchronous write.
-  private static int transferVector(Descriptor descriptor, long vector, int count, boolean isWrite)
+  private static int transferVector(FileDescriptor fd, long vector, int count, boolean isWrite)
       throws IOException {
     int total = 0;
     for (int i = 0; i < count; i++) {
@@ -82,7 +109,7 @@ public final class DescriptorHooks {
     }
     long buffer = MemoryHooks.allocateMemory(null, total);
     try {
-      int length = isWrite ? total : descriptor.read(buffer, total);
+      int length = isWrite ? total : read0(fd, buffer, total);
       for (long entry = vector, done = 0; done < length; entry += IOVEC_BYTES) {
         long part = Memory.UNSAFE.getLong(entry);
         long size = Math.min(length - done, Memory.UNSAFE.getLong(entry + Long.BYTES));
@@ -90,7 +117,7 @@ public final class DescriptorHooks {
             isWrite ? part : buffer + done, isWrite ? buffer + done : part, size);
         done += size;
       }
-      return isWrite ? descriptor.write(buffer, total) : length;
+      return isWrite ? write0(fd, buffer, total) : length;
     } finally {
       MemoryHooks.freeMemory(null, buffer);
     }
@@ -121,7 +148,7 @@ public final class DescriptorHooks {
   @Hook(value = "java.io.FileDescriptor", when = SIMULATED)
   public static void sync0(FileDescriptor fd) throws SyncFailedException {
     try {
-      file(fd).sync();
+      Blocking.sync(file(fd).inode);
     } catch (IOException _) {
       throw new SyncFailedException("sync failed");
     }
@@ -129,20 +156,21 @@ public final class DescriptorHooks {
 
   @Hook(value = FILES, when = SIMULATED)
   public static int force0(FileDescriptor fd, boolean includesMetadata) throws IOException {
-    file(fd).sync();
+    Blocking.sync(file(fd).inode);
     return 0;
   }
 
   @Hook(value = FILES, when = SIMULATED)
   public static int pread0(FileDescriptor fd, long address, int length, long position)
       throws IOException {
-    return OpenFile.copy(file(fd).readAt(position, length), address);
+    return copy(file(fd).readAt(position, length), address, IOStatus.EOF);
   }
 
   @Hook(value = FILES, when = SIMULATED)
   public static int pwrite0(FileDescriptor fd, long address, int length, long position)
       throws IOException {
     file(fd).writeAt(position, Memory.read(address, length));
+    Blocking.afterWrite(file(fd));
     return length;
   }
 
@@ -212,8 +240,9 @@ public final class DescriptorHooks {
   public static long map0(FileDescriptor fd, int mode, long position, long length, boolean isSync)
       throws IOException {
     if (mode != MAP_PRIVATE) {
-      return Machine.current().volume.map(file(fd).inode, position + length, mode == MAP_READ_WRITE)
-          + position;
+      SharedMemory memory =
+          Machine.current().volume.map(file(fd).inode, position + length, mode == MAP_READ_WRITE);
+      return ((Mapping) memory).address() + position;
     }
     long copy = MemoryHooks.reserve(length);
     pread0(fd, copy, Math.toIntExact(length), position);
@@ -228,7 +257,11 @@ public final class DescriptorHooks {
 
   @Hook("java.nio.MappedMemoryUtils")
   public static void force0(FileDescriptor fd, long address, long length) throws IOException {
-    Machine.current().volume.syncMapping(address);
+    Optional<Inode> file =
+        Machine.current().volume.mappedFile(memory -> ((Mapping) memory).contains(address));
+    if (file.isPresent()) {
+      Blocking.sync(file.get());
+    }
   }
 
   /// This would discard the contents of an anonymous mapping.

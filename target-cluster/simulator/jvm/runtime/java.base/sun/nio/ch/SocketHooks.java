@@ -1,5 +1,12 @@
 package sun.nio.ch;
 
+import dev.labrys.sim.os.net.Connection;
+import dev.labrys.sim.os.net.Endpoint;
+import dev.labrys.sim.os.net.Epoll;
+import dev.labrys.sim.os.net.EventCounter;
+import dev.labrys.sim.os.net.Pollable;
+import dev.labrys.sim.os.net.TcpSocket;
+import dev.labrys.sim.os.net.UdpSocket;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -7,18 +14,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
 import java.net.SocketOption;
+import java.util.List;
+import jdk.internal.sim.Blocking;
 import jdk.internal.sim.Calls;
 import jdk.internal.sim.Hook;
 import jdk.internal.sim.Machine;
 import jdk.internal.sim.Memory;
 import jdk.internal.sim.Task;
-import jdk.internal.sim.net.Connection;
-import jdk.internal.sim.net.Endpoint;
-import jdk.internal.sim.net.Epoll;
-import jdk.internal.sim.net.EventFlag;
-import jdk.internal.sim.net.Pollable;
-import jdk.internal.sim.net.TcpSocket;
-import jdk.internal.sim.net.UdpSocket;
 
 /// The system calls below the JDK's sockets, channels and selectors.
 public final class SocketHooks {
@@ -49,7 +51,8 @@ public final class SocketHooks {
 
   @Hook(NET)
   public static int socket0(boolean isIpv6, boolean isStream, boolean reuses, boolean isFast) {
-    return Machine.current().open(isStream ? new TcpSocket() : new UdpSocket());
+    Machine machine = Machine.current();
+    return machine.open(isStream ? new TcpSocket(machine.network) : new UdpSocket(machine.network));
   }
 
   @Hook(NET)
@@ -95,7 +98,7 @@ public final class SocketHooks {
 
   @Hook(NET)
   public static int poll(FileDescriptor fd, int events, long millis) {
-    return socket(fd).poll(events, millis);
+    return Blocking.poll(socket(fd), events, millis);
   }
 
   @Hook(NET)
@@ -157,8 +160,14 @@ public final class SocketHooks {
 
   @Hook(IO)
   public static void configureBlocking(FileDescriptor fd, boolean isBlocking) {
-    if (DescriptorHooks.isSimulated(fd) && DescriptorHooks.of(fd) instanceof TcpSocket socket) {
-      socket.setBlocking(isBlocking);
+    setBlocking(DescriptorHooks.number(fd), isBlocking);
+  }
+
+  private static void setBlocking(int fd, boolean isBlocking) {
+    if (isBlocking) {
+      Machine.current().nonBlocking.remove(fd);
+    } else {
+      Machine.current().nonBlocking.add(fd);
     }
   }
 
@@ -168,15 +177,11 @@ public final class SocketHooks {
 
   @Hook(IO)
   public static long makePipe(boolean isBlocking) throws IOException {
-    TcpSocket listener = new TcpSocket();
-    listener.bind(InetAddress.getLoopbackAddress(), 0);
-    listener.listen();
-    TcpSocket sink = new TcpSocket();
-    sink.setBlocking(isBlocking);
-    sink.connect(listener.local().getAddress(), listener.local().getPort());
-    long source = Machine.current().open(listener.accept());
-    listener.close();
-    return source << Integer.SIZE | Machine.current().open(sink);
+    List<TcpSocket> ends = Machine.current().network.pair();
+    long source = Machine.current().open(ends.getFirst());
+    int sink = Machine.current().open(ends.getLast());
+    setBlocking(sink, isBlocking);
+    return source << Integer.SIZE | sink;
   }
 
   @Hook(DATAGRAMS)
@@ -186,7 +191,8 @@ public final class SocketHooks {
     InetAddress host =
         InetAddress.getByAddress(Memory.read(target + ADDRESS_OFFSET, Integer.BYTES));
     int port = Memory.UNSAFE.getCharUnaligned(null, target + PORT_OFFSET, true);
-    return udp(fd).send(new InetSocketAddress(host, port), address, length);
+    udp(fd).send(new InetSocketAddress(host, port), Memory.read(address, length));
+    return length;
   }
 
   @Hook(DATAGRAMS)
@@ -200,7 +206,7 @@ public final class SocketHooks {
           Memory.UNSAFE.putCharUnaligned(null, source + PORT_OFFSET, (char) sender.getPort(), true);
           Memory.write(source + ADDRESS_OFFSET, sender.getAddress().getAddress(), 0, Integer.BYTES);
         });
-    return udp(fd).read(address, length);
+    return DescriptorHooks.read0(fd, address, length);
   }
 
   @Hook(DATAGRAMS)
@@ -210,18 +216,18 @@ public final class SocketHooks {
 
   @Hook(EVENT_FD)
   public static int eventfd0() {
-    return Machine.current().open(new EventFlag());
+    return Machine.current().open(new EventCounter());
   }
 
   @Hook(EVENT_FD)
   public static int set0(int fd) {
-    ((EventFlag) Machine.descriptor(fd)).set(true);
+    ((EventCounter) Machine.descriptor(fd)).add(1);
     return Long.BYTES;
   }
 
   @Hook(IO)
   public static boolean drain(int fd) {
-    ((EventFlag) Machine.descriptor(fd)).set(false);
+    ((EventCounter) Machine.descriptor(fd)).clear();
     return true;
   }
 
@@ -246,7 +252,7 @@ public final class SocketHooks {
     Pollable target = (Pollable) Machine.descriptor(fd);
     epoll.remove(target);
     if (operation != EPoll.EPOLL_CTL_DEL) {
-      epoll.add(new Epoll.Interest(fd, target, events));
+      epoll.add(new Epoll.Interest(fd, target, events, fd));
     }
     return 0;
   }
@@ -254,7 +260,7 @@ public final class SocketHooks {
   @Hook(EPOLL)
   public static int wait(int epollFd, long array, int capacity, int millis) {
     Epoll epoll = (Epoll) Machine.descriptor(epollFd);
-    if (epoll.poll(Pollable.IN, millis) == 0 && millis == 0) {
+    if (Blocking.poll(epoll, Pollable.IN, millis) == 0 && millis == 0) {
       // Netty polls like this for the last half millisecond before a timer.
       Task.current().poll(4);
     }
@@ -263,7 +269,7 @@ public final class SocketHooks {
       if (count < capacity && interest.ready() != 0) {
         Memory.UNSAFE.putInt(EPoll.getEvent(array, count++), interest.ready());
         // The data is the last field, whether or not the architecture packs the structure.
-        Memory.UNSAFE.putInt(EPoll.getEvent(array, count) - Long.BYTES, interest.number());
+        Memory.UNSAFE.putInt(EPoll.getEvent(array, count) - Long.BYTES, (int) interest.data());
       }
     }
     return count;

@@ -1,5 +1,10 @@
 package sun.nio.fs;
 
+import dev.labrys.sim.os.Descriptor;
+import dev.labrys.sim.os.SystemError;
+import dev.labrys.sim.os.file.Inode;
+import dev.labrys.sim.os.file.OpenFile;
+import dev.labrys.sim.os.file.Volume;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -12,15 +17,10 @@ import java.util.Iterator;
 import java.util.Map;
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.sim.Calls;
-import jdk.internal.sim.Descriptor;
 import jdk.internal.sim.Hook;
 import jdk.internal.sim.Machine;
 import jdk.internal.sim.Memory;
-import jdk.internal.sim.file.FileError;
-import jdk.internal.sim.file.Inode;
-import jdk.internal.sim.file.OpenFile;
-import jdk.internal.sim.file.StreamHooks;
-import jdk.internal.sim.file.Volume;
+import jdk.internal.sim.StreamHooks;
 
 /// The system calls below `java.nio.file`.
 public final class PathHooks {
@@ -37,11 +37,11 @@ public final class PathHooks {
   private PathHooks() {}
 
   public static boolean isOnVolume(Object path) {
-    return Volume.contains(path);
+    return Machine.isSimulated(path);
   }
 
   public static boolean needsVolume(Object path, int flags) {
-    return Volume.contains(path) || (Calls.isSimulated() && (flags & WRITING) != 0);
+    return Machine.isSimulated(path) || (Calls.isSimulated() && (flags & WRITING) != 0);
   }
 
   public static boolean isSimulated(int fd) {
@@ -60,8 +60,8 @@ public final class PathHooks {
   private static void call(StreamHooks.Call call) throws UnixException {
     try {
       call.run(Machine.current().volume);
-    } catch (FileError e) {
-      throw new UnixException(e.errno);
+    } catch (SystemError e) {
+      throw new UnixException(e.errno().number());
     }
   }
 
@@ -78,9 +78,9 @@ public final class PathHooks {
                 StandardOpenOption.SYNC, UnixConstants.O_SYNC | UnixConstants.O_DSYNC));
     options.values().removeIf(mask -> (flags & mask) == 0);
     try {
-      return Machine.current().volume.open(path, options.keySet());
-    } catch (FileError e) {
-      throw new UnixException(e.errno);
+      return Machine.current().open(Machine.current().volume.open(path, options.keySet()));
+    } catch (SystemError e) {
+      throw new UnixException(e.errno().number());
     }
   }
 
@@ -210,8 +210,8 @@ public final class PathHooks {
   public static long opendir(Object path) throws UnixException {
     try {
       return -Machine.current().open(new Listing(Machine.current().volume.list(path).iterator()));
-    } catch (FileError e) {
-      throw new UnixException(e.errno);
+    } catch (SystemError e) {
+      throw new UnixException(e.errno().number());
     }
   }
 
@@ -234,7 +234,7 @@ public final class PathHooks {
   }
 
   public static boolean namesVolume(Object provider, Object path) {
-    return Volume.contains(path);
+    return Machine.isSimulated(path);
   }
 
   @Hook(value = "sun.nio.fs.UnixFileSystemProvider", when = "namesVolume")

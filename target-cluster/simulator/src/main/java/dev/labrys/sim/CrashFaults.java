@@ -17,11 +17,14 @@ final class CrashFaults {
   private final SimNode node;
   private final RandomGenerator random;
   private final Runnable onCrash;
+  private final CrashPoints points;
   private Optional<CrashTrigger> current = Optional.empty();
   private ReplicaState before = ReplicaState.INITIAL;
   private int writesLeft;
+  private int pointsPassed;
 
-  CrashFaults(Simulation simulation, SimNode node, Runnable onCrash) {
+  CrashFaults(Simulation simulation, SimNode node, CrashPoints points, Runnable onCrash) {
+    this.points = points;
     this.node = node;
     this.random = simulation.random("crashes " + node.number());
     this.onCrash = onCrash;
@@ -33,6 +36,7 @@ final class CrashFaults {
       current = trigger;
       before = node.state();
       writesLeft = 0;
+      pointsPassed = 0;
       node.crashAt(trigger.map(this::crashPoint));
     }
   }
@@ -42,9 +46,12 @@ final class CrashFaults {
         output -> {
           boolean fires =
               matches(trigger.after(), output)
+                  && (trigger.point() == 0
+                      || (points.isAtPoint() && ++pointsPassed == trigger.point()))
                   && Randoms.below(random, MILLION) < trigger.chanceMillionths();
           if (fires) {
             onCrash.run();
+            points.crash(node.number(), trigger.loss());
           }
           return fires;
         },

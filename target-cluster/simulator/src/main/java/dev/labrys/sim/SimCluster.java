@@ -39,6 +39,7 @@ public final class SimCluster implements Cluster {
   private final Simulation simulation;
   private final Capabilities capabilities;
   private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
+  private final CrashPoints crashPoints = new CrashPoints();
   private final List<String> remarks = new ArrayList<>();
   private Consumer<NodeId> onTriggeredCrash = _ -> {};
   private Consumer<NodeId> onRepair = _ -> {};
@@ -62,11 +63,19 @@ public final class SimCluster implements Cluster {
   public SimCluster(Simulation simulation) {
     this.simulation = simulation;
     this.capabilities = capabilities(simulation.features());
+    if (capabilities.has(Capability.OBSERVE_FILES)) {
+      simulation.observe(crashPoints);
+    }
     for (SimNode node : simulation.nodes()) {
       NodeId id = NodeId.numbered(node.number());
-      CrashFaults crashes = new CrashFaults(simulation, node, () -> onTriggeredCrash.accept(id));
+      CrashFaults crashes =
+          new CrashFaults(simulation, node, crashPoints, () -> onTriggeredCrash.accept(id));
       machines.put(id, new Machine(node, new FileFaults(node), crashes));
     }
+  }
+
+  public CrashPoints crashPoints() {
+    return crashPoints;
   }
 
   /// Returns the capabilities of a simulated cluster whose adapter has these features.
@@ -74,6 +83,11 @@ public final class SimCluster implements Cluster {
     Capabilities all =
         Capabilities.all()
             .without(Capability.DROP_PACKETS, NO_PACKETS)
+            .without(Capability.STALL_THREADS, "this needs a simulated binary")
+            .probed(
+                Capability.OBSERVE_FILES,
+                Optional.of("this needs simulated servers")
+                    .filter(_ -> !features.contains(Feature.PROCESS)))
             .probed(
                 Set.of(Capability.RUN_COMMANDS, Capability.CHANGE_VERSIONS),
                 Optional.of("this needs processes or containers"))
@@ -219,6 +233,7 @@ public final class SimCluster implements Cluster {
   @Override
   public void takeSnapshot(NodeId id) {
     capabilities.require(Capability.TAKE_SNAPSHOTS);
+    crashPoints.begin(CrashPoints.Activity.SNAPSHOT);
     machine(id).node().call(Input.TakeSnapshot::new, _ -> {});
   }
 
@@ -257,6 +272,7 @@ public final class SimCluster implements Cluster {
     List<Integer> learners = demoted.stream().map(id -> machine(id).node().number()).toList();
     if (!voters.equals(change.voters) || !learners.equals(change.learners)) {
       change = new MembershipChange(voters, learners);
+      crashPoints.begin(CrashPoints.Activity.MEMBERSHIP_CHANGE);
     }
     MembershipChange current = change;
     if (!current.isCommitted && !simulation.adversary().withholdsChanges()) {

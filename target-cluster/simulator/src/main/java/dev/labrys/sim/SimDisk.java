@@ -93,7 +93,7 @@ public final class SimDisk {
   }
 
   /// Replaces all files of a stopped node.
-  void restore(Map<String, byte[]> files) {
+  public void restore(Map<String, byte[]> files) {
     cached.clear();
     durable.clear();
     bytes = 0;
@@ -120,17 +120,17 @@ public final class SimDisk {
   /// @param file the only file to sync; empty for all
   void sync(String file, Runnable done) {
     long due =
-        simulation.nowNanos()
+        simulation.queue().now()
             + Randoms.between(random, MIN_SYNC_NANOS, MAX_SYNC_NANOS)
             + syncDelayNanos;
     syncs.add(new PendingSync(writes, file, due, done));
-    simulation.at(due, this::completeSyncs);
+    simulation.queue().schedule(due, this::completeSyncs);
   }
 
   private void completeSyncs() {
     while (condition != NodeConditions.Disk.STALLED
         && !syncs.isEmpty()
-        && syncs.element().dueNanos() <= simulation.nowNanos()) {
+        && syncs.element().dueNanos() <= simulation.queue().now()) {
       PendingSync sync = syncs.remove();
       cached.stream().filter(sync::covers).forEach(each -> store(each.write()));
       cached.removeIf(sync::covers);

@@ -179,7 +179,7 @@ final class SimNetwork {
 
     /// Each client has its own connection, so only messages between nodes queue behind each other.
     private void inOrder(long delayNanos, Runnable arrive, Runnable drop) {
-      long time = simulation.nowNanos() + delayNanos;
+      long time = simulation.queue().now() + delayNanos;
       lastArrivalNanos = isBetweenNodes ? Math.max(time, lastArrivalNanos) : time;
       deliverAt(lastArrivalNanos, arrive, drop);
     }
@@ -196,7 +196,7 @@ final class SimNetwork {
                 random, MIN_LATENCY_NANOS + link.minNanos(), MAX_LATENCY_NANOS + link.maxNanos());
         long extra =
             happens(link.chances().reorder()) ? Randoms.below(random, MAX_REORDER_NANOS) : 0;
-        deliverAt(simulation.nowNanos() + delay + extra, arrive, drop);
+        deliverAt(simulation.queue().now() + delay + extra, arrive, drop);
       }
     }
 
@@ -206,16 +206,18 @@ final class SimNetwork {
 
     private void deliverAt(long timeNanos, Runnable arrive, Runnable drop) {
       long connections = connections();
-      simulation.at(
-          timeNanos,
-          () -> {
-            isUsed |= state instanceof LinkState.Blocked;
-            boolean isConnected =
-                connections >= 0
-                    && connections == connections()
-                    && !(state instanceof LinkState.Blocked);
-            (isConnected ? arrive : drop).run();
-          });
+      simulation
+          .queue()
+          .schedule(
+              timeNanos,
+              () -> {
+                isUsed |= state instanceof LinkState.Blocked;
+                boolean isConnected =
+                    connections >= 0
+                        && connections == connections()
+                        && !(state instanceof LinkState.Blocked);
+                (isConnected ? arrive : drop).run();
+              });
     }
 
     private long connections() {

@@ -107,7 +107,7 @@ public final class SimNode {
   }
 
   /// Returns whether the running process has had a write or a sync fail.
-  boolean hasDiskError() {
+  public boolean hasDiskError() {
     return hasFailedSync || hasLostWrite;
   }
 
@@ -277,7 +277,7 @@ public final class SimNode {
   }
 
   /// Returns a number that changes whenever the process ends.
-  long incarnation() {
+  public long incarnation() {
     return incarnation;
   }
 
@@ -295,7 +295,8 @@ public final class SimNode {
     }
   }
 
-  private void enqueue(Input input) {
+  /// Passes an input to a node that is up, after those that are waiting.
+  public void enqueue(Input input) {
     inputs.add(new Queued(input, null));
     work();
   }

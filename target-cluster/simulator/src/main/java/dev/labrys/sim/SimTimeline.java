@@ -28,7 +28,8 @@ public record SimTimeline(Simulation simulation) implements Timeline {
     then.accept(attempt(work));
   }
 
-  private static Optional<Exception> attempt(Work work) {
+  /// Performs work, and returns its failure.
+  public static Optional<Exception> attempt(Work work) {
     try {
       work.perform();
       return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.record.node.Limit;
@@ -60,6 +61,10 @@ public final class Simulation implements AutoCloseable {
       (node, reason) -> {
         throw new IllegalStateException("n%d crashed: %s".formatted(node, reason));
       };
+
+  /// The time of the queue at which the run begins.
+  private long originNanos;
+
   private long requests;
   private long windowStartNanos;
   private int stepsInWindow;
@@ -115,6 +120,27 @@ public final class Simulation implements AutoCloseable {
     nodes.forEach(SimNode::start);
   }
 
+  /// Performs work that advances the [#queue] before the run begins. Observers see all of it at
+  /// time 0.
+  public void prepare(Timeline.Work work) throws IOException {
+    originNanos = Long.MAX_VALUE;
+    try {
+      work.perform();
+    } finally {
+      originNanos = queue.now();
+    }
+  }
+
+  private long onQueue(long nanos) {
+    return Math.min(nanos, Long.MAX_VALUE - originNanos) + originNanos;
+  }
+
+  /// Passes something between the clients and a node, unless their link loses it.
+  public void transmit(int node, boolean isRequest, Runnable arrive) {
+    network.transmit(
+        isRequest ? SimNetwork.CLIENTS : node, isRequest ? node : SimNetwork.CLIENTS, arrive);
+  }
+
   public Set<Feature> features() {
     return features;
   }
@@ -138,16 +164,16 @@ public final class Simulation implements AutoCloseable {
   }
 
   public long nowNanos() {
-    return queue.now();
+    return Math.max(0, queue.now() - originNanos);
   }
 
   /// Runs `task` at `timeNanos`, or next if that time has passed.
   public void at(long timeNanos, Runnable task) {
-    queue.schedule(timeNanos, task);
+    queue.schedule(onQueue(timeNanos), task);
   }
 
   public void after(long nanos, Runnable task) {
-    at(nowNanos() + nanos, task);
+    queue.schedule(queue.now() + nanos, task);
   }
 
   /// Advances time by `nanos`.
@@ -159,8 +185,8 @@ public final class Simulation implements AutoCloseable {
   /// holds.
   public boolean runUntil(BooleanSupplier condition, long deadlineNanos) {
     while (!condition.getAsBoolean()) {
-      if (!queue.handleNext(deadlineNanos)) {
-        queue.waitUntil(deadlineNanos);
+      if (!queue.handleNext(onQueue(deadlineNanos))) {
+        queue.waitUntil(onQueue(deadlineNanos));
         return condition.getAsBoolean();
       }
     }
@@ -185,7 +211,7 @@ public final class Simulation implements AutoCloseable {
   }
 
   /// Returns the driver, if the nodes are [processes][Feature#PROCESS].
-  Optional<Nodes> processes() {
+  public Optional<Nodes> processes() {
     return Optional.of(adapter).filter(_ -> features.contains(Feature.PROCESS));
   }
 
@@ -197,7 +223,7 @@ public final class Simulation implements AutoCloseable {
     return adversary;
   }
 
-  EventQueue queue() {
+  public EventQueue queue() {
     return queue;
   }
 
@@ -205,7 +231,7 @@ public final class Simulation implements AutoCloseable {
     return network;
   }
 
-  List<Observer> observers() {
+  public List<Observer> observers() {
     return observers;
   }
 
@@ -229,8 +255,8 @@ public final class Simulation implements AutoCloseable {
 
   /// Passes an input to the adapter.
   void step(int node, long clockNanos, Input input, Consumer<Output> outputs) {
-    if (nowNanos() - windowStartNanos > FLOOD_WINDOW_NANOS) {
-      windowStartNanos = nowNanos();
+    if (queue.now() - windowStartNanos > FLOOD_WINDOW_NANOS) {
+      windowStartNanos = queue.now();
       stepsInWindow = 0;
     }
     if (++stepsInWindow > underLoad(MAX_STEPS_PER_WINDOW)) {

@@ -2,7 +2,6 @@ package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.LinkState;
@@ -12,9 +11,11 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Rejoins;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.HttpProbe;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -44,7 +45,7 @@ import java.util.function.UnaryOperator;
 /// class starts them, routes their traffic and applies faults.
 ///
 /// @param <N> the kind of node
-public abstract class MachineCluster<N extends MachineNode> implements Cluster {
+public abstract class MachineCluster<N extends MachineNode> implements Rejoins.Host {
 
   protected static final String LOOPBACK = "127.0.0.1";
 
@@ -59,7 +60,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
   protected final Program program;
   protected final MachineConditions machine;
   private final NodeTable<N> table = new NodeTable<>();
-  private final Rejoins rejoins = new Rejoins();
+  private final Rejoins rejoins;
 
   /// The address to which the sender of each link connects.
   private final Map<DirectedLink, Address> routes = new HashMap<>();
@@ -75,6 +76,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
   protected MachineCluster(ClusterOptions options, Program program) {
     this.options = options;
     this.program = program;
+    this.rejoins = new Rejoins(program);
     this.machine = new MachineConditions(program, table, options.folder(), options.provisions());
   }
 
@@ -279,6 +281,16 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
   }
 
   @Override
+  public void expectExit(NodeId node) {
+    node(node).expectExit();
+  }
+
+  @Override
+  public void emptyData(NodeId node) throws IOException {
+    FileTrees.empty(node(node).localData().orElseThrow());
+  }
+
+  @Override
   public boolean completesRemovals() {
     return program.rejoinsEmpty();
   }
@@ -324,6 +336,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Cluster {
 
   /// Returns the address at which this process reaches a port of `node` without a proxy. The peer
   /// port of a container is not published, so its address is valid only inside the network.
+  @Override
   public final Address directAddress(NodeId node, String port) {
     return table.address(node, port);
   }

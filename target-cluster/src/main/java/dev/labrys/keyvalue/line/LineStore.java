@@ -2,7 +2,7 @@ package dev.labrys.keyvalue.line;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.Ticker;
 import dev.labrys.keyvalue.KeyValueStore;
 import dev.labrys.keyvalue.MalformedReplyException;
 import dev.labrys.keyvalue.NotDoneException;
@@ -32,23 +32,32 @@ public final class LineStore implements KeyValueStore {
   private final List<Map.Entry<String, Address>> nodes;
   private final Client.Routing routing;
   private final String getRequest;
+  private final Dialer dialer;
   private int node;
   private @Nullable LineConnection connection;
 
   /// @param nodes the names and addresses of the nodes or their gateways, starting with the
   ///   client's own
   public LineStore(SequencedMap<String, Address> nodes, Client.Routing routing) {
-    this(nodes, routing, "get");
+    this(Dialer.SOCKETS, nodes, routing);
+  }
+
+  public LineStore(Dialer dialer, SequencedMap<String, Address> nodes, Client.Routing routing) {
+    this(dialer, nodes, routing, "get");
   }
 
   /// Returns a store that reads the replica of one node, with `local-get`.
-  public static LineStore local(String node, Address address) {
+  public static LineStore local(Dialer dialer, String node, Address address) {
     return new LineStore(
-        new TreeMap<>(Map.of(node, address)), Client.Routing.OWN_NODE, "local-get");
+        dialer, new TreeMap<>(Map.of(node, address)), Client.Routing.OWN_NODE, "local-get");
   }
 
   private LineStore(
-      SequencedMap<String, Address> nodes, Client.Routing routing, String getRequest) {
+      Dialer dialer,
+      SequencedMap<String, Address> nodes,
+      Client.Routing routing,
+      String getRequest) {
+    this.dialer = dialer;
     this.getRequest = getRequest;
     this.nodes = List.copyOf(nodes.entrySet());
     this.routing = routing;
@@ -84,9 +93,14 @@ public final class LineStore implements KeyValueStore {
     return nodes.get(node).getKey();
   }
 
+  @Override
+  public Ticker ticker() {
+    return dialer.ticker();
+  }
+
   /// Sends any request, routed like the others, and returns the text after `ok` in the reply.
   public String send(String request, Duration timeout) throws IOException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = ticker().nanos() + timeout.toNanos();
     if (routing == Client.Routing.OWN_NODE) {
       switchTo(0);
     }
@@ -120,7 +134,7 @@ public final class LineStore implements KeyValueStore {
   private boolean shouldStop(int attempts, long deadline) {
     boolean isEndOfRound = attempts % nodes.size() == 0;
     if (isEndOfRound && routing == Client.Routing.LEADER) {
-      return !Await.sleep(RETRY_BACKOFF) || System.nanoTime() > deadline;
+      return !ticker().sleep(RETRY_BACKOFF) || ticker().nanos() > deadline;
     }
     return isEndOfRound;
   }
@@ -142,7 +156,9 @@ public final class LineStore implements KeyValueStore {
   private String sendToNode(String request, long deadline) throws IOException {
     LineConnection open = connection;
     if (open == null) {
-      open = LineConnection.open(currentNode(), nodes.get(node).getValue(), deadline);
+      open =
+          new LineConnection(
+              currentNode(), dialer.open(currentNode(), nodes.get(node).getValue(), deadline));
       connection = open;
     }
     try {

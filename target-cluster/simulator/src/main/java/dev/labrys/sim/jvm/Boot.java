@@ -1,6 +1,6 @@
 package dev.labrys.sim.jvm;
 
-import java.nio.file.Path;
+import dev.labrys.sim.os.file.Durability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,10 +15,7 @@ public record Boot(
     List<String> arguments,
     Map<String, String> properties,
     Map<String, String> environment,
-    Optional<DiskModel> powerLoss) {
-  public static final int CLIENT_PORT = 7000;
-  public static final Path DATA_FOLDER = Path.of("/simulated/data");
-  public static final Path EVENT_FILE = Path.of("/simulated/events");
+    Optional<Durability> powerLoss) {
 
   /// The only timer that the host uses.
   public static final int TIMER = 0;
@@ -33,18 +30,12 @@ public record Boot(
   private static final String VARIABLE = "variable.";
   private static final String POWER_LOSS = "power-loss";
 
-  /// What a power loss may lose; see `Durability` in the runtime.
-  public enum DiskModel {
-    EXT4,
-    POSIX
-  }
-
   public static Boot fromSettings(Map<String, String> settings) {
     return new Boot(
         List.copyOf(select(settings, ARGUMENT).values()),
         select(settings, PROPERTY),
         select(settings, VARIABLE),
-        Optional.ofNullable(settings.get(POWER_LOSS)).map(DiskModel::valueOf));
+        Optional.ofNullable(settings.get(POWER_LOSS)).map(Durability::valueOf));
   }
 
   private static SortedMap<String, String> select(Map<String, String> settings, String prefix) {

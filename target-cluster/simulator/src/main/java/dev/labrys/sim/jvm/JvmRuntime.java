@@ -2,11 +2,15 @@ package dev.labrys.sim.jvm;
 
 import dev.labrys.sim.jvm.rewrite.JdkRewriter;
 import dev.labrys.sim.jvm.rewrite.ProgramRewriter;
+import dev.labrys.sim.os.Kernel;
+import dev.labrys.sim.os.file.Volume;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,10 +27,11 @@ public record JvmRuntime(Path folder) {
   private static final int JDK = 25;
   private static final String BASE = "java.base";
   private static final String HOST = "host";
+  private static final String MODEL = Kernel.class.getPackageName();
   private static final String JAR = "classes.jar";
 
   private static final List<String> EXPORTS =
-      Stream.of("jdk.internal.sim", "jdk.internal.sim.file", "jdk.internal.sim.net", "sun.nio.ch")
+      Stream.of("jdk.internal.sim", MODEL, MODEL + ".file", MODEL + ".net", "sun.nio.ch")
           .map("--add-exports=java.base/%s=ALL-UNNAMED"::formatted)
           .toList();
 
@@ -58,7 +63,7 @@ public record JvmRuntime(Path folder) {
           "-Duser.language=en",
           "-Duser.country=US",
           "-Duser.timezone=UTC",
-          "-Duser.dir=" + Boot.DATA_FOLDER,
+          "-Duser.dir=" + Volume.DATA_FOLDER,
           "-Duser.home=/simulated/tmp",
           "-Djava.io.tmpdir=/simulated/tmp",
           "-Duser.name=node",
@@ -86,11 +91,13 @@ public record JvmRuntime(Path folder) {
 
   /// Compiles the sources of the runtime into the folder, and patches the JDK.
   public void build(Path sources) throws IOException {
+    copyModel();
     // The JVM can't link a string concatenation while it boots.
     compile(
         sources,
         BASE,
-        List.of("--patch-module=java.base=" + sources.resolve(BASE), "-XDstringConcat=inline"));
+        List.of(
+            patch(BASE) + File.pathSeparator + sources.resolve(BASE), "-XDstringConcat=inline"));
     compile(
         sources,
         HOST,
@@ -99,6 +106,20 @@ public record JvmRuntime(Path folder) {
                 Stream.of(patch(BASE), "-cp", System.getProperty("java.class.path")))
             .toList());
     JdkRewriter.patch(folder);
+  }
+
+  /// Adds Labrys's own classes of the model to the JDK.
+  private void copyModel() throws IOException {
+    try (FileSystem jar = Files.isDirectory(code()) ? null : FileSystems.newFileSystem(code())) {
+      Path root = jar == null ? code() : jar.getPath("/");
+      try (Stream<Path> files = Files.walk(root.resolve(MODEL.replace('.', '/')))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Path copy = folder.resolve(BASE).resolve(root.relativize(file).toString());
+          Files.createDirectories(copy.resolveSibling(""));
+          Files.copy(file, copy);
+        }
+      }
+    }
   }
 
   private void compile(Path sources, String part, List<String> options) throws IOException {

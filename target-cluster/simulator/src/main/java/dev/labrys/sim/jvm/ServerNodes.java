@@ -10,6 +10,7 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.api.Nodes;
+import dev.labrys.sim.server.EventLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -265,7 +265,7 @@ final class Child {
     String reason =
         "the program exited with code %d%s\t%s"
             .formatted(code, SIGNALS.getOrDefault(code, ""), describeStep());
-    return Shortage.ANY.isReportedIn(process.describeOutput())
+    return process.reportsShortage()
         ? shortage(node, reason)
         : new Exited(code, new Output.Crash(reason));
   }

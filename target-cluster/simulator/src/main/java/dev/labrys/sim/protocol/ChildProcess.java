@@ -1,6 +1,7 @@
 package dev.labrys.sim.protocol;
 
 import dev.labrys.cluster.host.Await;
+import dev.labrys.record.Shortage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -112,6 +113,12 @@ final class ChildProcess {
             ? fatal.group().replaceAll(ADDRESSES, "")
             : new String(tail, StandardCharsets.UTF_8).strip();
     return text.isEmpty() ? "" : "; its last output:\n" + text;
+  }
+
+  /// Returns whether its last output reports a lack of resources, which may precede a fatal error.
+  synchronized boolean reportsShortage() {
+    return Shortage.ANY.isReportedIn(
+        unread.toString(StandardCharsets.UTF_8) + new String(tail, StandardCharsets.UTF_8));
   }
 
   void onExit(Runnable action) {

@@ -3,6 +3,7 @@ package dev.labrys.sim.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.sim.jvm.conformance.Conformance;
+import dev.labrys.sim.os.file.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ final class JdkConformanceTest {
     for (int seed = 0; seed < SEEDS; seed++) {
       try (TestCluster cluster =
           new TestCluster(
-              1, seed, Boot.DiskModel.EXT4, Programs.class.getName(), "conformance", name)) {
+              1, seed, Durability.EXT4, Programs.class.getName(), "conformance", name)) {
         cluster.simulation.start();
         assertThat(cluster.await("passed")).isEqualTo(name);
       }

@@ -11,6 +11,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.SimNode;
+import dev.labrys.sim.os.file.Durability;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +28,7 @@ final class OperatingSystemTest {
   private static final long SECOND = 1_000_000_000;
 
   private static TestCluster start(
-      int size, long seed, Boot.DiskModel model, String program, String argument)
-      throws IOException {
+      int size, long seed, Durability model, String program, String argument) throws IOException {
     TestCluster cluster =
         new TestCluster(size, seed, model, Programs.class.getName(), program, argument);
     cluster.simulation.after(0, cluster.simulation::start);
@@ -36,11 +36,11 @@ final class OperatingSystemTest {
   }
 
   private static TestCluster start(int size, String program) throws IOException {
-    return start(size, 1, Boot.DiskModel.EXT4, program, "-");
+    return start(size, 1, Durability.EXT4, program, "-");
   }
 
   /// Returns the files that survive in each of many runs.
-  private static Set<String> survivors(Boot.DiskModel model) throws IOException {
+  private static Set<String> survivors(Durability model) throws IOException {
     Set<String> always = new TreeSet<>(List.of("cut", "mapped", "synced", "unlinked", "unsynced"));
     for (int seed = 0; seed < 20; seed++) {
       try (TestCluster cluster = start(1, seed, model, "files", "-")) {
@@ -63,12 +63,12 @@ final class OperatingSystemTest {
 
   @Test
   void aSyncCoversOneFileOrDirectory() throws IOException {
-    assertThat(survivors(Boot.DiskModel.POSIX)).containsExactly("synced");
+    assertThat(survivors(Durability.POSIX)).containsExactly("synced");
   }
 
   @Test
   void aSyncOnExt4AlsoCoversDirectoryEntriesAndTruncatedPages() throws IOException {
-    assertThat(survivors(Boot.DiskModel.EXT4)).containsExactly("cut", "synced", "unlinked");
+    assertThat(survivors(Durability.EXT4)).containsExactly("cut", "synced", "unlinked");
   }
 
   @Test
@@ -174,7 +174,7 @@ final class OperatingSystemTest {
   }
 
   private static List<String> race(long seed) throws IOException {
-    try (TestCluster cluster = start(1, seed, Boot.DiskModel.EXT4, "race", "-")) {
+    try (TestCluster cluster = start(1, seed, Durability.EXT4, "race", "-")) {
       return List.of(cluster.await("order"), cluster.await("values"));
     }
   }
@@ -216,7 +216,7 @@ final class OperatingSystemTest {
 
   private static void assertAborts(String program, Path argument, String... texts)
       throws IOException {
-    try (TestCluster cluster = start(1, 1, Boot.DiskModel.EXT4, program, argument.toString())) {
+    try (TestCluster cluster = start(1, 1, Durability.EXT4, program, argument.toString())) {
       assertThatThrownBy(() -> cluster.simulation.run(SECOND))
           .isInstanceOf(AdapterException.class)
           .hasMessageContainingAll(texts);

@@ -9,6 +9,7 @@ import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.Simulation;
 import dev.labrys.sim.api.Nodes;
+import dev.labrys.sim.os.file.Durability;
 import dev.labrys.sim.protocol.ChildPool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +32,7 @@ final class TestCluster implements AutoCloseable {
   /// What the nodes have printed, and their crashes and violations.
   final List<String> lines = new ArrayList<>();
 
-  private record Program(Boot.DiskModel model, List<String> arguments, List<String> crashMessages)
+  private record Program(Durability model, List<String> arguments, List<String> crashMessages)
       implements ServerNodes.Program {
     @Override
     public Boot boot(int node, List<Integer> members, boolean hasLostPower) {
@@ -46,7 +47,7 @@ final class TestCluster implements AutoCloseable {
   private record System(Nodes open, Set<Feature> features, Map<String, String> settings)
       implements SimulatedSystem {}
 
-  TestCluster(int size, long seed, Boot.DiskModel model, String... arguments) throws IOException {
+  TestCluster(int size, long seed, Durability model, String... arguments) throws IOException {
     Nodes nodes = new ServerNodes(POOL.open(), new Program(model, List.of(arguments), List.of()));
     simulation =
         new Simulation(

@@ -276,6 +276,20 @@ final class Builds implements AutoCloseable {
     return runtime.command(program, rewritten);
   }
 
+  /// Returns the folder with the built [Stub].
+  static Path stub() throws IOException {
+    Path sources = simulatorSources().resolve("stub");
+    return new BuildCache(cacheFolder())
+        .computeIfAbsent(
+            "stub",
+            fingerprint(List.of(sources)),
+            empty ->
+                Commands.run(
+                    "the build of the stub",
+                    List.of("sh", sources.resolve("build.sh").toString()),
+                    empty));
+  }
+
   /// Identifies the contents of files and folders, wherever they are.
   static String fingerprint(List<Path> paths) throws IOException {
     StringBuilder hashes = new StringBuilder();

@@ -18,6 +18,7 @@ import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.keyvalue.MalformedReplyException;
 import dev.labrys.keyvalue.NotDoneException;
+import dev.labrys.keyvalue.line.Dialer;
 import dev.labrys.keyvalue.line.LineClient;
 import dev.labrys.keyvalue.line.LineConnection;
 import dev.labrys.keyvalue.line.LineStatus;
@@ -67,6 +68,7 @@ final class DescribedProgram implements Program, Closeable {
   private final Launcher launcher;
   private final Runbook runbook;
   private final SystemSettings system;
+  private final Dialer dialer;
 
   /// The values of the cluster-wide placeholders. Computed when the first node starts.
   private Map<String, List<String>> values = Map.of();
@@ -99,7 +101,8 @@ final class DescribedProgram implements Program, Closeable {
   private final HttpProxies proxies = new HttpProxies();
 
   /// @param system the values of all settings, and the key prefix and credentials of clients
-  DescribedProgram(Launcher launcher, SystemSettings system) {
+  DescribedProgram(Launcher launcher, SystemSettings system, Dialer dialer) {
+    this.dialer = dialer;
 
     this.file = launcher.file();
     this.builds = launcher.builds();
@@ -322,14 +325,14 @@ final class DescribedProgram implements Program, Closeable {
       NodeId node, Function<String, Address> ports, String request, Duration timeout)
       throws IOException {
     Gateway gateway = gateways.find(node).orElse(null);
-    if (gateway == null && file.gateway().isPresent()) {
+    if (gateway == null && startsGateways()) {
       throw new IOException("the gateway of %s has not started".formatted(node));
     }
     Address endpoint = gateway == null ? ports.apply(CLIENT_PORT) : gateway.address();
-    long deadline = System.nanoTime() + timeout.toNanos();
+    long deadline = dialer.ticker().nanos() + timeout.toNanos();
     LineConnection connection = idleConnections.remove(node);
     if (connection == null) {
-      connection = LineConnection.open(node.name(), endpoint, deadline);
+      connection = new LineConnection(node.name(), dialer.open(node.name(), endpoint, deadline));
     }
     boolean isKept = false;
     try {
@@ -483,7 +486,8 @@ final class DescribedProgram implements Program, Closeable {
     startGateways(nodes);
     nodes.forEach((node, address) ->
         endpoints.put(prefix + node, gateways.find(node).map(Gateway::address).orElse(address)));
-    return new LineClient(new LineStore(endpoints, routing), system.keyPrefix(), file.operations());
+    return new LineClient(
+        new LineStore(dialer, endpoints, routing), system.keyPrefix(), file.operations());
   }
 
   @Override
@@ -496,7 +500,7 @@ final class DescribedProgram implements Program, Closeable {
   public Client localClient(NodeId node, Address address) {
     startGateways(new TreeMap<>(Map.of(node, address)));
     Address endpoint = gateways.find(node).map(Gateway::address).orElse(address);
-    return new KeyValueClient(LineStore.local(node.name(), endpoint), system.keyPrefix());
+    return new KeyValueClient(LineStore.local(dialer, node.name(), endpoint), system.keyPrefix());
   }
 
   @Override
@@ -519,7 +523,7 @@ final class DescribedProgram implements Program, Closeable {
     try {
       BestEffort.forEachInParallel(
           nodes.entrySet().stream()
-              .filter(node -> file.gateway().isPresent() && gateways.find(node.getKey()).isEmpty())
+              .filter(node -> startsGateways() && gateways.find(node.getKey()).isEmpty())
               .toList(),
           node -> endpoint(node.getKey(), node.getValue()));
     } catch (IOException e) {
@@ -529,30 +533,42 @@ final class DescribedProgram implements Program, Closeable {
 
   /// Returns the line protocol address of a node, starting its gateway if necessary.
   private Address endpoint(NodeId node, Address address) throws IOException {
-    return file.gateway().isEmpty()
-        ? address
-        : gateways.get(node, () -> gateway(file.gateway().orElseThrow(), node, address)).address();
+    return startsGateways()
+        ? gateways
+            .get(
+                node,
+                () ->
+                    Gateway.start(
+                        listen -> gatewayCommand(node, listen, address),
+                        system.credentials(),
+                        runbook.timeout()))
+            .address()
+        : address;
   }
 
-  private Gateway gateway(Template command, NodeId node, Address client) throws IOException {
+  private boolean startsGateways() {
+    return file.gateway().isPresent() && system.deployment() != Deployment.SIMULATION;
+  }
+
+  @Override
+  public Optional<List<String>> gateway(NodeSetup setup, Address listen) {
+    return file.gateway().map(_ -> gatewayCommand(setup.node(), listen, setup.listen(CLIENT_PORT)));
+  }
+
+  private List<String> gatewayCommand(NodeId node, Address listen, Address client) {
     Optional<NodeSetup> setup = Optional.ofNullable(setups.get(node));
-    return Gateway.start(
-        listen -> {
-          Map<String, List<String>> placeholders = new HashMap<>(values());
-          put(placeholders, "listen", listen);
-          put(placeholders, "node", client);
-          put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
-          placeholders.put(
-              "node-admin",
-              List.of(
-                  setup
-                      .filter(_ -> ports().contains(ADMIN_PORT))
-                      .map(own -> own.direct(ADMIN_PORT).toString())
-                      .orElse("")));
-          return command.fill(placeholders);
-        },
-        system.credentials(),
-        runbook.timeout());
+    Map<String, List<String>> placeholders = new HashMap<>(values());
+    put(placeholders, "listen", listen);
+    put(placeholders, "node", client);
+    put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
+    placeholders.put(
+        "node-admin",
+        List.of(
+            setup
+                .filter(_ -> ports().contains(ADMIN_PORT))
+                .map(own -> own.direct(ADMIN_PORT).toString())
+                .orElse("")));
+    return file.gateway().orElseThrow().fill(placeholders);
   }
 
   /// Closes all connections and stops all gateways.

@@ -371,6 +371,11 @@ public enum Field {
       Scope.JAVA_SERVERS,
       "The parts that the server replaces if the system property `labrys.simulated` is set,"
           + " such as native code. Summaries list them as not tested."),
+  SIMULATED_FILES(
+      "simulated-files",
+      Type.MAP,
+      Scope.SERVERS,
+      "The text of further system files for a simulated binary, by their absolute paths, such as those in `/proc` and `/sys`."),
   VARY(
       "vary",
       Type.MAP,

@@ -222,6 +222,18 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     return paths;
   }
 
+  /// Returns the executable of the server in each release.
+  List<Path> programs() throws IOException {
+    List<Path> programs = new ArrayList<>();
+    for (Release release : releases().all()) {
+      Map<String, List<String>> values = values(release);
+      Preparation.find(
+              values.getOrDefault(PROGRAM, file.start().orElseThrow().fill(values)).getFirst())
+          .ifPresent(programs::add);
+    }
+    return programs;
+  }
+
   /// Returns what the `version` command prints. It runs on this machine, so it says nothing about
   /// an image.
   Optional<String> printedVersion(Release release) {

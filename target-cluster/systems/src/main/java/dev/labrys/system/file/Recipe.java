@@ -35,6 +35,7 @@ record Recipe(
     Optional<Template> version,
     List<String> crashMessages,
     List<String> replaced,
+    Map<String, String> simulatedFiles,
     Optional<String> ready,
     Optional<Template> gateway,
     String image,
@@ -66,9 +67,24 @@ record Recipe(
         .map(named -> named.create(ProgramFactory.class, Recipe.class.getClassLoader()));
   }
 
-  /// Returns whether the simulator runs the `start` command, as it can for a Java program that
-  /// serves the line protocol.
+  /// Returns whether the simulator runs the `start` command.
   boolean simulatesServers() {
+    return simulatesJava() || simulatesBinaries();
+  }
+
+  /// A JVM would lose its compiled code at each restart, and a Java client uses real sockets.
+  boolean simulatesBinaries() {
+    return simulate.isEmpty()
+        && client.isEmpty()
+        && compose.isEmpty()
+        && image.isEmpty()
+        && start.isPresent()
+        && Stream.concat(start.stream(), gateway.stream())
+            .noneMatch(command -> JavaCommand.isJava(command.words().getFirst()));
+  }
+
+  /// Returns whether it is a Java program that serves the line protocol.
+  boolean simulatesJava() {
     return simulate.isEmpty()
         && gateway.isEmpty()
         && operator.templates().isEmpty()

@@ -1,12 +1,10 @@
 package dev.labrys.system.file;
 
-import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.NotSimulatedException;
-import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.VariedSetting;
@@ -19,7 +17,9 @@ import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.jvm.Boot;
 import dev.labrys.sim.jvm.JavaCommand;
 import dev.labrys.sim.jvm.ServerNodes;
+import dev.labrys.sim.os.file.Durability;
 import dev.labrys.sim.protocol.ChildPool;
+import dev.labrys.sim.server.Placement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +44,6 @@ record SimulatedServers(
   static final VariedSetting FILE_SYSTEM =
       VariedSetting.of(FILE_SYSTEM_SETTING, "ext4", "ext4", "ext4", "posix");
 
-  private static final int PEER_PORT = 6000;
   private static final int PROBE_NODES = 3;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
   private static final Map<Capability, Feature> ADMIN =
@@ -59,46 +58,6 @@ record SimulatedServers(
   record Key(Path file, List<String> options, List<Path> classPath) {}
 
   record Hosts(ChildPool pool, Set<Feature> features) {}
-
-  /// The addresses and folders of a simulated node.
-  private record Placement(NodeId node, List<NodeId> members, boolean hasNames)
-      implements NodeSetup {
-    @Override
-    public List<NodeId> nodes() {
-      return members;
-    }
-
-    @Override
-    public Path data() {
-      return Boot.DATA_FOLDER;
-    }
-
-    @Override
-    public Path events() {
-      return Boot.EVENT_FILE;
-    }
-
-    @Override
-    public Address listen(String port) {
-      return advertised(node, port);
-    }
-
-    @Override
-    public Address peer(NodeId peer) {
-      return advertised(peer, Program.PEER_PORT);
-    }
-
-    @Override
-    public Address advertised(NodeId other, String port) {
-      return new Address(
-          hasNames ? other.name() : "127.0.1." + (members.indexOf(other) + 1),
-          switch (port) {
-            case Program.CLIENT_PORT -> Boot.CLIENT_PORT;
-            case Program.PEER_PORT -> PEER_PORT;
-            default -> PEER_PORT + 1;
-          });
-    }
-  }
 
   /// The nodes of the first run, which shows whether they start and what they report.
   private record Probe(Nodes open, Set<Feature> features, Map<String, String> settings)
@@ -133,8 +92,8 @@ record SimulatedServers(
   public Boot boot(int node, List<Integer> members, boolean hasLostPower) throws IOException {
     Launch launch = launch(node, members);
     JavaCommand command = parse(launch.command());
-    Boot.DiskModel model =
-        Boot.DiskModel.valueOf(values.text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT));
+    Durability model =
+        Durability.valueOf(values.text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT));
     return new Boot(
         command.arguments(),
         command.properties(),
@@ -147,7 +106,8 @@ record SimulatedServers(
         new Placement(
             NodeId.numbered(node),
             members.stream().map(NodeId::numbered).toList(),
-            program.needsCommonAddresses()));
+            program.needsCommonAddresses(),
+            Release.OLDER));
   }
 
   private JavaCommand parse(List<String> words) throws IOException {

@@ -100,6 +100,7 @@ public record SystemUnderTest(
   public Operations operations(Deployment deployment) {
     boolean isBuiltIn = hasJavaClient() && recipe.start().isEmpty();
     return deployment == (isBuiltIn ? Deployment.RUNNING : Deployment.SIMULATION)
+            && !recipe.simulatesBinaries()
         ? Operations.KEY_VALUE
         : recipe.operations();
   }
@@ -147,11 +148,13 @@ public record SystemUnderTest(
     return recipe.image().isEmpty() ? Deployment.PROCESSES : Deployment.CONTAINERS;
   }
 
-  /// Returns the default deployment of a hunt. A user's server is simulated only on request, since
-  /// it may need more than the model has.
+  /// Returns the default deployment of a hunt. A binary or a user's server is simulated only on
+  /// request, since it may need more than the model has.
   public Deployment fastestDeployment() {
-    boolean isUsersServer = recipe.simulatesServers() && !ReadyMadeSystems.contains(recipe.file());
-    return deployments().contains(Deployment.SIMULATION) && !isUsersServer
+    boolean isOnRequest =
+        recipe.simulatesBinaries()
+            || (recipe.simulatesJava() && !ReadyMadeSystems.contains(recipe.file()));
+    return deployments().contains(Deployment.SIMULATION) && !isOnRequest
         ? Deployment.SIMULATION
         : defaultDeployment();
   }
@@ -159,6 +162,11 @@ public record SystemUnderTest(
   /// Returns whether a deployment runs whole servers on the simulated operating system.
   public boolean simulatesServers(Deployment deployment) {
     return deployment == Deployment.SIMULATION && recipe.simulatesServers();
+  }
+
+  /// Returns whether those servers are native programs.
+  public boolean simulatesBinaries(Deployment deployment) {
+    return deployment == Deployment.SIMULATION && recipe.simulatesBinaries();
   }
 
   /// Returns whether all nodes must use the same IP address to reach a given node. This rules out

@@ -4,7 +4,6 @@ import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-// launcher.
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.Locale;
 
 /// An SDK that a project keeps in the directory `.labrys` beside its system file, so that a fresh
 /// clone compiles without Labrys. Git ignores the rest of that directory, such as a link to the
+/// launcher.
 enum VendoredSdk {
   GO,
   RUST,

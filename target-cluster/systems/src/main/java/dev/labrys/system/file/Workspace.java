@@ -9,6 +9,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.keyvalue.line.Dialer;
 import dev.labrys.sim.jvm.JavaCommand;
 import dev.labrys.sim.protocol.Adapter;
 import java.io.IOException;
@@ -27,6 +28,8 @@ public final class Workspace implements AutoCloseable {
   private final Builds builds;
   private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
   private final Memo<SimulatedServers.Key, SimulatedServers.Hosts> hosts = new Memo<>();
+  private final Memo<List<Object>, SimulatedBinaries.Traits> binaries = new Memo<>();
+
   // Expanding a class path opens every jar.
   private final Memo<List<String>, JavaCommand> javaCommands = new Memo<>();
 
@@ -82,7 +85,7 @@ public final class Workspace implements AutoCloseable {
       throw new InvalidInputException(
           "the image %s determines the version: omit the setting 'version'".formatted(image));
     }
-    return new DescribedProgram(launcher, settings);
+    return new DescribedProgram(launcher, settings, Dialer.SOCKETS);
   }
 
   /// Returns the container image with which the nodes begin.
@@ -118,11 +121,17 @@ public final class Workspace implements AutoCloseable {
     if (recipe.factory().orElse(null) instanceof ProgramFactory.InProcess factory) {
       return factory.simulated(settings);
     }
-    return recipe.simulatesServers()
+    Launcher launcher = new Launcher(recipe, builds, settings, "");
+    if (recipe.simulatesBinaries()) {
+      launcher.check();
+      return new SimulatedBinaries(
+          system, launcher, chosen.with(settings), binaries, Optional.empty());
+    }
+    return recipe.simulatesJava()
         ? new SimulatedServers(
             system,
             settings,
-            new DescribedProgram(new Launcher(recipe, builds, settings, ""), chosen.with(settings)),
+            new DescribedProgram(launcher, chosen.with(settings), Dialer.SOCKETS),
             builds.mode(),
             hosts,
             javaCommands)

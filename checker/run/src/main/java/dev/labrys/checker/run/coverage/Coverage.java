@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// @param snapshots the number of snapshots that nodes were seen to take or install
 /// @param faults how often each kind of fault was injected, by its name
 /// @param situations how often each situation was reached in simulation, by its name
-/// @param milestones how often real nodes reached each milestone that could be observed
+/// @param milestones how often servers reached each milestone that could be observed
 public record Coverage(
     long leaderChanges,
     long restarts,
@@ -51,7 +51,9 @@ public record Coverage(
             .<Map<String, Long>>map(Entry.Reached::situations)
             .findFirst()
             .orElse(Map.of()),
-        events.setup().isSimulated() ? Map.of() : milestones(events));
+        events.setup().isSimulated() && events.all(Entry.MilestoneLogged.class).isEmpty()
+            ? Map.of()
+            : milestones(events));
   }
 
   private static Map<Milestone, Long> milestones(RunEvents events) {

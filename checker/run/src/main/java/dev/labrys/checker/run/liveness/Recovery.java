@@ -212,7 +212,7 @@ record Recovery(
   /// Describes the liveness failure, if one was observed.
   private String diagnosis() {
     return replication.verdict().orElse(null) instanceof LivenessVerdict.Violated why
-        ? " (%s)".formatted(why.describe())
+        ? " (%s, at the end of the run)".formatted(why.describe())
         : "";
   }
 

@@ -82,13 +82,15 @@ final class Commits {
                       .formatted(node, index, node.log.last()),
                   node)
               .about(index));
-      return;
+      index = node.log.lastIndex();
     }
     if (hasLog) {
       requireAgreement(
           node, node.log.at(Math.min(index, committed.lastIndex())), "considers committed");
     }
-    if (index > committed.lastIndex() && isUnsyncedOnSoleVoter(node, index)) {
+    if (index > committed.lastIndex()
+        && isUnsyncedOnSoleVoter(node, index)
+        && !waivers.invariants().contains(Invariant.COMMITMENT)) {
       unsyncedCommits.put(node, node.state);
       durable(node);
     } else if (index > committed.lastIndex()) {

@@ -51,7 +51,7 @@ public final class ManagementHooks {
 
   @Hook(value = RUNTIME, kind = CALL)
   public static long getUptime(Object bean) {
-    return Machine.current().scheduler.nowNanos() / 1_000_000;
+    return Machine.current().clock.nowNanos() / 1_000_000;
   }
 
   @Hook(value = RUNTIME, kind = CALL)

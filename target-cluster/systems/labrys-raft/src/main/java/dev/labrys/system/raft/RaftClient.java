@@ -6,6 +6,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.SimulatedSystem.RequestKind;
 import dev.labrys.cluster.SimulatedSystem.Response;
+import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.keyvalue.KeyValueClient;
 import dev.labrys.keyvalue.NotDoneException;
@@ -66,7 +67,8 @@ final class RaftClient implements Client {
     while (true) {
       try {
         Duration timeout =
-            Collections.min(List.of(ATTEMPT_TIMEOUT, KeyValueClient.remaining(deadline)));
+            Collections.min(
+                List.of(ATTEMPT_TIMEOUT, KeyValueClient.remaining(Ticker.REAL, deadline)));
         byte[] answer =
             Base64.getDecoder().decode((isRead ? queries : commands).send(line, timeout));
         return new Response(new Output.Reply(0, Output.Result.OK, 0, answer), mayHaveTakenEffect);

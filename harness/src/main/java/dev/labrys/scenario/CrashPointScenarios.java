@@ -1,0 +1,122 @@
+package dev.labrys.scenario;
+
+import static dev.labrys.nemesis.FaultKind.CRASH_POINT;
+import static dev.labrys.nemesis.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.FaultKind.KILL;
+import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
+import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.scenario.Steps.batch;
+import static dev.labrys.scenario.Steps.inject;
+
+import dev.labrys.cluster.CrashTrigger;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultOption;
+import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.Target;
+import dev.labrys.record.FaultEffect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Crashes at each write, sync and rename of the rare updates of a server's files.
+final class CrashPointScenarios {
+  private static final List<Need> NEEDS =
+      List.of(Need.SIMULATED_SERVERS, Need.fault(CRASH_POINT.example()));
+
+  static final Scenario FIRST_START =
+      new Scenario(
+          "first-start",
+          "Nodes crash at a file operation of their first start",
+          new Scenario.Weight(60, 40, 1),
+          NEEDS,
+          CrashPointScenarios::firstStart);
+
+  static final Scenario MAINTENANCE =
+      new Scenario(
+          "crash-points",
+          "Nodes crash at the file operations of snapshots, compactions and membership changes",
+          new Scenario.Weight(60, 40, 1),
+          NEEDS,
+          CrashPointScenarios::maintenance);
+
+  private CrashPointScenarios() {}
+
+  private static Experiment firstStart(RunBuilder run) {
+    double end = 3;
+    List<Step> crashes =
+        run.cluster().plan().nodeNames().stream()
+            .map(node ->
+                inject(
+                    crash(run, Target.of(List.of(node)), (int) run.draw().any(12, 36, 100)),
+                    run.draw().exactly(end)))
+            .toList();
+    return run.healed(List.of(batch(crashes)), end);
+  }
+
+  private static Experiment maintenance(RunBuilder run) {
+    Draw draw = run.draw();
+    List<Step> activities = activities(run);
+    int rounds = 3;
+    double length = 4;
+    // At time 0, the first start would take all the points.
+    double start = run.cluster().profile().warmUp + 0.5;
+    Step activity = draw.anyOf(activities);
+    List<Step> steps = new ArrayList<>();
+    for (int round = 0; round < rounds; round++) {
+      List<Step> parallel = new ArrayList<>(List.of(activity));
+      for (NodeId node :
+          run.steps().shuffledNodes().subList(0, draw.chance(50) ? 1 : run.cluster().nodes())) {
+        parallel.add(
+            inject(
+                crash(run, Target.of(List.of(node)), (int) draw.any(8, 24, 60)),
+                draw.exactly(length)));
+      }
+      steps.add(batch(parallel).at(draw.nanos(start + round * length)));
+    }
+    return run.healed(steps, start + rounds * length);
+  }
+
+  private static List<Step> activities(RunBuilder run) {
+    Draw draw = run.draw();
+    DrawnCluster cluster = run.cluster();
+    List<Step> snapshot =
+        cluster.possible(List.of(SNAPSHOT.on(ALL))).stream()
+            .map(fault -> run.steps().after(1.5, Steps.begin(fault)))
+            .toList();
+    // Servers also compact by themselves, and a node that has been away then needs a snapshot.
+    List<Step> activities =
+        new ArrayList<>(
+            List.of(
+                batch(
+                    Stream.concat(Stream.of(Steps.delay(draw.exactly(1))), snapshot.stream())
+                        .toList())));
+    for (Fault absence : cluster.possible(List.of(KILL.on(ONE), ISOLATE.on(ONE)))) {
+      activities.add(inject(absence, draw.exactly(2.5), snapshot.toArray(Step[]::new)));
+    }
+    if (cluster.nodes() > 2 && cluster.allows(REMOVE.on(ONE))) {
+      activities.add(inject(REMOVE.on(ONE), draw.exactly(1)));
+    }
+    cluster.commands().stream()
+        .filter(Maintenance::mayOverlap)
+        .forEach(family ->
+            activities.add(
+                family.effects().contains(FaultEffect.INSTANTANEOUS)
+                    ? Steps.begin(Maintenance.fault(family, draw))
+                    : inject(Maintenance.fault(family, draw), draw.exactly(1))));
+    return activities;
+  }
+
+  private static Fault crash(RunBuilder run, Target target, int points) {
+    Fault kill =
+        CRASH_POINT.on(target).with(FaultOption.NUMBER, 1 + run.draw().random().nextInt(points));
+    return run.draw()
+        .anyOf(
+            run.cluster()
+                .possible(
+                    List.of(kill, kill.with(FaultOption.LOSS, CrashTrigger.Loss.POWER_LOSS))));
+  }
+}

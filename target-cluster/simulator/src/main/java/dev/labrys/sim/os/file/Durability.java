@@ -1,0 +1,133 @@
+package dev.labrys.sim.os.file;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// Decides which changes survive a power loss.
+public enum Durability {
+  /// ext4 with default options. Changes of metadata survive in order, and any sync commits them
+  /// all. Each file keeps a prefix of its unsynced writes, and a page that a committed truncation
+  /// has cut in two.
+  EXT4,
+
+  /// A sync covers one file or directory. Each directory, and each page of a file, keeps a prefix
+  /// of its unsynced changes.
+  POSIX;
+
+  private static final int[] LOSS_PERCENTAGES = {100, 100, 30, 3};
+
+  /// Linux writes back data of 30 seconds ago, and looks for it every five.
+  private static final long WRITEBACK_MILLIS = 35_000;
+
+  private static final Sequence METADATA = new Sequence(Change.ALL);
+
+  /// Changes that reach the disk in order, so that none survives after one is lost.
+  private record Sequence(int inode, long page) {
+    Sequence(int inode) {
+      this(inode, -1);
+    }
+
+    static Sequence pageAt(int inode, long position) {
+      return new Sequence(inode, position / Inode.PAGE_BYTES);
+    }
+  }
+
+  /// Returns the journal after a power loss.
+  public List<Change> survivors(List<Change> journal, RandomGenerator random) {
+    BitSet durable = durable(journal);
+    int lossPercentage = LOSS_PERCENTAGES[random.nextInt(LOSS_PERCENTAGES.length)];
+    Set<Sequence> broken = new HashSet<>();
+    List<Change> survivors = new ArrayList<>();
+    for (int i = 0; i < journal.size(); i++) {
+      Change change = journal.get(i);
+      if (durable.get(i)
+          || (Collections.disjoint(broken, sequences(change))
+              && !broken.contains(new Sequence(change.inode()))
+              && random.nextInt(100) >= lossPercentage)) {
+        survivors.add(change);
+      } else {
+        broken.addAll(sequences(change));
+      }
+    }
+    survivors.removeIf(Change.Sync.class::isInstance);
+    survivors.add(new Change.Sync(Change.ALL, survivors.size()));
+    return survivors;
+  }
+
+  private BitSet durable(List<Change> journal) {
+    BitSet durable = new BitSet();
+    BitSet synced = new BitSet();
+    long nowMillis = lastWriteMillis(journal);
+    Set<Sequence> cutPages = new HashSet<>();
+    // The syncs that have ended, but not begun, as the journal is read backwards.
+    Deque<Change.Sync> running = new ArrayDeque<>();
+    for (int i = journal.size() - 1; i >= 0; i--) {
+      Change change = journal.get(i);
+      if (this == EXT4
+          && change instanceof Change.Touch touch
+          && touch.millis() < nowMillis - WRITEBACK_MILLIS
+          && i > 0
+          && journal.get(i - 1) instanceof Change.Write) {
+        synced.set(Change.ALL);
+      }
+      if (change instanceof Change.Sync sync) {
+        running.add(sync);
+      }
+      while (!running.isEmpty() && running.element().covered() > i) {
+        synced.set(running.remove().inode());
+      }
+      boolean isCommitted = !synced.isEmpty() && sequences(change).contains(METADATA);
+      if (isCommitted && change instanceof Change.Replace) {
+        synced.set(change.inode());
+      }
+      if (isCommitted
+          && change instanceof Change.Resize resize
+          && resize.size() % Inode.PAGE_BYTES != 0) {
+        cutPages.add(Sequence.pageAt(resize.inode(), resize.size()));
+      }
+      // A durable rename needs the earlier changes of both its directories.
+      if (change instanceof Change.Rename rename
+          && (synced.get(rename.inode()) || synced.get(rename.from().inode()))) {
+        synced.set(rename.inode());
+        synced.set(rename.from().inode());
+      }
+      durable.set(
+          i,
+          isCommitted
+              || synced.get(Change.ALL)
+              || synced.get(change.inode())
+              || (change instanceof Change.Write write
+                  && cutPages.contains(Sequence.pageAt(write.inode(), write.position()))));
+    }
+    return durable;
+  }
+
+  private static long lastWriteMillis(List<Change> journal) {
+    for (Change change : journal.reversed()) {
+      if (change instanceof Change.Touch touch) {
+        return touch.millis();
+      }
+    }
+    return 0;
+  }
+
+  private List<Sequence> sequences(Change change) {
+    Sequence own = new Sequence(change.inode());
+    return switch (change) {
+      case Change.Write write ->
+          List.of(this == EXT4 ? own : Sequence.pageAt(write.inode(), write.position()));
+      case Change.Rename rename ->
+          this == EXT4 ? List.of(METADATA) : List.of(own, new Sequence(rename.from().inode()));
+      case Change.Link _, Change.Unlink _, Change.Resize _, Change.Replace _ ->
+          this == EXT4 ? List.of(METADATA, own) : List.of(own);
+      case Change.Touch _, Change.Sync _ -> List.of();
+    };
+  }
+}

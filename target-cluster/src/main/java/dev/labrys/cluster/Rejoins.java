@@ -1,0 +1,90 @@
+package dev.labrys.cluster;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/// Changes the membership of a system whose removed nodes exit, and [rejoin
+/// empty][Program#rejoinsEmpty].
+public final class Rejoins {
+  /// What a cluster must offer for this.
+  public interface Host extends Cluster {
+    /// Returns the address at which this process reaches a port of a node, regardless of faults.
+    Address directAddress(NodeId node, String port);
+
+    /// Notes that the next exit of a node is not unexpected.
+    void expectExit(NodeId node);
+
+    /// Deletes the data of a stopped node.
+    void emptyData(NodeId node) throws IOException;
+  }
+
+  private final Program program;
+
+  /// The nodes that are not full members, and how far each has come.
+  private final Map<NodeId, Stage> absent = new ConcurrentSkipListMap<>();
+
+  private enum Stage {
+    LEAVING,
+    REMOVED,
+    ADDED,
+    STARTED
+  }
+
+  public Rejoins(Program program) {
+    this.program = program;
+  }
+
+  /// Returns whether a node must not be started, because it has been removed or may have been.
+  public boolean isAbsent(NodeId node) {
+    return absent.getOrDefault(node, Stage.ADDED).compareTo(Stage.ADDED) < 0;
+  }
+
+  /// See [Cluster#members]. A removal that has begun is completed even if the node is wanted again,
+  /// because it is not known whether it has taken effect.
+  public boolean change(Host cluster, SortedSet<NodeId> members) throws IOException {
+    for (NodeId node : cluster.nodes()) {
+      if (!members.contains(node) && !isAbsent(node)) {
+        cluster.expectExit(node);
+        absent.put(node, Stage.LEAVING);
+      }
+    }
+    for (NodeId node : List.copyOf(absent.keySet())) {
+      if (absent.get(node) == Stage.LEAVING) {
+        if (!request(cluster, Set.of())) {
+          return false;
+        }
+        cluster.act(NodeAction.KILL, node);
+        cluster.emptyData(node);
+        absent.put(node, Stage.REMOVED);
+      }
+    }
+    for (NodeId node : members) {
+      if (absent.get(node) == Stage.REMOVED) {
+        if (!request(cluster, Set.of(node))) {
+          return false;
+        }
+        absent.put(node, Stage.ADDED);
+      }
+      if (absent.get(node) == Stage.ADDED) {
+        cluster.act(NodeAction.START, node);
+        absent.put(node, Stage.STARTED);
+      }
+      if (absent.containsKey(node)) {
+        program.promote(cluster.nodes(), cluster::directAddress, node);
+        absent.remove(node);
+      }
+    }
+    return true;
+  }
+
+  private boolean request(Host cluster, Set<NodeId> joining) throws IOException {
+    SortedSet<NodeId> members = new TreeSet<>(cluster.nodes());
+    members.removeIf(node -> isAbsent(node) && !joining.contains(node));
+    return program.members(cluster.nodes(), cluster::directAddress, members);
+  }
+}
