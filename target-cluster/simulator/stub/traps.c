@@ -65,6 +65,7 @@ static long system_call(long number, const long a[6]) {
   case SYS_getpid: return box->pid;
 
   // Go makes these calls all the time, and mostly in vain.
+  case SYS_prctl: return 0;
   case SYS_epoll_wait:
   case SYS_epoll_pwait: return (int)a[0] == box->quiet_epoll && !(int)a[3] ? 0 : forward(number, a);
   case SYS_read: return (unsigned)a[0] == box->drained_fd && a[2] ? -EAGAIN : forward(number, a);

@@ -2,7 +2,7 @@ name: consul
 description: HashiCorp Consul, a service registry with a key/value store
 program: consul
 install: [sh, "{here}/../install/conda.sh", "consul={version}"]
-version: "{program} version"
+version: [sh, -c, '"$0" version | sed "s/^Consul v//"', "{program}"]
 build: [sh, "{here}/../gateway/build.sh", "{here}"]
 start:
   - "{program}"

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -34,17 +35,19 @@ type versions struct {
 // a new leader appear to lead the term of its predecessor.
 func (a *admin) status(ctx context.Context, _ []string) (string, error) {
 	var version versions
-	var vars struct {
-		Raft struct {
-			ID, RaftState         string
-			Term, Commit, Applied uint64
-		} `json:"raft.status"`
-	}
-	if err := errors.Join(a.fetch(ctx, "/version", &version), a.fetch(ctx, "/debug/vars", &vars)); err != nil {
+	vars, err := a.exchange(ctx, http.MethodGet, a.url+"/debug/vars", "")
+	if err := errors.Join(err, a.fetch(ctx, "/version", &version)); err != nil {
 		return "", gateway.Fail(err)
 	}
-	raft, role := vars.Raft, "follower"
-	if raft.ID == "" || raft.ID == "0" {
+	var raft struct {
+		ID, RaftState         string
+		Term, Commit, Applied uint64
+	}
+	// The other variables are large, and parsing them would take most of the gateway's time.
+	_, rest, _ := bytes.Cut(vars, []byte(`"raft.status":`))
+	err = json.NewDecoder(bytes.NewReader(rest)).Decode(&raft)
+	role := "follower"
+	if err != nil || raft.ID == "" || raft.ID == "0" {
 		return "", gateway.Fail(errors.New("raft is not running"))
 	}
 	if raft.RaftState == "StateLeader" {

@@ -6,6 +6,7 @@ import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.scenario.Steps.batch;
 import static dev.labrys.scenario.Steps.inject;
@@ -35,6 +36,19 @@ final class CrashPointScenarios {
           NEEDS,
           CrashPointScenarios::firstStart);
 
+  /// No peer can repair a single node, and its runs cost a fraction. Few clusters have that size,
+  /// which the weight makes up for.
+  static final Scenario SOLE_FIRST_START =
+      new Scenario(
+          "sole-first-start",
+          "A single node crashes at a file operation of its first start",
+          new Scenario.Weight(600, 1_000, 1),
+          Stream.concat(
+                  NEEDS.stream(),
+                  Stream.of(Need.that(cluster -> cluster.nodes() == 1, "it needs a single node")))
+              .toList(),
+          CrashPointScenarios::firstStart);
+
   static final Scenario MAINTENANCE =
       new Scenario(
           "crash-points",
@@ -46,21 +60,21 @@ final class CrashPointScenarios {
   private CrashPointScenarios() {}
 
   private static Experiment firstStart(RunBuilder run) {
-    double end = 3;
+    double end = run.cluster().nodes() == 1 ? 1 : 2;
     List<Step> crashes =
         run.cluster().plan().nodeNames().stream()
             .map(node ->
                 inject(
-                    crash(run, Target.of(List.of(node)), (int) run.draw().any(12, 36, 100)),
+                    crash(run, Target.of(List.of(node)), (int) run.draw().any(15, 30, 30, 90)),
                     run.draw().exactly(end)))
             .toList();
-    return run.healed(List.of(batch(crashes)), end);
+    return withFailover(run, List.of(batch(crashes)), end);
   }
 
   private static Experiment maintenance(RunBuilder run) {
     Draw draw = run.draw();
     List<Step> activities = activities(run);
-    int rounds = 3;
+    int rounds = 2;
     double length = 4;
     // At time 0, the first start would take all the points.
     double start = run.cluster().profile().warmUp + 0.5;
@@ -69,15 +83,25 @@ final class CrashPointScenarios {
     for (int round = 0; round < rounds; round++) {
       List<Step> parallel = new ArrayList<>(List.of(activity));
       for (NodeId node :
-          run.steps().shuffledNodes().subList(0, draw.chance(50) ? 1 : run.cluster().nodes())) {
+          run.steps().shuffledNodes().subList(0, draw.chance(20) ? 1 : run.cluster().nodes())) {
         parallel.add(
             inject(
-                crash(run, Target.of(List.of(node)), (int) draw.any(8, 24, 60)),
+                crash(run, Target.of(List.of(node)), (int) draw.any(6, 12, 24, 48)),
                 draw.exactly(length)));
       }
       steps.add(batch(parallel).at(draw.nanos(start + round * length)));
     }
-    return run.healed(steps, start + rounds * length);
+    return withFailover(run, steps, start + rounds * length);
+  }
+
+  /// Ends with a failover, so that the cluster depends on the nodes that have recovered.
+  private static Experiment withFailover(RunBuilder run, List<Step> steps, double end) {
+    List<Step> all = new ArrayList<>(steps);
+    run.cluster().possible(List.of(ISOLATE.on(LEADER), KILL.on(LEADER))).stream()
+        .findFirst()
+        .ifPresent(
+            fault -> all.add(inject(fault, run.draw().exactly(2)).at(run.draw().nanos(end))));
+    return run.healed(all, end + 2);
   }
 
   private static List<Step> activities(RunBuilder run) {

@@ -46,6 +46,7 @@ public final class Scenarios {
           StaggeredReturn.SCENARIO,
           Replacement.SCENARIO,
           CrashPointScenarios.FIRST_START,
+          CrashPointScenarios.SOLE_FIRST_START,
           CrashPointScenarios.MAINTENANCE);
 
   private Scenarios() {}

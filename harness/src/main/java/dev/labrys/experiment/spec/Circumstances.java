@@ -1,7 +1,9 @@
 package dev.labrys.experiment.spec;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.nemesis.FaultKind;
 import dev.labrys.record.Entry;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RunEvents;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -34,6 +36,13 @@ public record Circumstances(
     events.all(Entry.Reached.class).stream()
         .filter(reached -> reached.nanos() <= violation.timeNanos())
         .forEach(reached -> faults.addAll(reached.entry().situations().keySet()));
+    // A trigger can cut the power too.
+    if (events.all(Entry.Damaged.class).stream()
+        .anyMatch(damage ->
+            damage.nanos() <= violation.timeNanos()
+                && damage.entry().effect() == FaultEffect.LOSES_UNSYNCED_DATA)) {
+      faults.add(FaultKind.POWER_LOSS.toString());
+    }
     return events.entries(Entry.Configured.class).stream()
         .findFirst()
         .map(system -> new Circumstances(system.version(), system.settings(), faults))

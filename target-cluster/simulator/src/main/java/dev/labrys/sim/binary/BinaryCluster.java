@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 public final class BinaryCluster implements Rejoins.Host {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
-  private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int QUOTED_LINES = 5;
 
   private final Simulation simulation;
@@ -156,8 +156,10 @@ public final class BinaryCluster implements Rejoins.Host {
       member.terminate();
     }
     hardware.act(action, id);
-    if (action == NodeAction.START) {
+    // A server may hang or exit on a faulty disk, and is started again when that is healed.
+    if (action == NodeAction.START && member.conditions.disk() == NodeConditions.Disk.HEALTHY) {
       member.awaitReady();
+      member.applyStall();
     }
   }
 
@@ -167,7 +169,8 @@ public final class BinaryCluster implements Rejoins.Host {
     // The timers of the kernel and of the gateway keep running.
     hardware.setConditions(
         id, conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths())));
-    member(id).stall(conditions.timers().stall());
+    member(id).conditions = conditions;
+    member(id).applyStall();
   }
 
   @Override
@@ -187,7 +190,7 @@ public final class BinaryCluster implements Rejoins.Host {
   public Duration pollInterval() {
     return Duration.ofNanos(
         Math.clamp(
-            system.electionTimeout().toNanos() / 3,
+            system.electionTimeout().toNanos() / 2,
             MIN_POLL_INTERVAL.toNanos(),
             MAX_POLL_INTERVAL.toNanos()));
   }
@@ -207,9 +210,7 @@ public final class BinaryCluster implements Rejoins.Host {
 
   @Override
   public Optional<NodeStatus> status(NodeId id) {
-    return state(id) == NodeState.RUNNING
-        ? program.status(id, member(id)::address)
-        : Optional.empty();
+    return state(id) == NodeState.RUNNING ? member(id).status() : Optional.empty();
   }
 
   @Override
@@ -325,8 +326,11 @@ public final class BinaryCluster implements Rejoins.Host {
     private Release selected = runbook().initial();
     private Release release = selected;
     private NodeConditions.Stall stall = NodeConditions.Stall.NONE;
+    private NodeConditions conditions = NodeConditions.DEFAULT;
     private boolean expectsExit;
     private boolean hasLoggedCrash;
+    private Optional<NodeStatus> status = Optional.empty();
+    private long statusExpiryNanos;
 
     Member(SimNode node) {
       this.node = node;
@@ -340,6 +344,7 @@ public final class BinaryCluster implements Rejoins.Host {
       stall = NodeConditions.Stall.NONE;
       expectsExit = rejoins.isAbsent(id());
       hasLoggedCrash = false;
+      statusExpiryNanos = 0;
       long life = node.incarnation();
       // The outputs before these events may trigger a crash, and then they never happen.
       Consumer<Runnable> afterStep =
@@ -369,6 +374,16 @@ public final class BinaryCluster implements Rejoins.Host {
 
     private Server server() {
       return machines.server(node.number());
+    }
+
+    /// Reuses a recent answer, because a plan that waits for a leader asks every few milliseconds.
+    Optional<NodeStatus> status() {
+      if (fibers.nanos() >= statusExpiryNanos) {
+        Server asked = server();
+        status = program.status(id(), this::address).filter(_ -> !asked.stopped.isDone());
+        statusExpiryNanos = fibers.nanos() + pollInterval().toNanos() / 2;
+      }
+      return status;
     }
 
     private void logCrash(String line) {
@@ -416,7 +431,8 @@ public final class BinaryCluster implements Rejoins.Host {
       fibers.await(server().stopped, fibers.nanos() + STOP_TIMEOUT.toNanos());
     }
 
-    void stall(NodeConditions.Stall next) {
+    void applyStall() {
+      NodeConditions.Stall next = conditions.timers().stall();
       if (next != stall && node.isUp()) {
         stall = next;
         node.enqueue(server().task(process -> process.stall(next)));

@@ -20,12 +20,10 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -72,7 +70,7 @@ final class Server implements Node {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final Map<Long, LineSessions> routes = new HashMap<>();
   private final Deque<String> tail = new ArrayDeque<>();
-  private final Set<String> reportedGaps;
+
   private Consumer<Output> outputs = _ -> {};
   private Optional<SimProcess> process = Optional.empty();
   private boolean hasReadyLine;
@@ -103,7 +101,7 @@ final class Server implements Node {
     this.setup = setup;
     this.hasLostPower = hasLostPower;
     this.random = new SplittableRandom(start.seed());
-    this.reportedGaps = new HashSet<>(platform.harmlessGaps());
+
     // The previous process may have run ahead, and clocks must not go back.
     long bootNanos =
         nowNanos + 2 * LOOKAHEAD_NANOS + (nowNanos == 0 ? (start.node() - 1) * STAGGER_NANOS : 0);
@@ -174,8 +172,8 @@ final class Server implements Node {
 
   private long runUntil(long limitNanos) {
     long nextNanos = machine.runUntil(limitNanos);
-    for (String gap : machine.files.gaps().keySet()) {
-      if (reportedGaps.add(gap)) {
+    for (String gap : machine.files.takeNewGaps()) {
+      if (!platform.harmlessGaps().contains(gap)) {
         emit(new Output.Print("labrys: %s is not simulated".formatted(gap)));
       }
     }

@@ -7,8 +7,10 @@ import dev.labrys.sim.os.net.Network;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ import java.util.stream.IntStream;
 public final class FileView {
   static final Path NULL_DEVICE = Path.of("/dev/null");
 
+  private static final int MAX_GAPS = 1_000;
   private static final Path PROVIDED = Volume.MOUNT_POINT.resolve("system");
 
   /// The real files below these would make runs differ.
@@ -28,6 +31,7 @@ public final class FileView {
   private final Machine machine;
   private final Set<Path> provided = new HashSet<>();
   private final Map<String, Long> gaps = new TreeMap<>();
+  private final List<String> newGaps = new ArrayList<>();
 
   /// A path on the volume, or on the real machine.
   record Place(Path path, boolean isReal) {}
@@ -79,6 +83,18 @@ public final class FileView {
     return Collections.unmodifiableMap(gaps);
   }
 
+  public List<String> takeNewGaps() {
+    List<String> taken = List.copyOf(newGaps);
+    newGaps.clear();
+    return taken;
+  }
+
+  private void addGap(String gap) {
+    if (gaps.size() < MAX_GAPS && gaps.putIfAbsent(gap, machine.clock().nowNanos()) == null) {
+      newGaps.add(gap);
+    }
+  }
+
   Place locate(Path absolute, int pid) {
     Path path = absolute.normalize();
     if (path.startsWith(Volume.MOUNT_POINT) || path.equals(NULL_DEVICE)) {
@@ -88,7 +104,7 @@ public final class FileView {
     if (VOLATILE.contains(top) || provided.contains(path)) {
       String name = path.toString().replace("/proc/" + pid, "/proc/self");
       if (machine.volume.find(PROVIDED + name).isEmpty()) {
-        gaps.putIfAbsent("reading " + name, machine.clock().nowNanos());
+        addGap("reading " + name);
       }
       return new Place(Path.of(PROVIDED + name), false);
     }
@@ -102,9 +118,7 @@ public final class FileView {
   /// Returns the path of a place that a program wants to change.
   Path writable(Place place) throws SystemError {
     if (place.isReal()) {
-      gaps.putIfAbsent(
-          "writing " + machine.installation.inside(place.path().toString()),
-          machine.clock().nowNanos());
+      addGap("writing " + machine.installation.inside(place.path().toString()));
       throw new SystemError(Errno.EACCES);
     }
     return place.path();

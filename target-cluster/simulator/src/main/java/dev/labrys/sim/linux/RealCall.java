@@ -35,22 +35,20 @@ enum RealCall {
   /// All of this process's memory.
   static final MemorySegment MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
 
-  private static final Linker LINKER = Linker.nativeLinker();
-
-  /// Calls a function with up to seven integers or pointers. It ignores those that it lacks.
-  private static final MethodHandle FUNCTION =
-      LINKER.downcallHandle(
-          FunctionDescriptor.of(
-              JAVA_LONG, Collections.nCopies(7, JAVA_LONG).toArray(MemoryLayout[]::new)));
-
-  private static final MemorySegment SYSCALL = LINKER.defaultLookup().findOrThrow("syscall");
-  private static final MemorySegment SPAWN = LINKER.defaultLookup().findOrThrow("posix_spawn");
+  private static final MethodHandle SYSCALL = function("syscall", 7);
+  private static final MethodHandle SPAWN = function("posix_spawn", 6);
 
   private final int number = CallNames.number(name().toLowerCase(Locale.ROOT));
 
   /// Returns -1 if the call fails.
   long attempt(long... arguments) {
-    return invoke(SYSCALL, number, arguments);
+    long[] all = Arrays.copyOf(arguments, 6);
+    try {
+      return (long)
+          SYSCALL.invokeExact((long) number, all[0], all[1], all[2], all[3], all[4], all[5]);
+    } catch (Throwable e) {
+      throw new IllegalStateException("unexpected exception from a C function", e);
+    }
   }
 
   long call(long... arguments) {
@@ -68,18 +66,22 @@ enum RealCall {
       MemorySegment pid = arena.allocate(JAVA_LONG);
       int errno =
           (int)
-              invoke(
-                  SPAWN,
-                  pid.address(),
-                  arena.allocateFrom(command.getFirst()).address(),
-                  0,
-                  0,
-                  strings(command, arena),
-                  strings(environment, arena));
+              (long)
+                  SPAWN.invokeExact(
+                      pid.address(),
+                      arena.allocateFrom(command.getFirst()).address(),
+                      0L,
+                      0L,
+                      strings(command, arena),
+                      strings(environment, arena));
       if (errno != 0) {
         throw new AdapterException("can't start %s: errno %d".formatted(command.getFirst(), errno));
       }
       return (int) pid.get(JAVA_LONG, 0);
+    } catch (AdapterException e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalStateException("unexpected exception from a C function", e);
     }
   }
 
@@ -89,14 +91,12 @@ enum RealCall {
     return arena.allocateFrom(JAVA_LONG, Arrays.copyOf(addresses, addresses.length + 1)).address();
   }
 
-  private static long invoke(MemorySegment function, long first, long... others) {
-    long[] rest = Arrays.copyOf(others, 6);
-    try {
-      return (long)
-          FUNCTION.invokeExact(
-              function, first, rest[0], rest[1], rest[2], rest[3], rest[4], rest[5]);
-    } catch (Throwable e) {
-      throw new IllegalStateException("unexpected exception from a C function", e);
-    }
+  /// Returns a C function whose arguments and result are integers or pointers.
+  private static MethodHandle function(String name, int arguments) {
+    Linker linker = Linker.nativeLinker();
+    return linker.downcallHandle(
+        linker.defaultLookup().findOrThrow(name),
+        FunctionDescriptor.of(
+            JAVA_LONG, Collections.nCopies(arguments, JAVA_LONG).toArray(MemoryLayout[]::new)));
   }
 }

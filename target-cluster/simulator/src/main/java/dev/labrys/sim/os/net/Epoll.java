@@ -8,6 +8,9 @@ import java.util.Optional;
 public final class Epoll extends Pollable {
   private final List<Interest> interests = new ArrayList<>();
 
+  /// Whether nothing was ready at the last look, and no target has changed since.
+  boolean isQuiet;
+
   /// The events of a descriptor that a program waits for.
   public static final class Interest {
     private static final int ONE_SHOT = 1 << 30;
@@ -79,6 +82,7 @@ public final class Epoll extends Pollable {
   }
 
   void wakeIfReady() {
+    isQuiet = false;
     if (readiness() != 0) {
       changed();
     }
@@ -86,11 +90,15 @@ public final class Epoll extends Pollable {
 
   @Override
   int readiness() {
+    if (isQuiet) {
+      return 0;
+    }
     for (Interest interest : interests) {
       if (interest.ready() != 0) {
         return IN;
       }
     }
+    isQuiet = true;
     return 0;
   }
 }

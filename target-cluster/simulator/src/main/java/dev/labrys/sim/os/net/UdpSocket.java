@@ -48,6 +48,7 @@ public final class UdpSocket extends Endpoint {
         remote != null
             && host == network.kernel.number()
             && !network.udpPorts.containsKey(target.getPort());
+    epolls.forEach(epoll -> epoll.isQuiet = false);
     network.send(
         host,
         new Segment(Segment.Kind.DATAGRAM, 0, 0, local.getPort(), target.getPort(), 0, 0, 0, data));
