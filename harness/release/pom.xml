@@ -77,6 +77,18 @@
             </configuration>
           </execution>
           <execution>
+            <id>stub</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>sh</executable>
+              <workingDirectory>${project.build.directory}/stub</workingDirectory>
+              <commandlineArgs>"${release.root}/target-cluster/simulator/stub/build.sh"</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>site</id>
             <phase>prepare-package</phase>
             <goals>

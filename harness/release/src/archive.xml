@@ -14,6 +14,11 @@
   </dependencySets>
   <fileSets>
     <fileSet>
+      <directory>${project.build.directory}/stub</directory>
+      <outputDirectory>lib/stub</outputDirectory>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/java</directory>
       <outputDirectory>java</outputDirectory>
       <excludes>
@@ -58,6 +63,8 @@
         <include>examples/**</include>
         <include>histories/protocol/src/main/**</include>
         <include>target-cluster/simulator/sdk/**</include>
+        <include>target-cluster/systems/consul/**</include>
+        <include>target-cluster/systems/dqlite/**</include>
         <include>target-cluster/systems/etcd/**</include>
         <include>target-cluster/systems/gateway/**</include>
         <include>target-cluster/systems/nats/**</include>

@@ -45,6 +45,7 @@ static long send_to(struct thread *t, int signal) {
   if (t < threads || t >= threads + box->thread_count || !t->exists) return -ESRCH;
   if (signal < 1 || signal > MAX_SIGNAL) return signal ? -EINVAL : 0;
   if (t->number == SYS_rt_sigtimedwait && (t->awaited_signals & BIT(signal))) {
+    if (t->awaited_info) *t->awaited_info = (siginfo_t){.si_signo = signal};
     wake_thread(t, signal);
   } else if (!is_ignored(signal)) {
     t->pending_signals |= BIT(signal);
@@ -135,7 +136,9 @@ long signal_call(long number, const long a[6]) {
   case SYS_rt_sigprocmask: return change_mask(a[0], (void *)a[1], (void *)a[2]);
   case SYS_rt_sigreturn: return return_from_handler();
   case SYS_rt_sigsuspend: return await_signal(~*(uint64_t *)a[0], NULL);
-  case SYS_rt_sigtimedwait: return await_signal(*(uint64_t *)a[0], (void *)a[2]);
+  case SYS_rt_sigtimedwait:
+    current->awaited_info = (void *)a[1];
+    return await_signal(*(uint64_t *)a[0], (void *)a[2]);
   case SYS_pause: return await_signal(0, NULL);
   case SYS_tkill: return send_to(threads + ((int)a[0] - box->pid), a[1]);
   case SYS_tgkill: return send_to(threads + ((int)a[1] - box->pid), a[2]);

@@ -21,6 +21,7 @@ struct thread {
   int *futex, *clear_on_exit;
   long number; // Of its latest system call.
   uint64_t blocked_signals, awaited_signals, pending_signals;
+  siginfo_t *awaited_info;
   stack_t signal_stack;
   uint64_t fs_base;
   gregset_t registers;

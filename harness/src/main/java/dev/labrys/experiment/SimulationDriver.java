@@ -29,9 +29,15 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
 
   @Override
   public Optional<String> version() {
-    return system() instanceof BinarySystem binaries
-        ? Optional.of(binaries.version())
-        : workspace.version(plan.tested(), plan.settings());
+    try {
+      return plan.tested().simulatesBinaries(plan.deployment())
+              && system() instanceof BinarySystem binaries
+          ? Optional.of(binaries.version())
+          : workspace.version(plan.tested(), plan.settings());
+    } catch (IOException _) {
+      // Any attempt to run it reports the reason.
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -34,6 +34,8 @@ final class FaultTest {
           "stop:target=followers",
           "pause:target=n10",
           "stall-timers:target=leader",
+          "stall-sleep:target=leader",
+          "crash-point:target=all,number=7,how=power-loss",
           "timer-drift:target=minority,rate=-20%",
           "latency:target=all,delay=200ms,jitter=1500us,direction=inbound",
           "latency:links=n1>n2+n3<>n4,delay=200ms,jitter=0s",

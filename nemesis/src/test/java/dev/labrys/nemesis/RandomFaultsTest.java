@@ -55,6 +55,8 @@ final class RandomFaultsTest {
                     FaultKind.CRASH,
                     FaultKind.DELAY_CLIENTS,
                     FaultKind.RETIRE,
+                    FaultKind.CRASH_POINT,
+                    FaultKind.STALL_SLEEP,
                     FaultKind.DEMOTE,
                     FaultKind.CAMPAIGN,
                     FaultKind.ADVERSARY,

@@ -8,7 +8,7 @@ public final class NotSimulatedException extends IOException {
 
   public NotSimulatedException(String system, Exception cause) {
     super(
-        "%s can't be simulated; test it with --deploy processes, or replace the unsupported part (docs/how-to/java-servers.md). The reason: %s"
+        "%s can't be simulated; test it with --deploy processes, or replace the unsupported part (docs/how-to/java-servers.md or binaries.md). The reason: %s"
             .formatted(system, cause.getMessage()),
         cause);
   }

@@ -13,6 +13,7 @@ import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.process.ProcessCapabilities;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.host.StallWatch;
+import dev.labrys.system.file.Stub;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,6 +90,11 @@ public final class DoctorCommand implements Callable<Integer> {
     checkMachine();
     checkPorts();
     checkFaults();
+    checkFault(
+        "binaries",
+        Stub.obstacle(),
+        "unmodified servers can be simulated",
+        "hunts of them use processes");
     checkDisk();
     checkRegistry();
     checkTimers();

@@ -30,6 +30,7 @@ import dev.labrys.scenario.Scenario;
 import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
 import dev.labrys.sdk.node.Feature;
+import dev.labrys.system.file.Stub;
 import dev.labrys.system.file.SystemUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
@@ -207,13 +208,16 @@ public final class HuntCommand implements Callable<Integer> {
     return hunt(swarmWithFallback(coverage ? withCoverage(plan) : plan, known), known);
   }
 
-  /// Uses processes if a server can't be simulated here, unless the user has chosen the deployment.
+  /// Uses processes if a server can't be simulated here, unless the user has chosen the deployment
+  /// and the server is the obstacle.
   private Swarm swarmWithFallback(Experiment.ClusterPlan plan, List<KnownFinding> known)
       throws IOException {
     try {
       return swarm(plan, known);
     } catch (NotSimulatedException e) {
-      if (cluster.hasDeployment()) {
+      boolean isUnsupportedHere =
+          plan.tested().simulatesBinaries(plan.deployment()) && Stub.obstacle().isPresent();
+      if (cluster.hasDeployment() && !isUnsupportedHere) {
         throw CommandFailure.unavailable(Diagnosis.messageOf(e));
       }
       terminal.warn(

@@ -26,6 +26,7 @@ import dev.labrys.experiment.spec.RunBudget;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.hunt.Retest;
+import dev.labrys.record.Entry;
 import dev.labrys.record.RunRecord;
 import dev.labrys.report.RunReport;
 import dev.labrys.results.Nights;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -314,6 +316,9 @@ public final class ReplayCommand implements Callable<Integer> {
     try {
       RunRecord saved = RunRecord.read(source.files());
       if (saved.setup().isSimulated()) {
+        if (!version(saved).equals(version(replay))) {
+          terminal.warn("labrys: the saved run tested %s%n".formatted(version(saved)));
+        }
         terminal.warn(
             "labrys: %s%n"
                 .formatted(
@@ -326,6 +331,12 @@ public final class ReplayCommand implements Callable<Integer> {
           "labrys: the replay can't be compared with the saved run: %s%n"
               .formatted(Diagnosis.of(e).message()));
     }
+  }
+
+  private static String version(RunRecord run) {
+    return run.events().entries(Entry.Configured.class).stream()
+        .map(Entry.Configured::version)
+        .collect(Collectors.joining());
   }
 
   private Retest fixTest(Experiment saved, RunFolder source) throws IOException {

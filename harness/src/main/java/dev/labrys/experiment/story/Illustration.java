@@ -127,7 +127,7 @@ final class Illustration {
             Comparator.comparingLong(this::order)
                 .thenComparingLong(Line::nanos)
                 .thenComparing(Line::kind)
-                .thenComparing(line -> line.fact() instanceof Fact.Loss))
+                .thenComparing(line -> !(line.fact() instanceof Fact.Stop)))
         .toList();
   }
 

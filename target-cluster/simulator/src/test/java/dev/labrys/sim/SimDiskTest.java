@@ -62,7 +62,7 @@ final class SimDiskTest {
 
   @Test
   void crashAtRareWriteSkipsPlainAppends() {
-    new CrashFaults(system.simulation, system.node(1), () -> {})
+    new CrashFaults(system.simulation, system.node(1), new CrashPoints(), () -> {})
         .set(
             Optional.of(
                 new CrashTrigger(

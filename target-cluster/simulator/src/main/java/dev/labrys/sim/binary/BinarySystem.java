@@ -20,5 +20,5 @@ public interface BinarySystem extends SimulatedSystem {
   boolean reportsStatus();
 
   /// Returns its release, and the hashes of its binaries.
-  String version();
+  String version() throws IOException;
 }

@@ -5,6 +5,7 @@ import static dev.labrys.sim.server.NodeDevices.LOOKAHEAD_NANOS;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.history.Seed;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -100,7 +100,7 @@ final class Server implements Node {
     this.platform = platform;
     this.setup = setup;
     this.hasLostPower = hasLostPower;
-    this.random = new SplittableRandom(start.seed());
+    this.random = new Seed(start.seed()).stream("machine");
 
     // The previous process may have run ahead, and clocks must not go back.
     long bootNanos =

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -60,7 +59,7 @@ public final class Machine implements Kernel, AutoCloseable {
     this.random = random;
     this.devices = devices;
     this.clock = new Clock(random, nowNanos);
-    this.network = new Network(this, new SplittableRandom(random.nextLong()));
+    this.network = new Network(this, random);
     this.files = new FileView(this);
   }
 

@@ -21,7 +21,6 @@ import dev.labrys.sim.linux.Installation;
 import dev.labrys.sim.os.file.Durability;
 import dev.labrys.sim.os.file.Volume;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,12 +92,8 @@ record SimulatedBinaries(
   }
 
   @Override
-  public String version() {
-    try {
-      return traits().version;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  public String version() throws IOException {
+    return traits().version;
   }
 
   @Override

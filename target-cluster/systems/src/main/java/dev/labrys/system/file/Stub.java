@@ -2,6 +2,7 @@ package dev.labrys.system.file;
 
 import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.history.Seed;
 import dev.labrys.record.node.AdapterException;
 import dev.labrys.sim.jvm.JvmRuntime;
 import dev.labrys.sim.linux.Installation;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 
 /// Provides the program that traps the system calls of simulated binaries.
 public final class Stub {
@@ -57,7 +57,7 @@ public final class Stub {
           new Machine(
               1,
               new Installation(folder, new LinkedHashMap<>()),
-              new SplittableRandom(0),
+              new Seed(0).stream("machine"),
               0,
               new NodeDevices(_ -> {}, _ -> {}))) {
         machine.volume.mount(List.of());

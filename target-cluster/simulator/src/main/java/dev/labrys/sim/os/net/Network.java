@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /// The ports and connections of one host. Host N is named `nN`, and has the address 127.0.1.N.
 public final class Network {
@@ -26,7 +26,7 @@ public final class Network {
   final Map<Integer, TcpSocket> tcpPorts = new HashMap<>();
   final Map<Integer, UdpSocket> udpPorts = new HashMap<>();
 
-  private final SplittableRandom random;
+  private final RandomGenerator random;
   private final Map<Long, Connection> connections = new LinkedHashMap<>();
 
   /// The remote ends whose request for a connection has been accepted.
@@ -35,7 +35,7 @@ public final class Network {
   private final TreeMap<Integer, List<Segment>> outbox = new TreeMap<>();
   private int lastPort;
 
-  public Network(Kernel kernel, SplittableRandom random) {
+  public Network(Kernel kernel, RandomGenerator random) {
     this.kernel = kernel;
     this.random = random;
     this.lastPort = random.nextInt(EPHEMERAL_PORTS);

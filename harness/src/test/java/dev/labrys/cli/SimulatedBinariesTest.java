@@ -1,0 +1,139 @@
+package dev.labrys.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cli.terminal.CommandLineResult;
+import dev.labrys.experiment.store.RunStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Runs unmodified programs on the simulated Linux.
+@Tag("full")
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+@Timeout(900)
+final class SimulatedBinariesTest {
+  private static final String RUN = "run store.yaml --nodes 1 --time 6s --rate 20 --faults ./plan";
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void describeStore() throws IOException {
+    Files.copy(
+        Path.of("src/test/resources/dev/labrys/cli/file-store.py"), folder.resolve("store.py"));
+    Files.writeString(folder.resolve("plan"), "1s..1100ms power-loss:target=n1\n");
+    Files.writeString(
+        folder.resolve("store.yaml"),
+        """
+        name: store
+        start: [sh, -c, "cd {data} && exec /usr/bin/python3 {here}/store.py {client-port} {behavior}"]
+        setup: [{run: "test -s {data}/id"}]
+        member-format: "{dial}"
+        election-timeout: 500ms
+        workload: register
+        cluster-sizes: [1]
+        settings: {behavior: correct}
+        """);
+  }
+
+  private CommandLineResult simulate(String command) {
+    return CommandLineResult.in(folder, (command + " --deploy simulation --seed 1").split(" ", -1));
+  }
+
+  private Path firstRun() throws IOException {
+    return RunStore.list(folder.resolve("runs")).getFirst().path();
+  }
+
+  @Test
+  void correctServerSurvivesItsCrashPoints() {
+    CommandLineResult hunt = simulate("hunt store.yaml --runs 8 --scenario sole-first-start");
+
+    assertThat(hunt.exitCode()).as(hunt.toString()).isZero();
+    assertThat(hunt.out()).containsPattern("[1-9]\\d* of the \\d+ crash points seen were tried");
+  }
+
+  @Test
+  void storyNamesTheFileOperationOfACrashPoint() throws IOException {
+    Files.writeString(folder.resolve("plan"), "0s..1s crash-point:target=n1,number=1\n");
+
+    CommandLineResult run = simulate(RUN + " --set behavior=in-place");
+
+    assertThat(run.exitCode()).as(run.toString()).isOne();
+    assertThat(run.out())
+        .contains("n1 is killed right after the creation of id", "the ID is empty");
+  }
+
+  @Test
+  void oneThreadOversleepsWhileTheOthersServe() throws IOException {
+    Files.writeString(folder.resolve("plan"), "1s..2400ms stall-sleep:target=n1\n");
+
+    CommandLineResult run = simulate(RUN);
+
+    assertThat(run.out()).contains("0 failed, 0 unknown", "no outage");
+    assertThat(
+            CommandLineResult.in(folder, "replay", firstRun().toString(), "--trust", "--trace")
+                .out())
+        .containsPattern("overslept: 1.[45] s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "unknown-call, inotify_init1",
+    "spin, loop without a system call",
+    "system-file, reading /sys/block/sda/size"
+  })
+  void gapInTheModelIsNamedAndIsNoFinding(String behavior, String gap) {
+    CommandLineResult run = simulate(RUN + " --set behavior=" + behavior);
+
+    assertThat(run.out()).as(run.toString()).startsWith("INCONCLUSIVE").contains(gap);
+  }
+
+  @Test
+  void systemFileCanSupplyWhatIsMissing() throws IOException {
+    Files.writeString(
+        folder.resolve("store.yaml"),
+        "simulated-files: {/sys/block/sda/size: '1'}\n",
+        StandardOpenOption.APPEND);
+
+    assertThat(simulate(RUN + " --set behavior=system-file").out()).startsWith("VALID");
+  }
+
+  @Test
+  void etcdIsAdministeredAndAuditedThroughItsGatewayAndReplaysExactly() throws IOException {
+    Files.writeString(
+        folder.resolve("plan"),
+        """
+        500ms..1s stop:target=leader
+        2s..3s remove:target=n3
+        6s..6100ms power-loss:target=all
+        """);
+
+    CommandLineResult run =
+        simulate("run etcd --nodes 3 --time 14s --rate 20 --workload watch --faults ./plan");
+
+    assertThat(run.out()).as(run.toString()).startsWith("VALID").contains("compared by hash");
+    assertThat(CommandLineResult.in(folder, "replay", firstRun().toString()).err())
+        .contains("etcd sha256:", "the same events");
+  }
+
+  @Test
+  void catchesTheStaleReadsOfEtcdsCanary() throws IOException {
+    Files.writeString(folder.resolve("plan"), "500ms..5s isolate:target=leader\n");
+
+    assertThat(
+            simulate(
+                    "run etcd --nodes 3 --time 7s --rate 50 --workload register --faults ./plan --set reads=local")
+                .out())
+        .startsWith("INVALID");
+  }
+}

@@ -1,0 +1,68 @@
+"""A store of one node with a file for each key. Usage: file-store.py PORT BEHAVIOR"""
+
+import ctypes
+import os
+import socketserver
+import sys
+import threading
+import time
+
+PORT, BEHAVIOR = int(sys.argv[1]), sys.argv[2]
+LOCK = threading.Lock()
+
+
+def store(name, text):
+    with open("new", "w") as file:
+        file.write(text)
+        file.flush()
+        os.fsync(file.fileno())
+    os.rename("new", name)
+    directory = os.open(".", os.O_RDONLY)
+    os.fsync(directory)
+    os.close(directory)
+
+
+def load(name):
+    with open(name) as file:
+        return file.read()
+
+
+def tick():
+    while True:
+        start = time.monotonic()
+        time.sleep(0.1)
+        if time.monotonic() - start > 1:
+            print(f"overslept: {time.monotonic() - start:.1f} s", flush=True)
+
+
+def answer(verb, key="", value=""):
+    name = key.encode().hex()
+    if verb == "get":
+        return "ok " + (load(name) if os.path.exists(name) else "-")
+    if verb != "put":
+        return "fail unsupported"
+    if BEHAVIOR == "unknown-call":
+        ctypes.CDLL(None).inotify_init1(0)
+    while BEHAVIOR == "spin":
+        pass
+    if BEHAVIOR == "system-file" and not os.path.exists("/sys/block/sda/size"):
+        os._exit(1)
+    store(name, value)
+    return "ok"
+
+
+class Handler(socketserver.StreamRequestHandler):
+    def handle(self):
+        for line in self.rfile:
+            with LOCK:
+                reply = answer(*line.decode().split())
+            self.wfile.write(reply.encode() + b"\n")
+
+
+if not os.path.exists("id"):
+    if BEHAVIOR == "in-place":
+        open("id", "w").close()
+    store("id", os.urandom(4).hex())
+assert load("id"), "the ID is empty"
+threading.Thread(target=tick).start()
+socketserver.ThreadingTCPServer(("127.0.0.1", PORT), Handler).serve_forever(None)
