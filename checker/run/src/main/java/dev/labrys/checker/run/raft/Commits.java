@@ -28,6 +28,9 @@ final class Commits {
   /// takes effect with their sync, and is safe unless it acts on them earlier.
   private final Map<NodeView, Event.State> unsyncedCommits = new HashMap<>();
 
+  /// The last entry of its own term that was on a majority when a leader stepped down.
+  private final Map<NodeView, Position> committable = new HashMap<>();
+
   private boolean isCommitUnknown;
 
   private record Observation(NodeView node, long hash) {}
@@ -71,6 +74,9 @@ final class Commits {
                   node)
               .about(before.commitIndex()));
     }
+    if (hasLog && before.role() == Event.Role.LEADER && !node.isLeader()) {
+      noteResignation(node, before.term());
+    }
     if (index == before.commitIndex()) {
       return;
     }
@@ -93,6 +99,10 @@ final class Commits {
         && !waivers.invariants().contains(Invariant.COMMITMENT)) {
       unsyncedCommits.put(node, node.state);
       durable(node);
+    } else if (index > committed.lastIndex() && couldCommitAsLeader(node, index)) {
+      Position entry = node.log.at(index);
+      requireInLaterLeaders(node, entry, entry.term());
+      committed.advance(node.log, index, entry.term());
     } else if (index > committed.lastIndex()) {
       // Some libraries bootstrap a cluster with entries that count as committed.
       boolean hasCounted = node.isLeader() && before.role() == Event.Role.LEADER;
@@ -101,6 +111,28 @@ final class Commits {
       }
       committed.advance(node.log, index, node.state.term());
     }
+  }
+
+  private void noteResignation(NodeView node, long term) {
+    for (long index = node.log.lastIndex();
+        index > committed.lastIndex() && node.log.at(index).term() == term;
+        index--) {
+      if (node.isQuorum(storing(node, node.log.at(index)))) {
+        committable.put(node, node.log.at(index));
+        return;
+      }
+    }
+  }
+
+  /// A leader may decide a commit just before it steps down, and act on it only afterward.
+  private boolean couldCommitAsLeader(NodeView node, long index) {
+    Position last = committable.get(node);
+    return last != null && index <= last.index() && node.log.at(index).term() == last.term();
+  }
+
+  private IntPredicate storing(NodeView leader, Position entry) {
+    return voter ->
+        voter >= 1 && voter <= nodes.size() && logs.isReplica(leader, nodes.get(voter - 1), entry);
   }
 
   private boolean isUnsyncedOnSoleVoter(NodeView node, long index) {
@@ -123,6 +155,7 @@ final class Commits {
 
   void starting(NodeView node) {
     unsyncedCommits.remove(node);
+    committable.remove(node);
   }
 
   /// Rejects the use of an entry that is committed only in the memory of a sole voter.
@@ -181,11 +214,7 @@ final class Commits {
       return;
     }
     Position entry = node.log.at(index);
-    IntPredicate hasStored =
-        voter ->
-            voter >= 1
-                && voter <= nodes.size()
-                && logs.isReplica(node, nodes.get(voter - 1), entry);
+    IntPredicate hasStored = storing(node, entry);
     // An entry that every voter has can't be overwritten (§5.4.2).
     if (entry.term() != term && !node.isUnanimous(hasStored)) {
       waivers.raise(

@@ -625,4 +625,16 @@ final class InvariantsTest {
     assertThatThrownBy(() -> Waivers.parse(List.of("election-safety")))
         .hasMessageContaining("can't be waived");
   }
+
+  @Test
+  void deposedLeaderMayOnlyCompleteACommitThatWasDue() {
+    String deposed = "1: follower 2 0 0\n";
+    String commit = "1: follower 2 0 1";
+
+    assertThatCode(() -> new EventScript().play(REPLICATED + deposed + commit))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() ->
+            new EventScript().play(APPENDED + deposed + "2: entry 1 1 7; durable 1 1\n" + commit))
+        .hasMessageContaining("does not lead");
+  }
 }
