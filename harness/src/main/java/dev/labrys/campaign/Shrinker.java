@@ -40,7 +40,7 @@ import java.util.stream.IntStream;
 /// nothing.
 public final class Shrinker {
   /// The simulated time to spend on each candidate.
-  private static final Duration MAX_SIMULATED_TIME = Duration.ofSeconds(120);
+  private static final Duration MAX_SIMULATED_TIME = Duration.ofMinutes(2);
 
   private static final int SEED_GROWTH = 4;
   private static final int MIN_ATTEMPTS = 10;

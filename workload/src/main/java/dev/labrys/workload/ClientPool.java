@@ -151,7 +151,7 @@ public final class ClientPool implements AutoCloseable {
     return simulated(clients, timeline, recorder, listener, List.of());
   }
 
-  /// @param resources closed with the pool
+  /// Returns a simulated pool that also closes `resources`.
   public static ClientPool simulated(
       List<? extends AsyncClient> clients,
       Timeline timeline,

@@ -21,6 +21,8 @@ public interface Dialer {
     void close();
   }
 
+  /// Connects to a server.
+  ///
   /// @param server the name of the server in error messages
   /// @throws NotDoneException if the connection fails
   Wire open(String server, Address address, long deadline) throws IOException;

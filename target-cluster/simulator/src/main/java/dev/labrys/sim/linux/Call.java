@@ -186,7 +186,9 @@ final class Call {
 
   /// Stores a whole buffer unless the address is null, and returns 0.
   long put(long address, ByteBuffer data) throws SystemError {
-    guest.write(address, data.array(), 0, address == 0 ? 0 : data.limit());
+    byte[] bytes = new byte[address == 0 ? 0 : data.limit()];
+    data.get(0, bytes);
+    guest.write(address, bytes, 0, bytes.length);
     return 0;
   }
 
@@ -208,6 +210,8 @@ final class Call {
   }
 
   /// Ends the run, so that a gap in the model does not look like a bug in the program.
+  // Handlers use it in place of a result.
+  @SuppressWarnings("DoNotCallSuggester")
   long unsupported() {
     throw machine.gap(
         "makes the system call %s(0x%x, 0x%x, 0x%x, ...)"

@@ -76,7 +76,9 @@ sealed interface Device extends Descriptor {
 
     @Override
     public byte[] take(int limit) {
-      return Arrays.copyOf(reply.array(), Math.min(limit, REPLY_BYTES));
+      byte[] data = new byte[Math.min(limit, REPLY_BYTES)];
+      reply.get(0, data);
+      return data;
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class ProcessorPin implements AutoCloseable {
   public void close() {
     apply(allowed);
     synchronized (TAKEN) {
-      TAKEN.remove((Integer) processor);
+      TAKEN.remove(/* element */ (Integer) processor);
     }
   }
 }

@@ -15,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -276,7 +275,7 @@ final class SocketCalls {
     ByteBuffer in = call.get(pointer, length).position(Short.BYTES).order(ByteOrder.BIG_ENDIAN);
     if (!call.description(0).isUnixSocket) {
       return new InetSocketAddress(
-          InetAddress.getByAddress(Arrays.copyOfRange(in.array(), Integer.BYTES, Long.BYTES)),
+          InetAddress.getByAddress(call.guest.read(pointer + Integer.BYTES, Integer.BYTES)),
           in.getChar());
     }
     List<String> names = call.machine.socketNames;
@@ -316,8 +315,9 @@ final class SocketCalls {
 
   private static long putWithLength(Call call, ByteBuffer value, long to, long lengthAt)
       throws SystemError {
-    call.putBytes(
-        to, Math.min(value.limit(), call.get(lengthAt, Integer.BYTES).getInt()), value.array());
+    call.put(
+        to,
+        value.slice(0, Math.clamp(call.get(lengthAt, Integer.BYTES).getInt(), 0, value.limit())));
     return call.putInt(lengthAt, value.limit());
   }
 }

@@ -55,7 +55,7 @@ public final class Clock {
     return alarm;
   }
 
-  /// @param alarm may have fired
+  /// Cancels an alarm, which may have fired.
   public void cancel(@Nullable Alarm alarm) {
     if (alarm != null) {
       alarms.remove(alarm);

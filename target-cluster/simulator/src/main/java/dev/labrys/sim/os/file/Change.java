@@ -20,6 +20,8 @@ public sealed interface Change {
   }
 
   /// Data within one page. Without data, it only extends the file.
+  // Changes are never compared.
+  @SuppressWarnings("ArrayRecordComponent")
   record Write(int inode, long position, byte[] data) implements Change {}
 
   record Resize(int inode, long size) implements Change {}

@@ -10,6 +10,8 @@ import java.nio.ByteBuffer;
 /// @param number its position in the stream, if its kind is reliable
 /// @param received the number of segments that the sender has received in order
 /// @param consumed the number of bytes that the sender's program has read
+// Segments are never compared, and never outlive the version of Labrys that has encoded them.
+@SuppressWarnings({"ArrayRecordComponent", "EnumOrdinal"})
 record Segment(
     Kind kind,
     long from,
