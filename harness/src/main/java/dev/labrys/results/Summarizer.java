@@ -131,17 +131,7 @@ public record Summarizer(
       String prefix = results.night().isPresent() ? part.label() + ": " : "";
       MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
           .forEach(note -> notes.add(prefix + note));
-      CrashPointCoverage points = part.tally().statistics().crashPoints();
-      if (!points.seen().isEmpty() && !part.scope().scenarios().isEmpty()) {
-        notes.add(
-            "%s%,d of the %,d crash points seen were tried: %,d with a kill, and %,d with a power loss"
-                .formatted(
-                    prefix,
-                    points.tried(),
-                    points.seen().size(),
-                    points.killed().size(),
-                    points.poweredOff().size()));
-      }
+      crashPoints(part).ifPresent(note -> notes.add(prefix + note));
       long partlyAudited = part.tally().statistics().partlyAuditedRuns();
       if (partlyAudited > 0) {
         notes.add(
@@ -358,5 +348,17 @@ public record Summarizer(
 
   private Optional<Path> path(String name) {
     return folder.run(name).map(RunFolder::path).map(display);
+  }
+
+  private static Optional<String> crashPoints(Part part) {
+    CrashPointCoverage points = part.tally().statistics().crashPoints();
+    return Optional.of(
+            "%,d of the %,d crash points seen were tried: %,d with a kill, and %,d with a power loss"
+                .formatted(
+                    points.tried(),
+                    points.seen().size(),
+                    points.killed().size(),
+                    points.poweredOff().size()))
+        .filter(_ -> !points.seen().isEmpty() && !part.scope().scenarios().isEmpty());
   }
 }

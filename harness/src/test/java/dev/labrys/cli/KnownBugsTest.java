@@ -26,7 +26,7 @@ final class KnownBugsTest {
   static Stream<String> systems() {
     return Systems.all().stream()
         .filter(system ->
-            system.deployments().contains(Deployment.SIMULATION) && !system.bugs().isEmpty())
+            system.fastestDeployment() == Deployment.SIMULATION && !system.bugs().isEmpty())
         .map(SystemUnderTest::name)
         .filter(name -> name.matches(System.getProperty("systems", ".*")));
   }

@@ -132,7 +132,8 @@ final class SimulatedBinariesTest {
 
     assertThat(
             simulate(
-                    "run etcd --nodes 3 --time 7s --rate 50 --workload register --faults ./plan --set reads=local")
+                    "run etcd --nodes 3 --time 7s --rate 50 --workload register --faults ./plan"
+                        + " --set reads=local")
                 .out())
         .startsWith("INVALID");
   }

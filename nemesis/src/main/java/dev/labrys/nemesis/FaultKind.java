@@ -176,7 +176,8 @@ public enum FaultKind {
           .phrases("%s may crash after a message or write", "")),
   CRASH_POINT(
       define(
-              "Crashes the target right after the numbered one of its next distinct file operations, and restarts it at once")
+              "Crashes the target right after the numbered one of its next distinct file"
+                  + " operations, and restarts it at once")
           .targets(ALL, LEADER, ONE)
           .option(FaultOption.NUMBER, 1, 2, 3, 5, 8, 13)
           .option(LOSS, CrashTrigger.Loss.values())

@@ -26,7 +26,8 @@ final class CallTable {
     PollCalls.register(this);
     // Programs have a fallback for these, because older kernels and sandboxes lack them.
     refuse(
-        "clone3 rseq statx io_uring_setup membarrier copy_file_range faccessat2 fchmodat2 openat2 pidfd_open epoll_pwait2 close_range get_mempolicy mbind sendmmsg preadv2 pwritev2",
+        "clone3 rseq statx io_uring_setup membarrier copy_file_range faccessat2 fchmodat2 openat2"
+            + " pidfd_open epoll_pwait2 close_range get_mempolicy mbind sendmmsg preadv2 pwritev2",
         Errno.ENOSYS);
     refuse("sendfile splice", Errno.EINVAL);
     refuse(

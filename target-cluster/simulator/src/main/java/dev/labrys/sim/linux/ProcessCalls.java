@@ -66,7 +66,8 @@ final class ProcessCalls {
     table.on("getuid geteuid getgid getegid", _ -> USER);
     table.on("getppid getpgrp getpgid getsid setsid", _ -> 1);
     table.ignore(
-        "set_robust_list setrlimit umask mlock munlock mlockall setpgid getgroups getpriority setpriority sched_setaffinity sched_getscheduler sched_getparam");
+        "set_robust_list setrlimit umask mlock munlock mlockall setpgid getgroups getpriority"
+            + " setpriority sched_setaffinity sched_getscheduler sched_getparam");
   }
 
   private static List<String> strings(Call call, int index) throws SystemError {

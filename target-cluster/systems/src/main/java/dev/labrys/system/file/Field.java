@@ -375,7 +375,8 @@ public enum Field {
       "simulated-files",
       Type.MAP,
       Scope.SERVERS,
-      "The text of further system files for a simulated binary, by their absolute paths, such as those in `/proc` and `/sys`."),
+      "The text of further system files for a simulated binary, by their absolute paths, such as"
+          + " those in `/proc` and `/sys`."),
   VARY(
       "vary",
       Type.MAP,

@@ -200,7 +200,9 @@ record SimulatedBinaries(
     if (startCluster(found) != first) {
       found.features.add(Feature.INEXACT);
       System.err.printf(
-          "labrys: warning: two starts of %s with one seed differ, so its runs don't replay exactly. It probably uses the instruction rdrand or rdseed, as std::random_device does, which can't be trapped; let it use getrandom or /dev/urandom%n",
+          "labrys: warning: two starts of %s with one seed differ, so its runs don't replay"
+              + " exactly. It probably uses the instruction rdrand or rdseed, as std::random_device"
+              + " does, which can't be trapped; let it use getrandom or /dev/urandom%n",
           system.name());
     }
     return found;

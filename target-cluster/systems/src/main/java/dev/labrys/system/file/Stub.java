@@ -66,7 +66,8 @@ public final class Stub {
         machine.runUntil(PROBE_NANOS);
         if (!output.contains("ready")) {
           throw new IOException(
-              "a simulated shell does not run, perhaps because this machine forbids process_vm_readv");
+              "a simulated shell does not run, perhaps because this machine forbids"
+                  + " process_vm_readv");
         }
       }
       return folder;

@@ -131,7 +131,7 @@ final class SystemFileTest {
 
     assertThatThrownBy(() -> workspace.program(system, settings("read=local")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("mystore has no setting 'read'; expected one of reads");
+        .hasMessage("mystore has no setting 'read'; expected one of reads, file-system");
     assertThatThrownBy(() -> workspace.program(system, settings("reads")))
         .hasMessageContaining("'reads' needs a value");
   }
