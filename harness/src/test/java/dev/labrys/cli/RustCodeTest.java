@@ -36,6 +36,19 @@ final class RustCodeTest {
     }
   }
 
+  @Test
+  void checksTheLabAdapter() throws Exception {
+    Path script = CLUSTER.resolve("systems/rust-lab/build.sh").toAbsolutePath();
+    Path raft = Path.of("src/test/resources/rust-lab/raft/src/raft").toAbsolutePath();
+    ProcessBuilder copy = new ProcessBuilder("sh", script.toString(), raft.toString());
+    assertThat(copy.directory(folder.toFile()).start().waitFor()).isZero();
+    Files.copy(Path.of("../rustfmt.toml"), folder.resolve("rustfmt.toml"));
+
+    String workspace = folder.resolve("workspace").toString();
+    cargo(workspace, "fmt --check -- --style-edition 2024");
+    cargo(workspace, "clippy -- -D warnings");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"raft-rs", "openraft"})
   void repeatsItsRuns(String system) {

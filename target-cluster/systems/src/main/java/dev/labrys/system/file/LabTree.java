@@ -18,39 +18,85 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A directory with a Raft from the MIT 6.824 or 6.5840 labs.
+/// A directory with a Raft from the MIT 6.824 or 6.5840 labs, or from their Rust version.
 ///
-/// @param directory the folder of the Raft package
+/// @param directory the folder of the Raft package or module
 /// @param implemented the last part that it attempts
-record LabTree(Path directory, Part implemented) {
-  private static final Path TEMPLATE = Path.of("systems", "lab", "system.yaml");
-  private static final Path TESTS = TEMPLATE.resolveSibling("tests.yaml");
+record LabTree(Path directory, Language language, Part implemented) {
+  private static final Path TESTS = Path.of("systems", "lab", "tests.yaml");
   private static final String SETTING = "through";
   private static final int MAX_DEPTH = 12;
 
   /// The course's own files in the Raft package, which use every part.
   private static final Set<String> COURSE_FILES =
-      Set.of("config.go", "persister.go", "server.go", "test.go", "proxy.go");
+      Set.of(
+          "config.go",
+          "persister.go",
+          "server.go",
+          "test.go",
+          "proxy.go",
+          "config.rs",
+          "persister.rs",
+          "tests.rs");
 
   private static final Pattern COMMENT = Pattern.compile("//[^\\n]*|/\\*[\\s\\S]*?\\*/");
 
   private static final Pattern CONSTRUCTOR =
       Pattern.compile("func Make\\(\\s*\\w+ \\[\\]\\*labrpc\\.ClientEnd");
 
+  enum Language {
+    GO("lab", ".go", 1, "../labrpc", "labrpc and labgob next to it"),
+    RUST("rust-lab", ".rs", MAX_DEPTH, "../../../labrpc", "labrpc and labcodec next to its crate");
+
+    private final String system;
+    private final String extension;
+    private final int sourceDepth;
+    private final String labrpc;
+    private final String libraries;
+
+    Language(String system, String extension, int sourceDepth, String labrpc, String libraries) {
+      this.system = system;
+      this.extension = extension;
+      this.sourceDepth = sourceDepth;
+      this.labrpc = labrpc;
+      this.libraries = libraries;
+    }
+  }
+
   /// The parts of the lab. A part counts as implemented if the source attempts it, so that a broken
   /// part is still tested.
   enum Part {
-    A("leader election", ""),
-    B("log replication", "ApplyMsg\\s*\\{|\\bCommand(Index|Valid)\\s*=|\\b[aA]pply\\w*\\s*<-"),
-    C("persistence", "\\.Save(RaftState|StateAndSnapshot)?\\("),
-    D("snapshots", "\\) Snapshot\\(\\w+ int, \\w+ \\[\\]byte\\) \\{\\s*[^}\\s]");
+    A("leader election", "", ""),
+    B(
+        "log replication",
+        "ApplyMsg\\s*\\{|\\bCommand(Index|Valid)\\s*=|\\b[aA]pply\\w*\\s*<-",
+        "ApplyMsg::Command|(?<!(struct|enum|impl|for) )ApplyMsg\\s*\\{|apply\\w*\\s*\\.\\w*send\\("),
+    C(
+        "persistence",
+        "\\.Save(RaftState|StateAndSnapshot)?\\(",
+        "\\.save_(raft_state|state_and_snapshot)\\("),
+    D(
+        "snapshots",
+        "\\) Snapshot\\(\\w+ int, \\w+ \\[\\]byte\\) \\{\\s*[^}\\s]",
+        "ApplyMsg::Snapshot\\b");
 
     private final String title;
-    private final Pattern evidence;
+    private final Pattern goEvidence;
+    private final Pattern rustEvidence;
 
-    Part(String title, String evidence) {
+    Part(String title, String goEvidence, String rustEvidence) {
       this.title = title;
-      this.evidence = Pattern.compile(evidence);
+      this.goEvidence = Pattern.compile(goEvidence);
+      this.rustEvidence = Pattern.compile(rustEvidence);
+    }
+
+    boolean isAttempted(Language language, String source) {
+      return switch (language) {
+        // Snapshots were not part of the Raft's interface before 2021.
+        case GO ->
+            goEvidence.matcher(source).find() && (this != D || source.contains("SnapshotValid"));
+        case RUST -> rustEvidence.matcher(source).find();
+      };
     }
 
     /// Parses a name such as `3C`. The number of the lab depends on the year.
@@ -63,13 +109,10 @@ record LabTree(Path directory, Part implemented) {
     }
   }
 
-  private static Part lastPart(Path raft) throws IOException {
-
-    String source = source(raft);
+  private static Part lastPart(Path raft, Language language) throws IOException {
+    String source = source(raft, language);
     return Stream.of(Part.values())
-        .filter(part -> part.evidence.matcher(source).find())
-        // Snapshots were not part of the Raft's interface before 2021.
-        .filter(part -> part != Part.D || source.contains("SnapshotValid"))
+        .filter(part -> part.isAttempted(language, source))
         .max(Comparator.naturalOrder())
         .orElseThrow();
   }
@@ -92,20 +135,21 @@ record LabTree(Path directory, Part implemented) {
       if (packages.isEmpty()) {
         return Optional.empty();
       }
-      if (!Files.isDirectory(packages.getFirst().resolveSibling("labrpc"))) {
+      Path raft = packages.getFirst();
+      Language language = isRustModule(raft) ? Language.RUST : Language.GO;
+      if (!Files.isDirectory(raft.resolve(language.labrpc))) {
         throw new InvalidInputException(
-            packages.getFirst()
-                + " can't be built: copy the course's directories labrpc and labgob next to it");
+            raft + " can't be built: copy the course's directories " + language.libraries);
       }
-      return Optional.of(new LabTree(packages.getFirst(), lastPart(packages.getFirst())));
+      return Optional.of(new LabTree(raft, language, lastPart(raft, language)));
     } catch (IOException | UncheckedIOException e) {
       throw new InvalidInputException("can't read %s: %s".formatted(directory, e), e);
     }
   }
 
-  /// Returns the packages that declare the lab's function `Make`, whatever their names.
+  /// Returns the lab's Rust modules, and the Go packages of any name that declare its `Make`.
   private static List<Path> packages(Path directory, int depth) throws IOException {
-    if (CONSTRUCTOR.matcher(source(directory)).find()) {
+    if (isRustModule(directory) || CONSTRUCTOR.matcher(source(directory, Language.GO)).find()) {
       return List.of(directory);
     }
     List<Path> packages = new ArrayList<>();
@@ -122,13 +166,17 @@ record LabTree(Path directory, Part implemented) {
     return packages;
   }
 
+  private static boolean isRustModule(Path directory) {
+    return directory.endsWith("src/raft") && Files.exists(directory.resolve("persister.rs"));
+  }
+
   /// Returns the student's code without comments.
-  private static String source(Path raft) throws IOException {
+  private static String source(Path raft, Language language) throws IOException {
     StringBuilder source = new StringBuilder();
-    try (Stream<Path> files = Files.list(raft)) {
+    try (Stream<Path> files = Files.walk(raft, language.sourceDepth)) {
       for (Path file : files.toList()) {
         String name = String.valueOf(file.getFileName());
-        if (name.endsWith(".go")
+        if (name.endsWith(language.extension)
             && !name.endsWith("_test.go")
             && !COURSE_FILES.contains(name)
             && Files.isRegularFile(file)) {
@@ -140,11 +188,16 @@ record LabTree(Path directory, Part implemented) {
   }
 
   SystemUnderTest system() {
-    return describe(TEMPLATE);
+    return describe(Path.of("systems", language.system, "system.yaml"));
   }
 
   /// Returns the system whose `simulate` command runs the tests in the Raft package.
   SystemUnderTest tests() {
+    if (language != Language.GO) {
+      throw new InvalidInputException(
+          "%s is in Rust, but only the tests of the Go labs run in virtual time; use 'labrys hunt' or 'cargo test'"
+              .formatted(directory));
+    }
     return describe(TESTS);
   }
 

@@ -55,7 +55,7 @@ public final class Systems {
     return LabTree.find(directory)
         .orElseThrow(() ->
             new InvalidInputException(
-                "%s is not a tree of the MIT labs: no Go package in it declares the lab's function Make; for other systems, specify a YAML file"
+                "%s is not a tree of the MIT labs: no Go package in it declares the lab's function Make, and no Rust crate has src/raft/persister.rs; for other systems, specify a YAML file"
                     .formatted(directory)))
         .system();
   }

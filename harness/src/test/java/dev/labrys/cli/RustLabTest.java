@@ -1,0 +1,69 @@
+package dev.labrys.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cli.terminal.CommandLineResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Hunts in a small threaded Raft that has the interface of the Rust version of the MIT labs.
+@Tag("full")
+@Timeout(600)
+final class RustLabTest {
+  private static final Path SOLUTION = Path.of("src/test/resources/rust-lab").toAbsolutePath();
+
+  @TempDir private Path tree;
+
+  @BeforeEach
+  void copySolution() throws IOException {
+    try (Stream<Path> files = Files.walk(SOLUTION)) {
+      for (Path file : files.skip(1).toList()) {
+        Files.copy(file, tree.resolve(SOLUTION.relativize(file)));
+      }
+    }
+  }
+
+  @Test
+  void correctSolutionPasses() {
+    assertThat(labrys("hunt . --seed 1 --runs 4", 0)).contains("not tested: snapshots");
+  }
+
+  @Test
+  void findsALogThatIsNotSaved() throws IOException {
+    edit("raft/src/raft/mod.rs", "encode(&header, &self.log)", "encode(&header, &[])");
+
+    assertThat(labrys("hunt . --seed 1 --runs 20 --fail-fast --no-shrink", 1))
+        .contains("State Machine Safety");
+  }
+
+  @Test
+  void rejectsTheOldestEdition() throws IOException {
+    edit("labrpc/Cargo.toml", "futures.workspace = true", "futures = \"0.1\"");
+
+    assertThat(CommandLineResult.in(tree, "hunt", ".").err()).contains("uses futures 0.1");
+  }
+
+  @Test
+  void refusesToRunTheCoursesTests() {
+    assertThat(labrys("lab . 2A", 64)).contains("is in Rust");
+  }
+
+  private void edit(String name, String from, String to) throws IOException {
+    Path file = tree.resolve(name);
+    Files.writeString(file, Files.readString(file).replace(from, to));
+  }
+
+  private String labrys(String arguments, int exitCode) {
+    CommandLineResult result = CommandLineResult.in(tree, arguments.split(" ", -1));
+    String output = result.out() + result.err();
+    assertThat(result.exitCode()).as(output).isEqualTo(exitCode);
+    return output;
+  }
+}
