@@ -177,3 +177,44 @@ cases:
     symptoms: [{finding: lost-write}]
     traced: true
     logged: "Truncating log"
+  # Simulated binaries. These bugs were known when that driver and its scenarios were written, and some are not fixed.
+  - system: etcd
+    name: stale-reads
+    title: A deposed leader serves stale linearizable reads
+    set: {version: installed, file-system: ext4}
+    link: https://github.com/etcd-io/etcd/issues/20418
+    symptoms: [{finding: stale-read, version: 3.4.23, faults: [latency, pause]}]
+  - system: etcd
+    name: lost-writes
+    title: A single-node cluster loses acknowledged writes
+    set: {version: 3.5.0, file-system: ext4}
+    link: https://github.com/etcd-io/etcd/issues/14370
+    symptoms: [{finding: lost-write, faults: [power-loss]}, {finding: stale-read, faults: [power-loss]}]
+  - system: etcd
+    name: first-start
+    title: A single member never serves if it is killed during its first start
+    set: {version: 3.7.5, file-system: ext4}
+    link: https://github.com/etcd-io/etcd/issues/12578
+    symptoms: [{finding: no-recovery, faults: [crash-point]}]
+    traced: true
+  - system: etcd
+    name: torn-database
+    title: A member does not start after the first write to its database is torn
+    set: {version: 3.7.5, file-system: ext4}
+    link: https://github.com/etcd-io/etcd/issues/16596
+    symptoms: [{finding: failed-restart, faults: [crash-point, power-loss]}]
+  - system: consul
+    name: node-id
+    title: A new server does not start after a power loss
+    set: {version: 1.7.3, file-system: ext4}
+    link: https://github.com/hashicorp/consul/issues/3489
+    symptoms: [{finding: failed-restart, faults: [power-loss]}]
+    traced: true
+    logged: "Failed to setup node ID"
+  - system: nats
+    name: sole-witness
+    title: A power loss on one server loses acknowledged messages
+    set: {version: 2.15.3, sync-interval: 2m, file-system: ext4}
+    link: https://github.com/nats-io/nats-server/issues/7567
+    symptoms: [{finding: lost-write, faults: [power-loss]}]
+    traced: true
