@@ -26,6 +26,9 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// The same limit for a child process, where each step costs a round trip.
   private static final int MAX_CHILD_WORK = 1_000;
 
+  /// The limit on the planned operations of simulated binaries. Most runs end earlier.
+  private static final int MAX_BINARY_OPERATIONS = 1_500;
+
   private static final Choice READS = new Choice("register:reads=85", true);
   private static final Choice REGISTER = new Choice("register");
   private static final Choice MANY_KEYS = new Choice("register:keys=50,skew=0");
@@ -86,11 +89,13 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
             .allMatch(each -> each.isMostlyReads() || own.contains(each.workload()));
     if (!own.isEmpty()
         && !ownsAll
-        && (!cluster.plan().operations().hasKeyValue() || draw.chance(75))) {
+        && (!cluster.plan().operations().hasKeyValue()
+            || draw.chance(cluster.profile() == Profile.BINARIES ? 50 : 75))) {
       return new Choice(draw.anyOf(own));
     }
     // Without events, a write that one node lacks shows only until its key is written again.
-    if (cluster.profile().simulatesServers() && draw.chance(50)) {
+    if (cluster.profile().simulatesServers()
+        && draw.chance(cluster.profile() == Profile.SERVERS ? 50 : 25)) {
       return MANY_KEYS;
     }
     if (system.defaultWorkload().equals(REGISTER.workload())) {
@@ -113,7 +118,12 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
     double drawn = (choice.isMostlyReads() ? 20 : draw.any(4, 10, 20)) / election;
     double min = (choice.isMostlyReads() ? 10 : 4) / election;
-    if (cluster.profile().simulatesServers()) {
+    if (cluster.profile() == Profile.BINARIES) {
+      // Up to this load, most of their time goes to heartbeats and starts.
+      return Math.ceil(
+          Math.clamp(MAX_BINARY_OPERATIONS / (time.toMillis() / 1000.0), 3 / election, drawn));
+    }
+    if (cluster.profile() == Profile.SERVERS) {
       // A request costs a whole server as much as many timers.
       return Math.ceil(draw.chance(10) ? drawn : (choice.isMostlyReads() ? 5 : 3) / election);
     }

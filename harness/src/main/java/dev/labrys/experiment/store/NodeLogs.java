@@ -26,7 +26,7 @@ public final class NodeLogs {
   private static final int MAX_LINE_LENGTH = 2_000;
   private static final JsonFactory JSON = new JsonFactory();
   private static final Pattern LEVEL =
-      Pattern.compile("\\b(FATAL|SEVERE|ERROR|WARN|WARNING|INFO|DEBUG|TRACE)\\b");
+      Pattern.compile("\\b(FATAL|SEVERE|ERROR|WARN|WARNING|INFO|DEBUG|TRACE)\\b|^Error\\b");
 
   /// Fields that the report shows in separate columns.
   private static final List<String> COLUMN_FIELDS = List.of("time", "nanos", "node", "level");

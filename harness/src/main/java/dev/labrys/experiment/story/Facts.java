@@ -145,6 +145,15 @@ record Facts(
         fileOperation(node, nanos));
   }
 
+  /// Returns when a node of the violation last stopped. A poll notices an exit only later.
+  long lastStopNanos() {
+    return execution.moments().reversed().stream()
+        .filter(moment -> moment.isCrash() && violation.nodes().contains("n" + moment.node))
+        .map(moment -> moment.nanos - originNanos())
+        .findFirst()
+        .orElse(violation.timeNanos());
+  }
+
   /// Returns the file operation at which a trigger has crashed a node, if it has.
   Optional<String> fileOperation(String node, long nanos) {
     return events().all(Entry.CrashedAfter.class).stream()

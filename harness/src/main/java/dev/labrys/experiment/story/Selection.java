@@ -440,11 +440,12 @@ final class Selection {
           .complaints(_ -> true, stallNanos(), RunReport.Level.WARNING)
           .limit(MAX_COMPLAINTS)
           .forEach(notes::add);
-    } else if (execution.has(Feature.PROCESS) && violation.kind() == Violation.Kind.CRASH) {
+    } else if (execution.has(Feature.PROCESS)
+        && Set.of(Violation.Kind.CRASH, Violation.Kind.FAILED_RESTART).contains(violation.kind())) {
       facts
           .complaints(
               violation.nodes()::contains,
-              violation.timeNanos() - CRASH_NANOS,
+              facts.lastStopNanos() - CRASH_NANOS,
               RunReport.Level.ERROR)
           .limit(MAX_COMPLAINTS)
           .forEach(notes::add);

@@ -157,7 +157,9 @@ public final class BinaryCluster implements Rejoins.Host {
     }
     hardware.act(action, id);
     // A server may hang or exit on a faulty disk, and is started again when that is healed.
-    if (action == NodeAction.START && member.conditions.disk() == NodeConditions.Disk.HEALTHY) {
+    if (action == NodeAction.START
+        && member.conditions.disk() == NodeConditions.Disk.HEALTHY
+        && member.conditions.syncDelayNanos() == 0) {
       member.awaitReady();
       member.applyStall();
     }
