@@ -11,7 +11,7 @@ enum { STUB_TURN, KERNEL_TURN };
 enum { NO_THREAD = -1, ALL_THREADS = -2 };
 
 // Requests that are not system calls.
-enum { REQUEST_IDLE = -1, REQUEST_FAIL = -2, REQUEST_FORKED = -3, REQUEST_SPIN = -4 };
+enum { REQUEST_DIE = -5, REQUEST_SPIN, REQUEST_FORKED, REQUEST_FAIL, REQUEST_IDLE };
 
 // Whether a thread waits for the kernel model, and whether a signal ends that wait.
 enum { NO_CALL, INTERRUPTIBLE_CALL, UNINTERRUPTIBLE_CALL };
@@ -35,6 +35,7 @@ struct mailbox {
   int64_t stalled;                 // The thread whose timeouts don't expire.
   int64_t quiet_epoll, drained_fd; // Descriptors that are known to have nothing, or -1.
   uint64_t signals;                // Those that are pending for the process.
+  int64_t faulted_at;              // When a handler was last called for a fault or an abort.
   int64_t thread_count;
   int64_t thread, number, args[6]; // The request.
   char text[4096];                 // A real path from the model, or the reason for a failure.

@@ -1,5 +1,6 @@
 // The program's signal handlers, masks and stacks, none of which reach Linux.
 #include "stub.h"
+#include <sys/socket.h>
 
 #define BIT(signal) (UINT64_C(1) << ((signal) - 1))
 
@@ -38,7 +39,14 @@ static bool is_ignored(int signal) {
 }
 
 static bool accepts(const struct thread *t, int signal) {
-  return t->exists && (BIT(signal) & (~t->blocked_signals | t->awaited_signals));
+  return t->exists &&
+         (BIT(signal) & (~t->blocked_signals | t->unblocked_signals | t->awaited_signals));
+}
+
+static void interrupt(struct thread *t) {
+  int64_t left = SLOT(t)->wake_at > box->now ? SLOT(t)->wake_at - box->now : 0;
+  if (t->remainder) *t->remainder = (struct timespec){left / SECOND, left % SECOND};
+  wake_thread(t, SLOT(t)->result > 0 ? SLOT(t)->result : -EINTR); // A write may be partial.
 }
 
 static long send_to(struct thread *t, int signal) {
@@ -50,7 +58,7 @@ static long send_to(struct thread *t, int signal) {
   } else if (!is_ignored(signal)) {
     t->pending_signals |= BIT(signal);
     if (accepts(t, signal) && SLOT(t)->wake_at && SLOT(t)->call != UNINTERRUPTIBLE_CALL)
-      wake_thread(t, SLOT(t)->result > 0 ? SLOT(t)->result : -EINTR); // A write may be partial.
+      interrupt(t);
   }
   return 0;
 }
@@ -74,7 +82,7 @@ static bool is_restartable(long number) {
 }
 
 void deliver_pending_signal(void) {
-  uint64_t blocked = current->number == SYS_rt_sigsuspend ? 0 : current->blocked_signals;
+  uint64_t blocked = current->blocked_signals & ~current->unblocked_signals;
   int signal = __builtin_ffsl(current->pending_signals & ~blocked);
   if (!signal) return;
   current->pending_signals &= ~BIT(signal);
@@ -84,14 +92,15 @@ void deliver_pending_signal(void) {
     REGISTER(RAX) = current->number;
     REGISTER(RIP) -= SYSCALL_BYTES;
   }
-  deliver(&(siginfo_t){.si_signo = signal, .si_code = SI_USER});
+  deliver(&(siginfo_t){.si_signo = signal, .si_code = SI_TKILL, .si_pid = box->pid});
 }
 
 // Makes the trap return into the program's handler. Without one, the process dies.
 void deliver(const siginfo_t *info) {
   struct action *action = &actions[info->si_signo];
   if (action->handler == SIG_DFL || action->handler == SIG_IGN)
-    forward(SYS_exit_group, (long[6]){128 + info->si_signo});
+    ask_kernel(REQUEST_DIE, (long[6]){info->si_signo});
+  if (info->si_code != SI_TKILL || info->si_signo == SIGABRT) box->faulted_at = box->now;
   stack_t *stack = &current->signal_stack;
   uint64_t top = REGISTER(RSP) - RED_ZONE_BYTES, base = (uint64_t)stack->ss_sp;
   if ((action->flags & SA_ONSTACK) && stack->ss_flags != SS_DISABLE && top - base > stack->ss_size)
@@ -126,6 +135,18 @@ static long await_signal(uint64_t set, const struct timespec *timeout) {
   return -EAGAIN;
 }
 
+// Applies the mask of a call that waits, and returns whether a signal is already pending.
+static bool unblock(long mask) {
+  if (mask) current->unblocked_signals = ~*(uint64_t *)mask;
+  return current->pending_signals & current->unblocked_signals;
+}
+
+static long write_or_signal(long number, const long a[6], int flags) {
+  long result = forward(number, a);
+  if (result == -EPIPE && !(flags & MSG_NOSIGNAL)) send_to(current, SIGPIPE);
+  return result;
+}
+
 // Performs a call that concerns signals, and forwards any other.
 long signal_call(long number, const long a[6]) {
   switch (number) {
@@ -135,7 +156,14 @@ long signal_call(long number, const long a[6]) {
   case SYS_sigaltstack: return exchange(&current->signal_stack, a[0], a[1], sizeof(stack_t));
   case SYS_rt_sigprocmask: return change_mask(a[0], (void *)a[1], (void *)a[2]);
   case SYS_rt_sigreturn: return return_from_handler();
-  case SYS_rt_sigsuspend: return await_signal(~*(uint64_t *)a[0], NULL);
+  case SYS_rt_sigsuspend: return unblock(a[0]) ? -EINTR : await_signal(0, NULL);
+  case SYS_ppoll: return unblock(a[3]) ? -EINTR : forward(number, a);
+  case SYS_epoll_pwait: return unblock(a[4]) ? -EINTR : forward(number, a);
+  case SYS_pselect6: return a[5] && unblock(*(long *)a[5]) ? -EINTR : forward(number, a);
+  case SYS_write:
+  case SYS_writev: return write_or_signal(number, a, 0);
+  case SYS_sendmsg: return write_or_signal(number, a, a[2]);
+  case SYS_sendto: return write_or_signal(number, a, a[3]);
   case SYS_rt_sigtimedwait:
     current->awaited_info = (void *)a[1];
     return await_signal(*(uint64_t *)a[0], (void *)a[2]);

@@ -21,7 +21,9 @@ struct thread {
   int *futex, *clear_on_exit;
   long number; // Of its latest system call.
   uint64_t blocked_signals, awaited_signals, pending_signals;
+  uint64_t unblocked_signals; // By its latest system call, for the time of that call.
   siginfo_t *awaited_info;
+  struct timespec *remainder; // Of its sleep.
   stack_t signal_stack;
   uint64_t fs_base;
   gregset_t registers;

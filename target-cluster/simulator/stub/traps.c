@@ -51,8 +51,12 @@ static long start_process(long flags, long stack, int *child_id) {
 static long system_call(long number, const long a[6]) {
   switch (number) {
   case SYS_futex: return futex(a);
-  case SYS_nanosleep: return sleep_for((void *)a[0], false, CLOCK_MONOTONIC);
-  case SYS_clock_nanosleep: return sleep_for((void *)a[2], a[1] & TIMER_ABSTIME, a[0]);
+  case SYS_nanosleep:
+    current->remainder = (void *)a[1];
+    return sleep_for((void *)a[0], false, CLOCK_MONOTONIC);
+  case SYS_clock_nanosleep:
+    if (!(a[1] & TIMER_ABSTIME)) current->remainder = (void *)a[3];
+    return sleep_for((void *)a[2], a[1] & TIMER_ABSTIME, a[0]);
   case SYS_sched_yield: return yield();
   case SYS_clone:
     return a[0] & CLONE_THREAD ? start_thread(a[0], a[1], (int *)a[2], (int *)a[3], a[4])
@@ -67,7 +71,8 @@ static long system_call(long number, const long a[6]) {
   // Go makes these calls all the time, and mostly in vain.
   case SYS_prctl: return 0;
   case SYS_epoll_wait:
-  case SYS_epoll_pwait: return (int)a[0] == box->quiet_epoll && !(int)a[3] ? 0 : forward(number, a);
+  case SYS_epoll_pwait:
+    return (int)a[0] == box->quiet_epoll && !(int)a[3] ? 0 : signal_call(number, a);
   case SYS_read: return (unsigned)a[0] == box->drained_fd && a[2] ? -EAGAIN : forward(number, a);
 
   case SYS_clock_gettime: return tell_time(a[0], (long *)a[1], 1);
@@ -88,8 +93,12 @@ static long system_call(long number, const long a[6]) {
   case SYS_brk: return FIXED_BREAK; // malloc then falls back to mmap.
   case SYS_madvise:                 // The effect of MADV_FREE would depend on memory pressure.
     return a[2] == MADV_DONTNEED ? real_call(number, a) : 0;
+  case SYS_mprotect: {
+    long result = real_call(number, a);
+    require(result != -EACCES, "makes a mapped file writable with mprotect");
+    return result;
+  }
   case SYS_munmap:
-  case SYS_mprotect:
   case SYS_arch_prctl: return real_call(number, a);
   default: return signal_call(number, a);
   }
@@ -101,6 +110,8 @@ static void on_system_call(int signal, siginfo_t *info, void *context) {
   seconds_since_trap = 0;
   box->now += CALL_NANOS;
   current->number = info->si_syscall;
+  current->unblocked_signals = 0;
+  current->remainder = NULL;
   long args[6] = {REGISTER(RDI), REGISTER(RSI), REGISTER(RDX),
                   REGISTER(R10), REGISTER(R8),  REGISTER(R9)};
   long result = system_call(current->number, args);

@@ -99,6 +99,21 @@ final class SimulatedBinariesTest {
   }
 
   @Test
+  void systemFileCanLetAnUnknownCallFail() throws IOException {
+    Files.writeString(
+        folder.resolve("store.yaml"),
+        "refused-calls: [inotify_init1]\n",
+        StandardOpenOption.APPEND);
+
+    assertThat(simulate(RUN + " --set behavior=unknown-call").out()).startsWith("VALID");
+  }
+
+  @Test
+  void gapDoesNotExcuseACrashThatPrecedesIt() {
+    assertThat(simulate(RUN + " --set behavior=crash-handler").out()).startsWith("INVALID");
+  }
+
+  @Test
   void systemFileCanSupplyWhatIsMissing() throws IOException {
     Files.writeString(
         folder.resolve("store.yaml"),

@@ -2,6 +2,7 @@
 
 import ctypes
 import os
+import signal
 import socketserver
 import sys
 import threading
@@ -43,6 +44,10 @@ def answer(verb, key="", value=""):
         return "fail unsupported"
     if BEHAVIOR == "unknown-call":
         ctypes.CDLL(None).inotify_init1(0)
+    if BEHAVIOR == "crash-handler":
+        handler = ctypes.CFUNCTYPE(None)(lambda: os._exit(1 + os.path.exists("/proc/self/smaps")))
+        ctypes.CDLL(None).signal(signal.SIGSEGV, handler)
+        ctypes.string_at(8)
     while BEHAVIOR == "spin":
         pass
     if BEHAVIOR == "system-file" and not os.path.exists("/sys/block/sda/size"):

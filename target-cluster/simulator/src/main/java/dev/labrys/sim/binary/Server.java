@@ -42,6 +42,7 @@ final class Server implements Node {
   private static final int TASK_TIMER = 1;
 
   private static final int TAIL_LINES = 400;
+  private static final int MAX_QUOTED = 5;
 
   /// The time between the first starts of nodes. Some servers wait for each other if they start
   /// together.
@@ -234,6 +235,8 @@ final class Server implements Node {
             .filter(gap ->
                 gap.getValue() > machine.clock().nowNanos() - GAP_NANOS
                     && !platform.harmlessGaps().contains(gap.getKey()))
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+            .limit(MAX_QUOTED)
             .map(Map.Entry::getKey)
             .toList();
     if (gaps.isEmpty()) {
@@ -241,8 +244,8 @@ final class Server implements Node {
     } else {
       emit(
           new Output.Abort(
-              "n%d exited with code %d, perhaps because the simulation refused %s. Supply a missing file in the field 'simulated-files', and write only below {data} or /tmp. Its last output:\n%s"
-                  .formatted(machine.number(), code, String.join(", ", gaps), tail(5))));
+              "n%d exited with code %d. Its last output:\n%s\nIf that does not explain it: the simulation had just refused %s. Supply a missing file in the field 'simulated-files', and write only below {data} or $TMPDIR"
+                  .formatted(machine.number(), code, tail(MAX_QUOTED), String.join(", ", gaps))));
     }
   }
 

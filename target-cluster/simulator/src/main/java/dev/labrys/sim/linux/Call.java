@@ -209,12 +209,13 @@ final class Call {
     return length;
   }
 
-  /// Ends the run, so that a gap in the model does not look like a bug in the program.
-  // Handlers use it in place of a result.
-  @SuppressWarnings("DoNotCallSuggester")
-  long unsupported() {
-    throw machine.gap(
-        "makes the system call %s(0x%x, 0x%x, 0x%x, ...)"
-            .formatted(CallNames.name(number), word(0), word(1), word(2)));
+  /// Ends the run, so that a gap in the model does not look like a bug in the program, unless the
+  /// user has chosen to let the call fail.
+  long unsupported() throws SystemError {
+    String name = CallNames.name(number);
+    Errno.ENOSYS.failIf(machine.installation.refusedCalls().contains(name));
+    throw new AdapterException(
+        "n%d makes the system call %s(0x%x, 0x%x, 0x%x, ...), which is not simulated; if the server can do without it, list it in the field 'refused-calls'"
+            .formatted(machine.number(), name, word(0), word(1), word(2)));
   }
 }

@@ -29,6 +29,9 @@ final class CallTable {
         "clone3 rseq statx io_uring_setup membarrier copy_file_range faccessat2 fchmodat2 openat2"
             + " pidfd_open epoll_pwait2 close_range get_mempolicy mbind sendmmsg preadv2 pwritev2",
         Errno.ENOSYS);
+    refuse(
+        "landlock_create_ruleset seccomp bpf perf_event_open userfaultfd memfd_create",
+        Errno.ENOSYS);
     refuse("sendfile splice", Errno.EINVAL);
     refuse(
         "getxattr lgetxattr fgetxattr listxattr llistxattr flistxattr fsetxattr", Errno.EOPNOTSUPP);

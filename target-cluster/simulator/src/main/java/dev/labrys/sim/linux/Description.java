@@ -4,12 +4,14 @@ import dev.labrys.sim.os.Clock;
 import dev.labrys.sim.os.Descriptor;
 import dev.labrys.sim.os.Errno;
 import dev.labrys.sim.os.SystemError;
+import dev.labrys.sim.os.file.OpenFile;
 import org.jspecify.annotations.Nullable;
 
 /// An open file description, which duplicated and inherited descriptors share.
 final class Description {
   static final int O_WRONLY = 1;
   static final int O_RDWR = 2;
+  static final int O_APPEND = 0x400;
   static final int O_NONBLOCK = 0x800;
 
   static final int O_CLOEXEC = 0x80000;
@@ -46,5 +48,13 @@ final class Description {
 
   void setBlocking(boolean isBlocking) {
     flags = isBlocking ? flags & ~O_NONBLOCK : flags | O_NONBLOCK;
+  }
+
+  /// Sets the flags that `fcntl` can change.
+  void setFlags(int next) {
+    flags = (flags & ~(O_APPEND | O_NONBLOCK)) | (next & (O_APPEND | O_NONBLOCK));
+    if (target instanceof OpenFile file) {
+      file.setAppending((flags & O_APPEND) != 0);
+    }
   }
 }

@@ -3,6 +3,8 @@ package dev.labrys.sim.linux;
 import dev.labrys.sim.os.Descriptor;
 import dev.labrys.sim.os.Errno;
 import dev.labrys.sim.os.SystemError;
+import dev.labrys.sim.os.file.Inode;
+import dev.labrys.sim.os.file.OpenFile;
 import dev.labrys.sim.os.net.Pollable;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -86,6 +88,11 @@ final class DescriptorTable {
       description.target.close();
     }
     return true;
+  }
+
+  boolean hasOpen(Inode inode) {
+    return open.values().stream()
+        .anyMatch(each -> each.target instanceof OpenFile file && file.inode.equals(inode));
   }
 
   void closeOnExec() {

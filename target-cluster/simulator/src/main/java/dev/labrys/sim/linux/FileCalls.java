@@ -190,7 +190,15 @@ final class FileCalls {
     return switch (call.integer(1)) {
       case F_GETLK, F_OFD_GETLK ->
           call.put(call.word(2), Call.struct(Short.BYTES).putShort(F_UNLCK));
-      case F_SETLK, F_SETLKW -> 0;
+      case F_SETLK, F_SETLKW -> {
+        Inode inode = file(call).inode;
+        call.process.lockedFiles.add(inode);
+        if (call.machine.processes.stream().filter(each -> each.lockedFiles.contains(inode)).count()
+            > 1) {
+          call.machine.unsupported("record locks between processes");
+        }
+        yield 0;
+      }
       case F_OFD_SETLK, F_OFD_SETLKW -> {
         short type = call.get(call.word(2), Short.BYTES).getShort();
         yield lock(call, type == F_UNLCK, type == F_WRLCK, call.integer(1) == F_OFD_SETLKW);

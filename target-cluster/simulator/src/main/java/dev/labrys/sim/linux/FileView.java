@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Decides where each path leads: to the volume, to a file that the model provides, or to the real
 /// machine.
@@ -47,6 +48,9 @@ public final class FileView {
         IntStream.rangeClosed(1, hosts)
             .mapToObj(host -> Network.address(host).getHostAddress() + " n" + host)
             .collect(Collectors.joining("\n", "127.0.0.1 localhost\n", "")));
+    // Only their status comes from these.
+    Stream.of("random", "urandom", "zero", "stdout", "stderr")
+        .forEach(name -> provide("/dev/" + name, ""));
     provide("/etc/hostname", "n" + machine.number());
     provide("/etc/resolv.conf", "nameserver 127.0.0.1");
     provide("/etc/nsswitch.conf", "hosts: files\npasswd: files\ngroup: files");
@@ -95,15 +99,15 @@ public final class FileView {
     }
   }
 
-  Place locate(Path absolute, int pid) {
+  Place locate(Path absolute, SimProcess process) {
     Path path = absolute.normalize();
     if (path.startsWith(Volume.MOUNT_POINT) || path.equals(NULL_DEVICE)) {
       return new Place(path, false);
     }
     String top = path.getNameCount() == 0 ? "" : path.getName(0).toString();
     if (VOLATILE.contains(top) || provided.contains(path)) {
-      String name = path.toString().replace("/proc/" + pid, "/proc/self");
-      if (machine.volume.find(PROVIDED + name).isEmpty()) {
+      String name = path.toString().replace("/proc/" + process.pid, "/proc/self");
+      if (machine.volume.find(PROVIDED + name).isEmpty() && !process.isCrashing()) {
         addGap("reading " + name);
       }
       return new Place(Path.of(PROVIDED + name), false);

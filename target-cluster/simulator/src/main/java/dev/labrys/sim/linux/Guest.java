@@ -22,6 +22,7 @@ final class Guest implements AutoCloseable {
   static final int REQUEST_FAIL = -2;
   static final int REQUEST_FORKED = -3;
   static final int REQUEST_SPIN = -4;
+  static final int REQUEST_DIE = -5;
 
   static final int MAX_THREADS = 1024;
 
@@ -63,6 +64,7 @@ final class Guest implements AutoCloseable {
     QUIET_EPOLL,
     DRAINED_FD,
     SIGNALS,
+    FAULTED_AT,
     THREAD_COUNT,
     THREAD,
     NUMBER,

@@ -1,6 +1,7 @@
 package dev.labrys.sim.linux;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
@@ -9,7 +10,8 @@ import java.util.SequencedMap;
 /// @param stub the folder with the built stub and its vDSO
 /// @param mounts real folders, by the paths under which programs see them. Their real paths differ
 ///   between commands or users, and would change a run
-public record Installation(Path stub, SequencedMap<Path, Path> mounts) {
+/// @param refusedCalls the system calls that fail with `ENOSYS` if the model lacks them
+public record Installation(Path stub, SequencedMap<Path, Path> mounts, List<String> refusedCalls) {
   /// Replaces the real paths of the mounted folders in a text.
   public String inside(String text) {
     String result = text;

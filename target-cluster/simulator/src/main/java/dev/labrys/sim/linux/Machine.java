@@ -161,6 +161,13 @@ public final class Machine implements Kernel, AutoCloseable {
 
   @Override
   public SharedMemory share() {
+    // A program's own mapping of a deleted file stays valid.
+    for (SharedMemory unused :
+        volume.unmapDeleted(
+            inode -> processes.stream().anyMatch(process -> process.descriptors.hasOpen(inode)))) {
+      mappings.remove(unused);
+      ((MemoryFile) unused).close();
+    }
     mappings.add(new MemoryFile(SharedMemory.MAX_BYTES));
     return mappings.getLast();
   }
@@ -173,7 +180,7 @@ public final class Machine implements Kernel, AutoCloseable {
   /// Returns the exception that ends a run without a verdict.
   public AdapterException gap(String predicate) {
     return new AdapterException(
-        "n%d %s, which the simulation does not support; configure the server to avoid that, or use --deploy processes"
+        "n%d %s, which the simulation does not support; avoid that, or use --deploy processes"
             .formatted(number, predicate));
   }
 

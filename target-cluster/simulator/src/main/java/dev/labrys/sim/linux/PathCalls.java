@@ -26,7 +26,7 @@ final class PathCalls {
   private static final int O_CREAT = 0x40;
   private static final int O_EXCL = 0x80;
   private static final int O_TRUNC = 0x200;
-  private static final int O_APPEND = 0x400;
+
   private static final int O_DSYNC = 0x1000;
   private static final int O_DIRECTORY = 0x10000;
   private static final int O_TMPFILE = 0x400000;
@@ -43,7 +43,7 @@ final class PathCalls {
           StandardOpenOption.CREATE_NEW,
           O_TRUNC,
           StandardOpenOption.TRUNCATE_EXISTING,
-          O_APPEND,
+          Description.O_APPEND,
           StandardOpenOption.APPEND,
           O_DSYNC,
           StandardOpenOption.SYNC);
@@ -128,7 +128,7 @@ final class PathCalls {
   }
 
   private static FileView.Place locate(Call call, Path path) {
-    return call.machine.files.locate(path, call.process.pid);
+    return call.machine.files.locate(path, call.process);
   }
 
   static Path writable(Call call, Path path) throws SystemError {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// The calls that create and end processes, and that describe the machine.
 final class ProcessCalls {
@@ -16,6 +17,7 @@ final class ProcessCalls {
 
   private static final int RLIMIT_STACK = 3;
   private static final int RLIMIT_NOFILE = 7;
+  private static final int ITIMER_REAL = 0;
   private static final int WNOHANG = 1;
   private static final int WNOWAIT = 1 << 24;
   private static final int NAME_BYTES = 65;
@@ -49,6 +51,13 @@ final class ProcessCalls {
             call.has(3, WNOWAIT) && !call.has(3, WNOHANG)
                 ? exited(call, 1).map(_ -> 0L).orElse(Call.BLOCKED)
                 : call.unsupported());
+    table.command(
+        "alarm", call -> call.process.setAlarm(TimeUnit.SECONDS.toNanos(call.integer(0)), 0));
+    table.on("setitimer", ProcessCalls::setTimer);
+    registerMachine(table);
+  }
+
+  private static void registerMachine(CallTable table) {
     table.on("uname", ProcessCalls::uname);
     table.on("getrlimit", call -> limit(call, call.integer(0), call.word(1)));
     table.on("prlimit64", call -> limit(call, call.integer(1), call.word(3)));
@@ -64,7 +73,8 @@ final class ProcessCalls {
     // With more processors, runtimes spin while they wait for another thread.
     table.on("sched_getaffinity", call -> call.putLongs(call.word(2), 1) + Long.BYTES);
     table.on("getuid geteuid getgid getegid", _ -> USER);
-    table.on("getppid getpgrp getpgid getsid setsid", _ -> 1);
+    table.on("getppid", call -> call.process.parent().map(parent -> parent.pid).orElse(1));
+    table.on("getpgrp getpgid getsid setsid", _ -> 1);
     table.ignore(
         "set_robust_list setrlimit umask mlock munlock mlockall setpgid getgroups getpriority"
             + " setpriority sched_setaffinity sched_getscheduler sched_getparam");
@@ -98,8 +108,17 @@ final class ProcessCalls {
       return call.has(2, WNOHANG) ? 0 : Call.BLOCKED;
     }
     call.process.children.remove(child);
-    call.putInt(call.word(1), (long) child.onExit().join() << Byte.SIZE);
+    call.putInt(call.word(1), child.waitStatus());
     return child.pid;
+  }
+
+  /// The timers of CPU time never expire.
+  private static long setTimer(Call call) throws SystemError {
+    if (call.integer(0) == ITIMER_REAL) {
+      call.process.setAlarm(
+          call.nanos(call.word(1) + 2 * Long.BYTES, 1000), call.nanos(call.word(1), 1000));
+    }
+    return call.putLongs(call.word(2), new long[4]);
   }
 
   private static long uname(Call call) throws SystemError {

@@ -1,7 +1,9 @@
 package dev.labrys.sim.linux;
 
 import dev.labrys.cluster.NodeConditions;
+import dev.labrys.sim.os.Clock;
 import dev.labrys.sim.os.Errno;
+import dev.labrys.sim.os.file.Inode;
 import dev.labrys.sim.os.file.Volume;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -23,7 +28,9 @@ public final class SimProcess {
   public static final int SIGKILL = 9;
   public static final int SIGTERM = 15;
 
+  private static final int SIGALRM = 14;
   private static final int SIGCHLD = 17;
+  private static final long CRASH_HANDLER_NANOS = 1_000_000_000;
   private static final int MAX_SHEBANG_BYTES = 256;
 
   final Machine machine;
@@ -35,6 +42,9 @@ public final class SimProcess {
 
   /// The completed requests of each context of asynchronous I/O.
   final List<Deque<long[]>> aioEvents = new ArrayList<>();
+
+  /// The files on which it has taken a record lock.
+  final Set<Inode> lockedFiles = new HashSet<>();
 
   Path directory = Volume.DATA_FOLDER;
   Path program = Path.of("/");
@@ -50,6 +60,8 @@ public final class SimProcess {
   private final CompletableFuture<Integer> exit = new CompletableFuture<>();
   private @Nullable Guest guest;
   private long maxPreemptionNanos;
+  private Clock.@Nullable Alarm alarm;
+  private int fatalSignal;
 
   SimProcess(Machine machine, Consumer<String> output) {
     this(machine, new DescriptorTable(machine, new Device.Console(output)));
@@ -73,7 +85,7 @@ public final class SimProcess {
 
   public void signal(int signal) {
     if (guest != null && signal == SIGKILL) {
-      exit(128 + signal);
+      die(signal);
     } else if (guest != null && signal != 0) {
       guest.set(Guest.Field.SIGNALS, guest.get(Guest.Field.SIGNALS) | 1L << (signal - 1));
     }
@@ -154,14 +166,49 @@ public final class SimProcess {
     return 0;
   }
 
+  private void die(int signal) {
+    fatalSignal = signal;
+    exit(128 + signal);
+  }
+
+  /// Returns how the process has ended, as `wait4` reports it.
+  int waitStatus() {
+    return fatalSignal == 0 ? exit.join() << Byte.SIZE : fatalSignal;
+  }
+
+  Optional<SimProcess> parent() {
+    return machine.processes.stream().filter(each -> each.children.contains(this)).findAny();
+  }
+
+  /// Returns whether it is probably in a crash handler, whose failures are not the cause of its
+  /// exit.
+  boolean isCrashing() {
+    long nanos = guest().get(Guest.Field.FAULTED_AT);
+    return nanos > 0 && machine.clock().nowNanos() - nanos < CRASH_HANDLER_NANOS;
+  }
+
+  /// Sets the timer that raises `SIGALRM`, or stops it if the delay is not positive.
+  void setAlarm(long delayNanos, long periodNanos) {
+    machine.clock().cancel(alarm);
+    if (delayNanos > 0 && guest != null) {
+      alarm =
+          machine
+              .clock()
+              .after(
+                  delayNanos,
+                  () -> {
+                    signal(SIGALRM);
+                    setAlarm(periodNanos, periodNanos);
+                  });
+    }
+  }
+
   void exit(int code) {
     machine.processes.remove(this);
     guest().close();
     guest = null;
     descriptors.closeAll();
-    machine.processes.stream()
-        .filter(each -> each.children.contains(this))
-        .forEach(parent -> parent.signal(SIGCHLD));
+    parent().ifPresent(parent -> parent.signal(SIGCHLD));
     exit.complete(code);
   }
 
@@ -183,6 +230,7 @@ public final class SimProcess {
     Call call = new Call(this);
     switch (call.number) {
       case Guest.REQUEST_IDLE -> {}
+      case Guest.REQUEST_DIE -> die(call.integer(0));
       case Guest.REQUEST_FAIL ->
           throw machine.gap(
               "runs %s, and that %s".formatted(program.getFileName(), running.text()));

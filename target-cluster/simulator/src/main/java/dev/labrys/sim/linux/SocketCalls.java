@@ -52,7 +52,12 @@ final class SocketCalls {
     table.on("socket", SocketCalls::socket);
     table.on("pipe", call -> pair(call, call.word(0), 0));
     table.on("pipe2", call -> pair(call, call.word(0), call.integer(1)));
-    table.on("socketpair", call -> pair(call, call.word(3), call.integer(1)));
+    table.on(
+        "socketpair",
+        call ->
+            (call.integer(1) & TYPE_MASK) == SOCK_DGRAM
+                ? call.unsupported()
+                : pair(call, call.word(3), call.integer(1)));
     table.command("bind", SocketCalls::bind);
     table.command("listen", call -> stream(call).listen());
     table.on("accept", call -> accept(call, 0));

@@ -121,7 +121,7 @@ final class TransferCalls {
       }
       case F_GETFL -> description.flags;
       case F_SETFL -> {
-        description.setBlocking(!call.has(2, Description.O_NONBLOCK));
+        description.setFlags(call.integer(2));
         yield 0;
       }
       case F_SETPIPE_SZ -> Connection.WINDOW_BYTES;

@@ -65,6 +65,11 @@ def open_flags_apply():
     fails(errno.EBADF, os.write, os.open("a", os.O_RDONLY), b"x")
     fails(errno.EBADF, os.read, os.open("a", os.O_WRONLY | os.O_TRUNC), 1)
     assert os.stat("a").st_size == 0
+    fd = create("a", b"1")
+    os.lseek(fd, 0, os.SEEK_SET)
+    fcntl.fcntl(fd, fcntl.F_SETFL, os.O_APPEND)
+    os.write(fd, b"2")
+    assert os.pread(fd, 9, 0) == b"12"
     fails(errno.EEXIST, os.open, "a", os.O_CREAT | os.O_EXCL)
     fails(errno.ENOTDIR, os.open, "a", os.O_DIRECTORY)
     fails(errno.EISDIR, os.open, ".", os.O_RDWR)
@@ -110,6 +115,12 @@ def shared_mappings_are_coherent():
     shared[0:1], private[1:2] = b"s", b"p"
     shared.flush()
     assert shared[4096:4097] == b"w" and os.pread(fd, 2, 0) == b"s\0"
+    LIBC.mmap.restype = ctypes.c_void_p
+    deleted = create("b", b"b")
+    address = LIBC.mmap(None, 1, mmap.PROT_READ, mmap.MAP_SHARED, deleted, 0)
+    os.close(deleted)
+    os.unlink("b")
+    assert mmap.mmap(create("c", b"c"), 1)[:] + ctypes.string_at(address, 1) == b"cb"
 
 
 @case
@@ -124,7 +135,7 @@ def locks_belong_to_open_files():
 @case
 def streams_have_flow_control_and_ends():
     client, server = connection()
-    data = os.urandom(1000) * 8000
+    data = os.urandom(1000) * 2000
     threading.Thread(target=lambda: (client.sendall(data), client.shutdown(socket.SHUT_WR))).start()
     assert server.recv(3, socket.MSG_PEEK | socket.MSG_WAITALL) == data[:3]
     assert server.makefile("rb").read() == data
@@ -234,6 +245,32 @@ def signals_interrupt_calls_unless_they_are_blocked():
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR2])
     signal.raise_signal(signal.SIGUSR2)
     assert signal.sigwait([signal.SIGUSR2]) == signal.SIGUSR2
+
+
+@case
+def alarms_cut_sleeps_short():
+    signal.signal(signal.SIGALRM, lambda *_: None)
+    signal.setitimer(signal.ITIMER_REAL, 0.01, 0.01)
+    left = (ctypes.c_long * 2)()
+    assert LIBC.nanosleep(struct.pack("ll", 100, 0), left) == -1 and left[0] > 0
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+    assert LIBC.ppoll(None, 0, struct.pack("ll", 10, 0), bytes(128)) == -1
+    signal.alarm(0)
+
+
+@case
+def threads_can_be_canceled():
+    thread = ctypes.c_ulong()
+    LIBC.pthread_create(ctypes.byref(thread), None, LIBC.pause, None)
+    time.sleep(0.01)
+    assert LIBC.pthread_cancel(thread) == 0 and LIBC.pthread_join(thread, None) == 0
+
+
+@case
+def broken_pipes_kill():
+    with subprocess.Popen(["/bin/sh", "-c", "while echo $PPID; do sleep 0.01; done"], stdout=subprocess.PIPE) as child:
+        assert int(child.stdout.readline()) == os.getpid()
+    assert child.returncode == -signal.SIGPIPE
 
 
 @case

@@ -377,6 +377,11 @@ public enum Field {
       Scope.SERVERS,
       "The text of further system files for a simulated binary, by their absolute paths, such as"
           + " those in `/proc` and `/sys`."),
+  REFUSED_CALLS(
+      "refused-calls",
+      Type.LIST,
+      Scope.SERVERS,
+      "The system calls that a simulated binary can do without. If the model lacks one, it fails with `ENOSYS` instead of ending the run."),
   VARY(
       "vary",
       Type.MAP,

@@ -36,6 +36,7 @@ record Recipe(
     List<String> crashMessages,
     List<String> replaced,
     Map<String, String> simulatedFiles,
+    List<String> refusedCalls,
     Optional<String> ready,
     Optional<Template> gateway,
     String image,

@@ -3,6 +3,7 @@ package dev.labrys.system.file;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.process.Registry;
 import dev.labrys.history.Seed;
@@ -135,7 +136,7 @@ record SimulatedBinaries(
             traits().gaps));
   }
 
-  /// @throws NotSimulatedException if the program can't run in the simulator
+  /// @throws NotSimulatedException if this machine can't simulate binaries
   private Traits traits() throws IOException {
     if (known.isPresent()) {
       return known.get();
@@ -155,7 +156,7 @@ record SimulatedBinaries(
           mounts.put(Path.of("/labrys-cache"), Registry.cacheOfUser());
           Traits first =
               new Traits(
-                  new Installation(stub, mounts),
+                  new Installation(stub, mounts, system.recipe().refusedCalls()),
                   EnumSet.of(Feature.PROCESS, Feature.UNORDERED),
                   Set.of(),
                   describe(programs));
@@ -163,7 +164,9 @@ record SimulatedBinaries(
             return new SimulatedBinaries(system, launcher, chosen, probes, Optional.of(first))
                 .probe();
           } catch (IOException | AdapterException | LimitException e) {
-            throw new NotSimulatedException(system.name(), e);
+            throw new SystemMissingException(
+                "%s does not start in simulation (see docs/how-to/binaries.md): %s"
+                    .formatted(system.name(), e.getMessage()));
           }
         });
   }

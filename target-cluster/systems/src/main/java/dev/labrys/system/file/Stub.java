@@ -56,7 +56,7 @@ public final class Stub {
       try (Machine machine =
           new Machine(
               1,
-              new Installation(folder, new LinkedHashMap<>()),
+              new Installation(folder, new LinkedHashMap<>(), List.of()),
               new Seed(0).stream("machine"),
               0,
               new NodeDevices(_ -> {}, _ -> {}))) {

@@ -112,6 +112,7 @@ final class SystemFile {
         fields.items(Field.CRASH_MESSAGES.key(), YamlFields::text),
         fields.items(Field.REPLACED_IN_SIMULATION.key(), YamlFields::text),
         fields.map(Field.SIMULATED_FILES.key(), YamlFields::text),
+        fields.items(Field.REFUSED_CALLS.key(), YamlFields::text),
         fields.optional(Field.READY.key(), YamlFields::text),
         plain.optional(fields, Field.GATEWAY),
         fields.optional(Field.IMAGE.key(), YamlFields::text).orElse(""),

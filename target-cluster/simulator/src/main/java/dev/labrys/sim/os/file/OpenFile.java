@@ -13,12 +13,18 @@ public final class OpenFile implements Descriptor {
   private final Volume volume;
   private final Set<StandardOpenOption> options;
   private long position;
+  private boolean appends;
   private boolean wasEmptied;
 
   OpenFile(Volume volume, Inode inode, Set<StandardOpenOption> options) {
     this.volume = volume;
     this.inode = inode;
     this.options = options;
+    this.appends = options.contains(StandardOpenOption.APPEND);
+  }
+
+  public void setAppending(boolean value) {
+    appends = value;
   }
 
   public long position() {
@@ -58,7 +64,7 @@ public final class OpenFile implements Descriptor {
   }
 
   private long target(long start) {
-    return options.contains(StandardOpenOption.APPEND) ? inode.size() : start;
+    return appends ? inode.size() : start;
   }
 
   public void resize(long size) throws IOException {

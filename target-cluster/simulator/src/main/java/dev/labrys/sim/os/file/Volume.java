@@ -243,6 +243,14 @@ public final class Volume {
     return memory;
   }
 
+  /// Forgets the memory of the files that can't be reached any more, and returns it.
+  public List<SharedMemory> unmapDeleted(Predicate<Inode> isOpen) {
+    List<Inode> deleted =
+        mapped.stream().filter(file -> links(file.number) == 0 && !isOpen.test(file)).toList();
+    mapped.removeAll(deleted);
+    return deleted.stream().map(file -> Objects.requireNonNull(file.mapping)).toList();
+  }
+
   /// Returns the file whose memory passes a test.
   public Optional<Inode> mappedFile(Predicate<SharedMemory> test) {
     return mapped.stream()
