@@ -52,7 +52,7 @@ final class CrashPointScenarios {
   static final Scenario MAINTENANCE =
       new Scenario(
           "crash-points",
-          "Nodes crash at the file operations of snapshots, compactions and membership changes",
+          "Nodes crash within snapshots, compactions and membership changes",
           new Scenario.Weight(60, 40, 1),
           NEEDS,
           CrashPointScenarios::maintenance);

@@ -137,7 +137,8 @@ final class EtcdRaftHuntTest {
     CommandLineResult hunt = hunt("--set library=./raft --set fixes=all --runs 40");
 
     assertThat(hunt.out()).contains("Another run has this symptom, but ran other code");
-    assertThat(RunStore.list(folder.resolve("runs"))).hasSize(3);
+    assertThat(RunStore.list(folder.resolve("runs")))
+        .anyMatch(run -> hunt.out().contains("Its story is in " + run.name() + "."));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.labrys.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
@@ -104,14 +103,5 @@ final class EtcdRunTest {
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())
         .isEqualTo(Status.INVALID);
-  }
-
-  @Test
-  void rejectsSimulation() {
-    Experiment experiment = experiment(Deployment.SIMULATION, Duration.ofSeconds(30), SCHEDULE);
-
-    assertThatThrownBy(() -> Run.check(experiment, Samples.DRIVERS))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("not as simulation");
   }
 }

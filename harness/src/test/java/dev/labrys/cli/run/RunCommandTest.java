@@ -180,7 +180,7 @@ final class RunCommandTest {
           --deploy cloud             | 'cloud' is not one of processes, containers, simulation
           --deploy processes --image mine | --image requires containers, not processes
           --deploy containers --image -x | invalid image name: -x
-          etcd --deploy simulation | not as simulation
+          etcd-raft --deploy containers | not as containers
           etcd3             | unknown system 'etcd3'
           --set reads=loud   | reads
           --links 8474           | or a URL, not 8474
