@@ -73,6 +73,9 @@ final class CrashPointScenarios {
 
   private static Experiment maintenance(RunBuilder run) {
     Draw draw = run.draw();
+    if (run.cluster().nodes() > 2 && run.cluster().allows(REMOVE.on(ONE)) && draw.chance(25)) {
+      return membership(run);
+    }
     List<Step> activities = activities(run);
     int rounds = 2;
     double length = 4;
@@ -92,6 +95,24 @@ final class CrashPointScenarios {
       steps.add(batch(parallel).at(draw.nanos(start + round * length)));
     }
     return withFailover(run, steps, start + rounds * length);
+  }
+
+  private static Experiment membership(RunBuilder run) {
+    Draw draw = run.draw();
+    List<NodeId> nodes = run.steps().shuffledNodes();
+    Target leaving = Target.of(nodes.subList(0, 1));
+    // A node that joins without its data may give up unless the others are there.
+    double othersLength = run.cluster().rejoinsEmpty() ? 1 : 6;
+    Step change =
+        batch(
+            List.of(
+                inject(crash(run, leaving, (int) draw.any(12, 24, 48)), draw.exactly(6)),
+                inject(
+                    crash(run, Target.of(nodes.subList(1, draw.chance(50) ? 2 : nodes.size())), 8),
+                    draw.exactly(othersLength)),
+                inject(REMOVE.on(leaving), draw.exactly(4))));
+    double start = run.cluster().profile().warmUp + 0.5;
+    return withFailover(run, List.of(change.at(draw.nanos(start))), start + 9);
   }
 
   /// Ends with a failover, so that the cluster depends on the nodes that have recovered.
@@ -120,9 +141,6 @@ final class CrashPointScenarios {
                         .toList())));
     for (Fault absence : cluster.possible(List.of(KILL.on(ONE), ISOLATE.on(ONE)))) {
       activities.add(inject(absence, draw.exactly(2.5), snapshot.toArray(Step[]::new)));
-    }
-    if (cluster.nodes() > 2 && cluster.allows(REMOVE.on(ONE))) {
-      activities.add(inject(REMOVE.on(ONE), draw.exactly(1)));
     }
     cluster.commands().stream()
         .filter(Maintenance::mayOverlap)

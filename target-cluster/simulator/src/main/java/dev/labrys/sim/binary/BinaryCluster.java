@@ -152,6 +152,11 @@ public final class BinaryCluster implements Rejoins.Host {
     if (action == NodeAction.START && (member.node.isUp() || rejoins.isAbsent(id))) {
       return;
     }
+    if (action == NodeAction.START && member.isJoining) {
+      // A simulated start takes no time, so it could overtake the news of its own addition.
+      member.isJoining = false;
+      fibers.sleep(system.electionTimeout().dividedBy(2));
+    }
     if (action == NodeAction.STOP && member.node.isUp()) {
       member.terminate();
     }
@@ -233,6 +238,7 @@ public final class BinaryCluster implements Rejoins.Host {
   @Override
   public void emptyData(NodeId id) {
     member(id).node.disk().restore(Map.of());
+    member(id).isJoining = true;
   }
 
   @Override
@@ -330,6 +336,7 @@ public final class BinaryCluster implements Rejoins.Host {
     private NodeConditions.Stall stall = NodeConditions.Stall.NONE;
     private NodeConditions conditions = NodeConditions.DEFAULT;
     private boolean expectsExit;
+    private boolean isJoining;
     private boolean hasLoggedCrash;
     private Optional<NodeStatus> status = Optional.empty();
     private long statusExpiryNanos;

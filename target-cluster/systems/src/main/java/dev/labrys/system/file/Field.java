@@ -381,7 +381,8 @@ public enum Field {
       "refused-calls",
       Type.LIST,
       Scope.SERVERS,
-      "The system calls that a simulated binary can do without. If the model lacks one, it fails with `ENOSYS` instead of ending the run."),
+      "The system calls that a simulated binary can do without. If the model lacks one, it fails"
+          + " with `ENOSYS` instead of ending the run."),
   VARY(
       "vary",
       Type.MAP,

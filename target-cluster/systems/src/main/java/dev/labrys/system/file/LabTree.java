@@ -70,7 +70,8 @@ record LabTree(Path directory, Language language, Part implemented) {
     B(
         "log replication",
         "ApplyMsg\\s*\\{|\\bCommand(Index|Valid)\\s*=|\\b[aA]pply\\w*\\s*<-",
-        "ApplyMsg::Command|(?<!(struct|enum|impl|for) )ApplyMsg\\s*\\{|apply\\w*\\s*\\.\\w*send\\("),
+        "ApplyMsg::Command|(?<!(struct|enum|impl|for)"
+            + " )ApplyMsg\\s*\\{|apply\\w*\\s*\\.\\w*send\\("),
     C(
         "persistence",
         "\\.Save(RaftState|StateAndSnapshot)?\\(",
