@@ -62,6 +62,8 @@ final class RunRecordTest {
           new Entry.ProcessChanged("n1", NodeState.STOPPED),
           new Entry.LinksUsed(List.of("n1>n2")),
           new Entry.TriggerFired("n1"),
+          new Entry.CrashedAfter("n1", "a write to log", "", true),
+          new Entry.CrashPointsSeen(List.of("the creation of log")),
           new Entry.Damaged("n1", FaultEffect.CORRUPTS_DATA),
           new Entry.Repaired("n1"),
           new Entry.CrashArmed(1, "failpoint"),
