@@ -3,7 +3,6 @@ package dev.labrys.sim.binary;
 import dev.labrys.cluster.Address;
 import dev.labrys.keyvalue.NotDoneException;
 import dev.labrys.keyvalue.line.Dialer;
-import dev.labrys.raft.wire.Wire;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sim.SimNode;
 import dev.labrys.sim.Simulation;
