@@ -136,7 +136,7 @@ final class WipeCheck {
   private List<Action> write(Workload workload) {
     try (RealTimeline timeline = new RealTimeline(System.nanoTime(), _ -> {});
         ClientPool pool =
-            new RealConnector(started, TIMEOUT, timeline)
+            new ProgramConnector(started.program(), started.cluster(), TIMEOUT, timeline)
                 .connect(
                     cluster.nodes(),
                     Client.Routing.LEADER,
