@@ -83,9 +83,8 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>sh</executable>
-              <workingDirectory>${project.build.directory}/stub</workingDirectory>
-              <commandlineArgs>"${release.root}/target-cluster/simulator/stub/build.sh"</commandlineArgs>
+              <executable>${jdk.bin}java</executable>
+              <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath dev.labrys.system.file.Stub "${project.build.directory}/stub"</commandlineArgs>
             </configuration>
           </execution>
           <execution>

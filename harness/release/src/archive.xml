@@ -15,7 +15,7 @@
   <fileSets>
     <fileSet>
       <directory>${project.build.directory}/stub</directory>
-      <outputDirectory>lib/stub</outputDirectory>
+      <outputDirectory>libexec</outputDirectory>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>

@@ -1,7 +1,6 @@
 #!/bin/sh
-# Builds ./stub and ./vdso.so, except on a platform that they don't support.
+# Builds ./stub and ./vdso.so.
 set -eu
-[ "$(uname -sm)" = 'Linux x86_64' ] || exit 0
 here=${0%/*}
 command -v "${CC:=cc}" >/dev/null || { echo 'install a C compiler, or use a release archive' >&2; exit 69; }
 compile() {

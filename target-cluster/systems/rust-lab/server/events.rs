@@ -33,7 +33,8 @@ pub fn report_vote(caller: usize, method: &str, request: &[u8], reply: &[u8]) {
     }
 }
 
-/// Returns the term of a granted vote, if the solution's fields have their usual names.
+/// Returns the term in which `reply` grants a vote, or `None` if the vote is denied or cannot be
+/// decoded. Each solution defines its own messages, so the fields are read from their `Debug` output.
 fn granted_term(request: &[u8], reply: &[u8]) -> Option<u64> {
     let request = format!("{:?}", labcodec::decode::<RequestVoteArgs>(request).ok()?);
     let reply = format!("{:?}", labcodec::decode::<RequestVoteReply>(reply).ok()?);

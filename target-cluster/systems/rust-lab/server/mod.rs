@@ -83,7 +83,7 @@ impl Service {
                 // Reads of the empty store show whether there is a leader.
                 _ if !self.node().is_leader() => "fail not-leader".into(),
                 request if request.starts_with("get ") => "ok -".into(),
-                _ => "fail the log is not implemented".into(),
+                _ => "fail writes require part B of the lab".into(),
             };
             stream.write_all((reply + "\n").as_bytes())?;
         }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class CommandReferenceTest {
   /// Quoted text, an option, or a word that Markdown would misread.
   private static final Pattern CODE =
-      Pattern.compile("(?<!\\w)'([^']+)'(?!\\w)|--[a-z-]+|\\S*[*<$~]\\S*[\\w>]");
+      Pattern.compile("(?<!\\w)'([^']+)'(?!\\w)|--[a-z-]+(?:=\\S*\\w)?|\\S*[*<$~]\\S*[\\w>]");
 
   private final CommandSpec root = new Labrys(Terminal.ofProcess()).commandLine().getCommandSpec();
 
@@ -96,7 +96,10 @@ final class CommandReferenceTest {
 
   private static String syntax(ArgSpec argument) {
     if (argument instanceof OptionSpec option) {
-      String value = option.arity().max() == 0 ? "" : " " + option.paramLabel();
+      String value =
+          option.arity().max() == 0
+              ? ""
+              : (option.arity().min() > 0 ? " %s" : "[=%s]").formatted(option.paramLabel());
       return Stream.of(option.names()).collect(Collectors.joining("`, `", "`", value + "`"));
     }
     String label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");

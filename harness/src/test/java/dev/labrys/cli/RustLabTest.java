@@ -44,6 +44,24 @@ final class RustLabTest {
   }
 
   @Test
+  void checksVotesOnlyIfItCanDecodeThem() throws IOException {
+    String run = "run . --deploy simulation --seed 1 --nodes 3 --time 5s --rate 20 --faults none";
+    assertThat(labrys(run, 0)).containsPattern("invariants checked.*Vote Durability");
+
+    edit("raft/src/lib.rs", "vote_granted", "agrees");
+
+    assertThat(labrys(run, 0)).containsPattern("invariants not checked.*Vote Durability");
+  }
+
+  @Test
+  void findsASecondVoteInOneTerm() throws IOException {
+    edit("raft/src/raft/mod.rs", "raft.vote.is_none() && ", "");
+
+    assertThat(labrys("hunt . --seed 1 --runs 20 --fail-fast --no-shrink", 1))
+        .contains("1. Vote Durability");
+  }
+
+  @Test
   void rejectsTheOldestEdition() throws IOException {
     edit("labrpc/Cargo.toml", "futures.workspace = true", "futures = \"0.1\"");
 

@@ -114,6 +114,17 @@ final class SimulatedBinariesTest {
   }
 
   @Test
+  void debuggingIsRefusedWithAnAlternative() throws IOException {
+    simulate(RUN);
+
+    CommandLineResult replay =
+        CommandLineResult.in(folder, "replay", firstRun().toString(), "--trust", "--debug=n1@1s");
+
+    assertThat(replay.exitCode()).as(replay.toString()).isEqualTo(69);
+    assertThat(replay.err()).contains("use --trace");
+  }
+
+  @Test
   void systemFileCanSupplyWhatIsMissing() throws IOException {
     Files.writeString(
         folder.resolve("store.yaml"),

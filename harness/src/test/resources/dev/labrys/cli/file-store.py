@@ -45,8 +45,6 @@ def answer(verb, key="", value=""):
     if BEHAVIOR == "unknown-call":
         ctypes.CDLL(None).inotify_init1(0)
     if BEHAVIOR == "crash-handler":
-        handler = ctypes.CFUNCTYPE(None)(lambda: os._exit(1 + os.path.exists("/proc/self/smaps")))
-        ctypes.CDLL(None).signal(signal.SIGSEGV, handler)
         ctypes.string_at(8)
     while BEHAVIOR == "spin":
         pass
@@ -64,6 +62,9 @@ class Handler(socketserver.StreamRequestHandler):
             self.wfile.write(reply.encode() + b"\n")
 
 
+# This precedes all requests, because libffi reads /proc when it creates a callback.
+HANDLER = ctypes.CFUNCTYPE(None)(lambda: os._exit(1 + os.path.exists("/proc/self/smaps")))
+ctypes.CDLL(None).signal(signal.SIGSEGV, HANDLER)
 if not os.path.exists("id"):
     if BEHAVIOR == "in-place":
         open("id", "w").close()

@@ -175,9 +175,7 @@ public enum FaultKind {
           .conditions(fault -> DEFAULT.with(trigger(fault)))
           .phrases("%s may crash after a message or write", "")),
   CRASH_POINT(
-      define(
-              "Crashes the target right after the numbered one of its next distinct file"
-                  + " operations, and restarts it at once")
+      define("Crashes the target after a given number of crash points, and restarts it at once")
           .targets(ALL, LEADER, ONE)
           .option(FaultOption.NUMBER, 1, 2, 3, 5, 8, 13)
           .option(LOSS, CrashTrigger.Loss.values())

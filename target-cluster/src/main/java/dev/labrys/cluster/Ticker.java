@@ -2,7 +2,7 @@ package dev.labrys.cluster;
 
 import java.time.Duration;
 
-/// The time of code that blocks: real, or that of a simulation.
+/// A real or simulated time source for blocking code.
 public interface Ticker {
   Ticker REAL =
       new Ticker() {
@@ -14,7 +14,7 @@ public interface Ticker {
         @Override
         public boolean sleep(Duration duration) {
           try {
-            // Callers back off with this.
+            // Callers use this to pace periodic work and to back off.
             Thread.sleep(duration);
             return true;
           } catch (InterruptedException _) {

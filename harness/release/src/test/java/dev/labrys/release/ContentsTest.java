@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the documents in the archive.
@@ -64,6 +66,13 @@ final class ContentsTest {
     assertThat(home.resolve("lib").toFile().list()).containsExactlyInAnyOrderElementsOf(jars);
     assertThat(home.resolve("licenses/EPL-2.0.txt")).isNotEmptyFile();
     assertThat(home.resolve("java/legal/java.base/LICENSE")).isNotEmptyFile();
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void containsTheStub() {
+    assertThat(home.resolve("libexec/stub")).isExecutable();
+    assertThat(home.resolve("libexec/vdso.so")).isNotEmptyFile();
   }
 
   private static List<String> deadLinks(Path root) throws IOException {

@@ -229,6 +229,11 @@ public final class ReplayCommand implements Callable<Integer> {
     if ((isTraced || session.isPresent()) && !isSimulated) {
       throw CommandFailure.usage("--trace, --json and --debug require a simulated run");
     }
+    if (session.isPresent()
+        && experiment.cluster().tested().simulatesBinaries(experiment.cluster().deployment())) {
+      throw CommandFailure.unavailable(
+          "a debugger can't attach to a simulated binary; use --trace, and raise its log level");
+    }
     if (hints && !Hints.supports(experiment.cluster())) {
       throw CommandFailure.usage("--hints requires a simulated Go library");
     }

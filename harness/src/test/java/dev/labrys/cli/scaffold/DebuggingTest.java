@@ -111,7 +111,8 @@ final class DebuggingTest {
         method ->
             List.of(
                 "",
-                "Exception occurred",
+                // jdb fails if it is resumed before it has printed the thread's prompt.
+                "[1] ",
                 "stop in %s\ncont".formatted(method),
                 "Breakpoint hit",
                 "print command",

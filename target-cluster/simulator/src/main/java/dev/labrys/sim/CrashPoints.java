@@ -37,7 +37,7 @@ public final class CrashPoints implements Observer {
   private final SortedSet<String> seen = new TreeSet<>();
   private Consumer<Entry> onCrash = _ -> {};
 
-  /// The operation and the point that the latest output is; empty if it is none.
+  /// The file operation and crash point of the latest output; each may be empty.
   private String operation = "";
 
   private String point = "";

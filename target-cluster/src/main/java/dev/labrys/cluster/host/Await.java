@@ -1,5 +1,6 @@
 package dev.labrys.cluster.host;
 
+import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.Timeline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -85,14 +86,7 @@ public final class Await {
   ///
   /// @return `false` if the thread was interrupted
   public static boolean sleep(Duration duration) {
-    try {
-      // Callers use this to pace periodic work and to back off.
-      Thread.sleep(duration);
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return Ticker.REAL.sleep(duration);
   }
 
   /// Returns an interval that grows with the elapsed time, so that short waits stay short.

@@ -3,7 +3,6 @@ package dev.labrys.sim.binary;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
-import dev.labrys.sim.api.Debuggee;
 import dev.labrys.sim.api.Nodes;
 import dev.labrys.sim.linux.FileView;
 import dev.labrys.sim.linux.Installation;
@@ -79,12 +78,6 @@ public final class BinaryNodes implements Nodes {
     if (servers.containsKey(node)) {
       server(node).step(nowNanos, input, outputs);
     }
-  }
-
-  @Override
-  public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
-    throw new UnsupportedOperationException(
-        "a debugger can't attach to a simulated binary; use --trace, and raise its log level");
   }
 
   @Override

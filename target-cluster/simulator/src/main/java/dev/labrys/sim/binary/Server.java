@@ -32,7 +32,7 @@ import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// One life of a node: its machine, the process of its server, and that of its gateway.
+/// One incarnation of a node, with its server and gateway processes.
 final class Server implements Node {
   static final Address GATEWAY = new Address("127.0.0.1", 7100);
 
@@ -81,7 +81,7 @@ final class Server implements Node {
   /// Until then, inputs are only queued.
   private long resumeNanos;
 
-  /// What to run, and whom to tell what happens.
+  /// The commands and callbacks of a server.
   ///
   /// @param onLine receives each line that the server prints
   /// @param onExit receives its exit code

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// What the simulated machines take from the real one.
+/// The host files and settings that all simulated machines share.
 ///
 /// @param stub the folder with the built stub and its vDSO
 /// @param mounts real folders, by the paths under which programs see them. Their real paths differ

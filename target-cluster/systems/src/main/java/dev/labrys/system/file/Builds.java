@@ -10,6 +10,8 @@ import dev.labrys.cluster.process.Registry;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.sim.jvm.JavaCommand;
 import dev.labrys.sim.jvm.JvmRuntime;
+import dev.labrys.system.file.artifacts.BuildCache;
+import dev.labrys.system.file.artifacts.MavenLibraries;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

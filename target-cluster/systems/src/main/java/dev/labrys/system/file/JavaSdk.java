@@ -1,6 +1,7 @@
 package dev.labrys.system.file;
 
 import dev.labrys.sdk.ProtocolServer;
+import dev.labrys.system.file.artifacts.BuildCache;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

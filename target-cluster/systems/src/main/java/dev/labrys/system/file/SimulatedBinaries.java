@@ -46,7 +46,7 @@ import java.util.zip.CRC32;
 
 /// A system file's `start` command and gateway on the simulated Linux.
 ///
-/// @param known what the first start of the system has shown, if that is under way
+/// @param known provisional traits, which are present only while the system is being probed
 record SimulatedBinaries(
     SystemUnderTest system,
     Launcher launcher,

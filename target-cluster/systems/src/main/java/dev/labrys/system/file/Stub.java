@@ -11,6 +11,7 @@ import dev.labrys.sim.server.NodeDevices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,22 @@ public final class Stub {
   private static final Memo<String, Path> FOLDER = new Memo<>();
 
   private Stub() {}
+
+  /// Copies the stub into a directory of the release archive, provided that it works here.
+  public static void main(String[] arguments) throws IOException {
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      System.err.println("labrys: warning: the archive has no stub: " + obstacle.get());
+      return;
+    }
+    Path target = Files.createDirectories(Path.of(arguments[0]));
+    for (String name : List.of("stub", "vdso.so")) {
+      Files.copy(
+          FOLDER.get("", Stub::prepare).resolve(name),
+          target.resolve(name),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
 
   /// Returns why binaries can't be simulated on this machine; empty if they can.
   public static Optional<String> obstacle() {
@@ -51,7 +68,7 @@ public final class Stub {
       throw new IOException("simulating a binary needs Linux on x86-64, but this is " + platform);
     }
     try {
-      Path bundled = JvmRuntime.code().resolveSibling("stub");
+      Path bundled = JvmRuntime.code().resolveSibling("../libexec").normalize();
       Path folder = Files.isExecutable(bundled.resolve("stub")) ? bundled : Builds.stub();
       try (Machine machine =
           new Machine(

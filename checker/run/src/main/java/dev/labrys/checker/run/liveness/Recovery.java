@@ -212,7 +212,12 @@ record Recovery(
   /// Describes the liveness failure, if one was observed.
   private String diagnosis() {
     return replication.verdict().orElse(null) instanceof LivenessVerdict.Violated why
-        ? " (%s, at the end of the run)".formatted(why.describe())
+        ? " (%s, %s)"
+            .formatted(
+                why.describe(),
+                replication.isOver()
+                    ? "before the remaining faults were healed"
+                    : "at the end of the run")
         : "";
   }
 

@@ -74,6 +74,11 @@ final class Replication {
     }
   }
 
+  /// Returns whether the verdict ignores later statuses, because a permanent fault was healed.
+  boolean isOver() {
+    return isOver;
+  }
+
   private void onPoll(long nanos, Entry.Polled polled) {
     if (polled.status().isEmpty()) {
       statuses.remove(polled.node());

@@ -59,7 +59,7 @@ public enum Invariant {
       "Vote Durability",
       "§5.2",
       "A node votes for at most one candidate per term, even across a restart",
-      "message summary"),
+      "vote summary"),
   VOTE_GRANTING(
       "Vote Granting",
       "§5.4.1",

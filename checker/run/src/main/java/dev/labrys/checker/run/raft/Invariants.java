@@ -145,6 +145,7 @@ public final class Invariants implements Observer {
         && send.summary().kind() != Summary.Kind.OTHER
         && send.to() >= 1
         && send.to() <= nodes.size()) {
+      seen.add("vote summary");
       if (!reportsOnlyVotes()) {
         saw("message summary", Feature.MESSAGES);
       }

@@ -1,5 +1,10 @@
-package dev.labrys.cluster;
+package dev.labrys.cluster.membership;
 
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.NodeAction;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /// Changes the membership of a system whose removed nodes exit, and [rejoin
 /// empty][Program#rejoinsEmpty].
 public final class Rejoins {
-  /// What a cluster must offer for this.
+  /// The cluster operations that removing and adding a node require.
   public interface Host extends Cluster {
     /// Returns the address at which this process reaches a port of a node, regardless of faults.
     Address directAddress(NodeId node, String port);

@@ -1,4 +1,4 @@
-package dev.labrys.system.file;
+package dev.labrys.system.file.artifacts;
 
 import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Folders that outlive a command. Any number of threads and processes may share them.
-record BuildCache(Path root) {
+public record BuildCache(Path root) {
   private static final Duration MAX_UNUSED = Duration.ofDays(14);
   private static final String LOCK = ".lock";
   private static final String COMPLETE = ".complete";
@@ -27,13 +27,13 @@ record BuildCache(Path root) {
 
   /// Works in a folder that no other process is changing.
   @FunctionalInterface
-  interface Task {
+  public interface Task {
     void run(Path folder) throws IOException;
   }
 
   /// Returns the folder for a key, which `task` fills unless it has succeeded before. The folder
   /// never changes afterwards.
-  Path computeIfAbsent(String name, String key, Task task) throws IOException {
+  public Path computeIfAbsent(String name, String key, Task task) throws IOException {
     return update(
         name,
         key,
@@ -48,7 +48,7 @@ record BuildCache(Path root) {
   }
 
   /// Runs `task` in the folder for a key, which has what earlier tasks left there.
-  Path update(String name, String key, Task task) throws IOException {
+  public Path update(String name, String key, Task task) throws IOException {
     Path folder =
         root.resolve(name + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
     Files.createDirectories(root);

@@ -1,4 +1,4 @@
-package dev.labrys.system.file;
+package dev.labrys.system.file.artifacts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

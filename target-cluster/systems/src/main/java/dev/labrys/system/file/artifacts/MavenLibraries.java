@@ -1,4 +1,4 @@
-package dev.labrys.system.file;
+package dev.labrys.system.file.artifacts;
 
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -35,14 +35,14 @@ import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
 ///
 /// @param coordinates the libraries, as `GROUP:ARTIFACT[:jar:CLASSIFIER]:VERSION`
 /// @param cache the directory in which resolved class paths are cached
-record MavenLibraries(List<String> coordinates, Path cache) {
+public record MavenLibraries(List<String> coordinates, Path cache) {
   private static final Pattern COORDINATES =
       Pattern.compile("[\\w.-]+:[\\w.-]+(:jar:[\\w-]+)?:[\\w.-]+");
 
   /// The maximum time without data from a repository. Resolver's default is 30 minutes.
   private static final int READ_TIMEOUT_MILLIS = 120_000;
 
-  MavenLibraries {
+  public MavenLibraries {
     coordinates = List.copyOf(coordinates);
     for (String library : coordinates) {
       if (!COORDINATES.matcher(library).matches()) {
@@ -55,7 +55,7 @@ record MavenLibraries(List<String> coordinates, Path cache) {
   /// missing.
   ///
   /// @throws SystemMissingException if a library can't be resolved
-  String classPath() throws IOException {
+  public String classPath() throws IOException {
     String key = String.join(" ", coordinates);
     UUID id = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
     Path cached = cache.resolve("libraries-" + id);
