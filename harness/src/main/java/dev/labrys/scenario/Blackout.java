@@ -5,7 +5,6 @@ import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.MAJORITY;
 import static dev.labrys.nemesis.Target.Role.ONE;
-import static dev.labrys.scenario.Steps.inject;
 
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.FaultKind;
@@ -32,7 +31,7 @@ final class Blackout {
         draw.chance(50) && run.cluster().allows(POWER_LOSS.on(ALL)) ? POWER_LOSS : KILL;
     List<Step> outages =
         Stream.of(ALL, ALL, MAJORITY, ONE)
-            .map(target -> inject(kind.on(target), draw.shortRange(0.2, 1)))
+            .map(target -> run.steps().outage(kind.on(target), draw.shortRange(0.2, 1)))
             .toList();
     TimeRange gap = draw.shortRange(0.5, 3);
     // The first outage is total, because a partial one lets the survivors repair the others.

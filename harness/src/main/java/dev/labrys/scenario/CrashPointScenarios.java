@@ -3,6 +3,7 @@ package dev.labrys.scenario;
 import static dev.labrys.nemesis.FaultKind.CRASH_POINT;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
+import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.Target.Role.ALL;
@@ -118,10 +119,14 @@ final class CrashPointScenarios {
   /// Ends with a failover, so that the cluster depends on the nodes that have recovered.
   private static Experiment withFailover(RunBuilder run, List<Step> steps, double end) {
     List<Step> all = new ArrayList<>(steps);
-    run.cluster().possible(List.of(ISOLATE.on(LEADER), KILL.on(LEADER))).stream()
+    run
+        .cluster()
+        .possible(List.of(ISOLATE.on(LEADER), POWER_LOSS.on(LEADER), KILL.on(LEADER)))
+        .stream()
         .findFirst()
-        .ifPresent(
-            fault -> all.add(inject(fault, run.draw().exactly(2)).at(run.draw().nanos(end))));
+        .map(fault ->
+            run.steps().outage(fault, run.draw().exactly(fault.kind() == ISOLATE ? 2 : 0.2)))
+        .ifPresent(step -> all.add(step.at(run.draw().nanos(end))));
     return run.healed(all, end + 2);
   }
 

@@ -55,7 +55,11 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   Experiment.Load load(Duration time, Duration timeout, Client.Routing routing) {
     boolean isReal = !cluster.profile().isSimulated();
     Choice choice = workload(isReal);
-    int clients = (int) (isReal ? draw.any(10, 20) : draw.any(2, 5, 10, 20));
+    int clients =
+        (int)
+            (isReal || cluster.profile() == Profile.BINARIES
+                ? draw.any(10, 20)
+                : draw.any(2, 5, 10, 20));
     double rate =
         switch (cluster.profile()) {
           case SIMULATED, SERVERS, BINARIES -> simulatedRate(choice, time);

@@ -102,7 +102,7 @@ enum Profile {
   Timing timing(Draw draw, DrawnCluster cluster) {
     long recovery = draw.nanos(10);
     if (isSimulated()) {
-      long timeout = draw.nanos(draw.any(2, 5, 10));
+      long timeout = this == BINARIES ? shortTimeout(draw) : draw.nanos(draw.any(2, 5, 10));
       // Each step of a child process costs a round trip.
       double length =
           cluster.hasKeyValueClients() || this == BINARIES
@@ -113,11 +113,17 @@ enum Profile {
       }
       return new Timing(timeout, recovery + timeout, length, 1, Double.POSITIVE_INFINITY);
     }
-    long timeout = Math.clamp(draw.nanos(draw.any(0.3, 0.5, 1, 5)), MIN_TIMEOUT, MAX_TIMEOUT);
+    long timeout = shortTimeout(draw);
     recovery = Math.max(draw.nanos(4), Math.clamp(recovery, MIN_RECOVERY, MAX_RECOVERY));
     double maxLength = (double) MAX_FAULT_TIME / draw.nanos(1);
     double length = Math.min(draw.any(8, 15, 25), maxLength);
     int phases = 2 * length <= maxLength ? 2 : 1;
     return new Timing(timeout, recovery + timeout, length, phases, maxLength);
+  }
+
+  /// Draws a client timeout that is usually shorter than a failover. Otherwise, the clients of a
+  /// deposed leader would all be waiting, and send it no new requests.
+  private static long shortTimeout(Draw draw) {
+    return Math.clamp(draw.nanos(draw.any(0.3, 0.5, 1, 5)), MIN_TIMEOUT, MAX_TIMEOUT);
   }
 }

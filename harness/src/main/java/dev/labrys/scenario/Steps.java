@@ -162,6 +162,18 @@ record Steps(Draw draw, DrawnCluster cluster) {
     return steps;
   }
 
+  /// Draws a step that stops nodes. Their syncs often stall shortly before a power loss, which then
+  /// undoes whatever they acknowledge without waiting for one.
+  Step outage(Fault stop, TimeRange length) {
+    Step outage = inject(stop, length);
+    Fault stall = DISK_STALL.on(ALL);
+    if (stop.kind() != POWER_LOSS || !cluster.allows(stall) || draw.chance(30)) {
+      return outage;
+    }
+    double lead = draw.between(0.1, 0.4);
+    return batch(List.of(inject(stall, draw.exactly(lead + 0.05)), after(lead, outage)));
+  }
+
   /// Returns all nodes in random order, for steps that must agree on their targets.
   List<NodeId> shuffledNodes() {
     List<NodeId> nodes = new ArrayList<>(cluster.plan().nodeNames());

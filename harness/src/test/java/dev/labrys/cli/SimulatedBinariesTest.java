@@ -73,6 +73,18 @@ final class SimulatedBinariesTest {
         .contains("n1 is killed right after the creation of id", "the ID is empty");
   }
 
+  @ParameterizedTest
+  @CsvSource({"msync, VALID", "msync-of-id, INVALID"})
+  void msyncCoversOnlyItsOwnFile(String behavior, String verdict) throws IOException {
+    Files.writeString(
+        folder.resolve("plan"),
+        "1s..1100ms power-loss:target=n1\n2s..2100ms power-loss:target=n1\n2500ms..2600ms power-loss:target=n1\n");
+
+    CommandLineResult run = simulate(RUN + " --set file-system=posix --set behavior=" + behavior);
+
+    assertThat(run.out()).as(run.toString()).startsWith(verdict);
+  }
+
   @Test
   void oneThreadOversleepsWhileTheOthersServe() throws IOException {
     Files.writeString(folder.resolve("plan"), "1s..2400ms stall-sleep:target=n1\n");

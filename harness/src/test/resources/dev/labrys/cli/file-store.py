@@ -1,6 +1,7 @@
 """A store of one node with a file for each key. Usage: file-store.py PORT BEHAVIOR"""
 
 import ctypes
+import mmap
 import os
 import signal
 import socketserver
@@ -13,10 +14,16 @@ LOCK = threading.Lock()
 
 
 def store(name, text):
-    with open("new", "w") as file:
+    with open("new", "w+") as file:
         file.write(text)
         file.flush()
-        os.fsync(file.fileno())
+        if BEHAVIOR == "msync":
+            mmap.mmap(file.fileno(), 0).flush()
+        elif BEHAVIOR == "msync-of-id" and name != "id":
+            with open("id", "r+") as other:
+                mmap.mmap(other.fileno(), 0).flush()
+        else:
+            os.fsync(file.fileno())
     os.rename("new", name)
     directory = os.open(".", os.O_RDONLY)
     os.fsync(directory)
@@ -39,7 +46,7 @@ def tick():
 def answer(verb, key="", value=""):
     name = key.encode().hex()
     if verb == "get":
-        return "ok " + (load(name) if os.path.exists(name) else "-")
+        return "ok " + (os.path.exists(name) and load(name) or "-")
     if verb != "put":
         return "fail unsupported"
     if BEHAVIOR == "unknown-call":

@@ -341,6 +341,11 @@ final class Selection {
             .filter(line -> fault.startNanos() <= line.nanos() && line.nanos() <= endNanos)
             .toList();
     if (!during.isEmpty()) {
+      if (facts.events().faults().size() <= FEW_FAULTS
+          && !isInstant
+          && !Faults.onlyStopsProcess(fault)) {
+        return Line.PROOF;
+      }
       // What the nodes did explains more than a fault that has ended, or that affects others.
       boolean affectsProof =
           during.stream()

@@ -1,16 +1,12 @@
 package dev.labrys.sim;
 
 import dev.labrys.cluster.Timeline;
-import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.LimitException;
-import dev.labrys.record.node.ViolationException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
 /// The virtual time of a run.
-
 public record SimTimeline(Simulation simulation) implements Timeline {
   @Override
   public long nowNanos() {
@@ -28,15 +24,13 @@ public record SimTimeline(Simulation simulation) implements Timeline {
     then.accept(attempt(work));
   }
 
-  /// Performs work, and returns its failure.
+  /// Performs work, and returns its failure. Any other exception ends the run: it may have left a
+  /// node in the middle of a step, which would look like an outage.
   public static Optional<Exception> attempt(Work work) {
     try {
       work.perform();
       return Optional.empty();
-    } catch (ViolationException | LimitException | AdapterException | CancellationException e) {
-      // These end the run, and say nothing about the change that was made.
-      throw e;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
       return Optional.of(e);
     }
   }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// The calls on open files and directories.
@@ -54,8 +55,7 @@ final class FileCalls {
                 ? 0
                 : call.sync(file(call).inode, _ -> 0));
     table.on("sync syncfs", FileCalls::syncAll);
-    // Only the stub knows which file an address belongs to. Syncing too much causes no false alarm.
-    table.on("msync", call -> call.has(2, MS_SYNC) ? syncAll(call) : 0);
+    table.on("msync", call -> call.has(2, MS_SYNC) ? syncMapping(call) : 0);
     table.command("mmap", FileCalls::map);
     table.on(
         "flock",
@@ -163,6 +163,16 @@ final class FileCalls {
 
   private static long syncAll(Call call) throws IOException {
     return call.sync(call.machine.volume.everything(), _ -> 0);
+  }
+
+  /// Syncs the whole file that is mapped at the given address.
+  private static long syncMapping(Call call) throws IOException {
+    Optional<Inode> file =
+        call.guest
+            .mappedInode(call.word(0))
+            .flatMap(inode ->
+                call.machine.volume.mappedFile(memory -> ((MemoryFile) memory).inode() == inode));
+    return file.isPresent() ? call.sync(file.get(), _ -> 0) : 0;
   }
 
   private static void map(Call call) throws IOException {

@@ -4,11 +4,17 @@ import dev.labrys.record.node.AdapterException;
 import dev.labrys.sim.os.Clock;
 import dev.labrys.sim.os.Errno;
 import dev.labrys.sim.os.SystemError;
+import java.io.IOException;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A real process that runs the stub, and its mailbox. Either it runs or the model does, never
 /// both.
@@ -42,6 +48,8 @@ final class Guest implements AutoCloseable {
   private static final int FUTEX_WAIT = 0;
   private static final int FUTEX_WAKE = 1;
   private static final int WNOHANG = 1;
+  private static final Pattern SHARED_MAPPING =
+      Pattern.compile("(?<start>\\w+)-(?<end>\\w+) ...s \\S+ \\S+ (?<inode>\\d+)");
 
   private final MemoryFile file = new MemoryFile(BUFFER + BUFFER_BYTES);
   private final ByteBuffer box = file.bytes.asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
@@ -171,6 +179,20 @@ final class Guest implements AutoCloseable {
 
   private static int slot(int thread) {
     return SLOTS + SLOT_BYTES * thread;
+  }
+
+  /// Returns the real inode of the shared mapping that contains an address, if there is one.
+  Optional<Long> mappedInode(long inside) throws IOException {
+    for (String line :
+        Files.readAllLines(Path.of("/proc/" + pid + "/maps"), StandardCharsets.ISO_8859_1)) {
+      Matcher mapping = SHARED_MAPPING.matcher(line);
+      if (mapping.lookingAt()
+          && Long.parseLong(mapping.group("start"), 16) <= inside
+          && inside < Long.parseLong(mapping.group("end"), 16)) {
+        return Optional.of(Long.parseLong(mapping.group("inode")));
+      }
+    }
+    return Optional.empty();
   }
 
   byte[] read(long from, int length) throws SystemError {

@@ -2,9 +2,12 @@ package dev.labrys.sim.linux;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import dev.labrys.record.node.AdapterException;
 import dev.labrys.sim.os.SharedMemory;
+import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 
@@ -29,6 +32,15 @@ final class MemoryFile implements SharedMemory, AutoCloseable {
 
   Path path() {
     return Path.of("/proc/" + ProcessHandle.current().pid() + "/fd/" + fd);
+  }
+
+  /// Returns the number of its real inode.
+  long inode() {
+    try {
+      return (Long) Files.getAttribute(path(), "unix:ino");
+    } catch (IOException e) {
+      throw new AdapterException("can't read the status of a file in memory", e);
+    }
   }
 
   @Override

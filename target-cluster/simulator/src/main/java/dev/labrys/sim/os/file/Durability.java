@@ -22,6 +22,7 @@ public enum Durability {
   POSIX;
 
   private static final int[] LOSS_PERCENTAGES = {100, 100, 30, 3};
+  private static final int TORN_PERCENTAGE = 75;
 
   /// Linux writes back data of 30 seconds ago, and looks for it every five.
   private static final long WRITEBACK_MILLIS = 35_000;
@@ -44,13 +45,14 @@ public enum Durability {
     BitSet durable = durable(journal);
     int lossPercentage = LOSS_PERCENTAGES[random.nextInt(LOSS_PERCENTAGES.length)];
     Set<Sequence> broken = new HashSet<>();
+    int torn = tornPage(journal, random);
     List<Change> survivors = new ArrayList<>();
     for (int i = 0; i < journal.size(); i++) {
       Change change = journal.get(i);
       if (durable.get(i)
           || (Collections.disjoint(broken, sequences(change))
               && !broken.contains(new Sequence(change.inode()))
-              && random.nextInt(100) >= lossPercentage)) {
+              && (torn < 0 ? random.nextInt(100) >= lossPercentage : i < torn))) {
         survivors.add(change);
       } else {
         broken.addAll(sequences(change));
@@ -59,6 +61,22 @@ public enum Durability {
     survivors.removeIf(Change.Sync.class::isInstance);
     survivors.add(new Change.Sync(Change.ALL, survivors.size()));
     return survivors;
+  }
+
+  /// If the journal ends with a write of several pages, often draws the first of them to lose, and
+  /// otherwise returns -1. Independent losses would rarely keep all that precedes such a write.
+  private static int tornPage(List<Change> journal, RandomGenerator random) {
+    // Each write is followed by the update of the modification time.
+    int end = journal.size() - 1;
+    int first = end;
+    while (first > 0
+        && journal.getLast() instanceof Change.Touch
+        && journal.get(first - 1) instanceof Change.Write) {
+      first--;
+    }
+    return end - first > 1 && random.nextInt(100) < TORN_PERCENTAGE
+        ? first + 1 + random.nextInt(end - first - 1)
+        : -1;
   }
 
   private BitSet durable(List<Change> journal) {

@@ -3,8 +3,10 @@ package dev.labrys.sim.os.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,5 +28,26 @@ final class DurabilityTest {
                 .anyMatch(
                     seed -> !model.survivors(journal, new Seed(seed).stream("loss")).contains(OLD)))
         .isEqualTo(mayBeLost);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 3"})
+  void lastWriteIsTornAtEachPageUnlessItIsSynced(boolean isSynced, int minPages) {
+    List<Change> journal = new ArrayList<>();
+    for (long page = 0; page < 3; page++) {
+      journal.add(new Change.Write(5, page * Inode.PAGE_BYTES, new byte[1]));
+    }
+    journal.add(new Change.Touch(5, 0));
+    if (isSynced) {
+      journal.add(new Change.Sync(5, journal.size()));
+    }
+
+    assertThat(
+            IntStream.range(0, 50)
+                .mapToObj(seed ->
+                    Durability.EXT4.survivors(journal, new Seed(seed).stream("loss")).stream()
+                        .filter(Change.Write.class::isInstance)
+                        .count()))
+        .hasSameElementsAs(LongStream.rangeClosed(minPages, 3).boxed().toList());
   }
 }
