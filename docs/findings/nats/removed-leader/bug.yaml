@@ -6,3 +6,5 @@ found-by: hunt
 upstream:
   status: no-report-found
   searched: 2026-12-29
+symptoms:
+  - {finding: failed-admin-operation, faults: [remove]}

@@ -33,7 +33,7 @@ final class CrashPointScenarios {
       new Scenario(
           "first-start",
           "Nodes crash at a file operation of their first start",
-          new Scenario.Weight(60, 40, 1),
+          new Scenario.Weight(60, 40, 40),
           NEEDS,
           CrashPointScenarios::firstStart);
 
@@ -43,7 +43,7 @@ final class CrashPointScenarios {
       new Scenario(
           "sole-first-start",
           "A single node crashes at a file operation of its first start",
-          new Scenario.Weight(600, 1_000, 1),
+          new Scenario.Weight(600, 1_000, 1_000),
           Stream.concat(
                   NEEDS.stream(),
                   Stream.of(Need.that(cluster -> cluster.nodes() == 1, "it needs a single node")))
@@ -54,7 +54,7 @@ final class CrashPointScenarios {
       new Scenario(
           "crash-points",
           "Nodes crash within snapshots, compactions and membership changes",
-          new Scenario.Weight(60, 40, 1),
+          new Scenario.Weight(60, 40, 40),
           NEEDS,
           CrashPointScenarios::maintenance);
 

@@ -77,6 +77,19 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
         routing);
   }
 
+  /// Returns a run in which each node nearly always has a read in progress, if links are slow.
+  static Experiment withConstantReads(Experiment run) {
+    Experiment.Load load = run.load();
+    double rate =
+        Math.min(
+            100, Math.ceil(200.0 * Profile.SECOND / run.cluster().electionTimeout().toNanos()));
+    return run.toBuilder()
+        .load(
+            new Experiment.Load(
+                READS.workload(), 20, rate, load.time(), load.timeout(), Client.Routing.OWN_NODE))
+        .build();
+  }
+
   /// Draws the operations per second for a real cluster with a long election timeout. The longer it
   /// is, the more of a run is spent waiting, and a lighter load lets more runs share the
   /// processors.

@@ -69,7 +69,7 @@ enum Profile {
 
   /// @throws InvalidInputException if the settings of `cluster` conflict
   static Profile of(ClusterPlan cluster) {
-    Profile real = cluster.electionTimeout().toNanos() <= SECOND ? FAST : SLOW;
+    Profile real = ifReal(cluster);
     if (cluster.deployment() != Deployment.SIMULATION) {
       return real;
     }
@@ -77,6 +77,10 @@ enum Profile {
       return BINARIES;
     }
     return cluster.tested().simulatesServers(cluster.deployment()) ? SERVERS : SIMULATED;
+  }
+
+  static Profile ifReal(ClusterPlan cluster) {
+    return cluster.electionTimeout().toNanos() <= SECOND ? FAST : SLOW;
   }
 
   boolean isSimulated() {

@@ -32,11 +32,12 @@ public record Scenario(
       }
     }
 
-    int of(Profile profile) {
-      return switch (profile) {
+    int of(DrawnCluster cluster) {
+      return switch (cluster.profile()) {
         case SIMULATED -> simulated;
         case SERVERS -> simulated + 2 * fast;
-        case BINARIES -> simulated / 2 + 2 * fast;
+        case BINARIES ->
+            simulated / 2 + 2 * (Profile.ifReal(cluster.plan()) == Profile.FAST ? fast : slow);
         case FAST -> fast;
         case SLOW -> slow;
       };

@@ -11,6 +11,7 @@ import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.scenario.Steps.delay;
 import static dev.labrys.scenario.Steps.inject;
 
+import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan.Step;
 import java.time.Duration;
@@ -33,9 +34,19 @@ final class StaleLeader {
               Need.SPARE_NODE,
               Need.fault(PAUSE_LEADER),
               Need.fault(deafLeader(Duration.ofSeconds(1)))),
-          run -> run.withRandomEnding(run.phases(phase -> steps(run, phase)), run.end()));
+          StaleLeader::draw);
 
   private StaleLeader() {}
+
+  private static Experiment draw(RunBuilder run) {
+    List<Step> steps = run.phases(phase -> steps(run, phase));
+    // The usual load of simulated binaries is too light for a read to be in flight at each fault.
+    return run.cluster().profile() == Profile.BINARIES
+            && run.cluster().plan().operations().hasKeyValue()
+            && run.draw().chance(75)
+        ? LoadDraw.withConstantReads(run.healed(steps, run.end()))
+        : run.withRandomEnding(steps, run.end());
+  }
 
   private static List<Step> steps(RunBuilder run, RunBuilder.Phase phase) {
     Draw draw = run.draw();

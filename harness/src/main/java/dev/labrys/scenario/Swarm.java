@@ -219,8 +219,7 @@ public final class Swarm {
     DrawnCluster drawn =
         clusters(choice)
             .limit(MAX_ATTEMPTS)
-            .filter(
-                each -> choice.random().nextInt(maxWeight) < scenario.weight().of(each.profile()))
+            .filter(each -> choice.random().nextInt(maxWeight) < scenario.weight().of(each))
             .filter(
                 each -> scenario.needs().stream().allMatch(need -> need.unmetBy(each).isEmpty()))
             .findFirst()
@@ -244,7 +243,7 @@ public final class Swarm {
   }
 
   private IntStream weights(Scenario scenario) {
-    return examples(scenario).stream().mapToInt(each -> scenario.weight().of(each.profile()));
+    return examples(scenario).stream().mapToInt(each -> scenario.weight().of(each));
   }
 
   private Stream<DrawnCluster> clusters(Draw draw) {

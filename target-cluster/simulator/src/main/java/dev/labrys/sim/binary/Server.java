@@ -51,6 +51,10 @@ final class Server implements Node {
   /// The time in which a gap in the model may have caused an exit.
   private static final long GAP_NANOS = 1_000_000_000;
 
+  /// The head start of the kernel and the gateway after a pause. On a real machine they keep
+  /// running, so the server finds all messages and requests at once.
+  private static final long RESUME_NANOS = 20_000_000;
+
   private static final long[] MAX_PREEMPTION_NANOS = {500_000, 500_000, 20_000_000};
 
   final Machine machine;
@@ -77,9 +81,6 @@ final class Server implements Node {
   private boolean hasReadyLine;
   private boolean hasStartedGateway;
   private long timerNanos = Clock.NEVER;
-
-  /// Until then, inputs are only queued.
-  private long resumeNanos;
 
   /// The commands and callbacks of a server.
   ///
@@ -112,11 +113,10 @@ final class Server implements Node {
   @Override
   public void step(long nowNanos, Input input, Consumer<Output> sink) {
     outputs = sink;
-    if (timerNanos < nowNanos - LOOKAHEAD_NANOS) {
-      // After a pause, a process finds all input at once.
-      resumeNanos = nowNanos + LOOKAHEAD_NANOS / 10;
-    }
     machine.clock().advanceTo(nowNanos);
+    if (timerNanos < nowNanos - LOOKAHEAD_NANOS) {
+      process.ifPresent(server -> server.suspend(RESUME_NANOS));
+    }
     switch (input) {
       case Input.Start start -> boot(start);
       case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
@@ -133,7 +133,7 @@ final class Server implements Node {
       }
       default -> throw new IllegalArgumentException("unexpected input " + input);
     }
-    long nextNanos = nowNanos < resumeNanos ? resumeNanos : runUntil(nowNanos + LOOKAHEAD_NANOS);
+    long nextNanos = runUntil(nowNanos + LOOKAHEAD_NANOS);
     if (nextNanos != timerNanos) {
       timerNanos = nextNanos;
       emit(new Output.SetTimer(TIMER, nextNanos - nowNanos));

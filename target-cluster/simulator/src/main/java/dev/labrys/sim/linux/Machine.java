@@ -109,7 +109,7 @@ public final class Machine implements Kernel, AutoCloseable {
       long firstNanos = Math.max(clock.nextNanos(), clock.nowNanos());
       long secondNanos = limitNanos;
       for (SimProcess process : processes) {
-        long nanos = Math.max(process.guest().nextNanos(), clock.nowNanos());
+        long nanos = Math.max(process.nextNanos(), clock.nowNanos());
         secondNanos = Math.min(secondNanos, Math.max(firstNanos, nanos));
         if (nanos < firstNanos) {
           first = process;

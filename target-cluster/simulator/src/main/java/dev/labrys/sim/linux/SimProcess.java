@@ -62,6 +62,7 @@ public final class SimProcess {
   private long maxPreemptionNanos;
   private Clock.@Nullable Alarm alarm;
   private int fatalSignal;
+  private boolean isSuspended;
 
   SimProcess(Machine machine, Consumer<String> output) {
     this(machine, new DescriptorTable(machine, new Device.Console(output)));
@@ -109,6 +110,18 @@ public final class SimProcess {
             case ALL -> Guest.ALL_THREADS;
           });
     }
+  }
+
+  /// Keeps this process and its children from running for a while, as `SIGSTOP` would.
+  public void suspend(long nanos) {
+    children.forEach(child -> child.suspend(nanos));
+    isSuspended = true;
+    machine.clock().after(nanos, () -> isSuspended = false);
+  }
+
+  /// Returns when a thread can run next.
+  long nextNanos() {
+    return isSuspended ? Clock.NEVER : guest().nextNanos();
   }
 
   Guest guest() {
@@ -257,6 +270,9 @@ public final class SimProcess {
 
   /// Returns whether a blocked call has ended, or has made progress.
   boolean retryCalls() {
+    if (isSuspended) {
+      return false;
+    }
     long before = transferredBytes;
     return blocked.removeIf(call -> !call.isAwaited() || call.attempt())
         || transferredBytes != before;
