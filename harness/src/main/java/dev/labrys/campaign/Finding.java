@@ -164,4 +164,12 @@ public record Finding(
         circumstances.intersect(other.circumstances),
         saved.or(other::saved));
   }
+
+  /// Returns whether two findings of one run both say that its cluster has not recovered, as the
+  /// load and the final reads usually do.
+  boolean isSameOutageAs(Finding other) {
+    return violation.kind() == Violation.Kind.NO_RECOVERY
+        && other.violation.kind() == violation.kind()
+        && labels.equals(other.labels);
+  }
 }

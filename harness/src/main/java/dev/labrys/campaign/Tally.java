@@ -67,7 +67,9 @@ public record Tally(
     Map<Finding.Key, Finding> distinct = new LinkedHashMap<>();
     for (Violation violation : trial.violations()) {
       Finding finding = Finding.of(violation, run, experiment, events, triage);
-      distinct.putIfAbsent(finding.key(), finding);
+      if (distinct.values().stream().noneMatch(finding::isSameOutageAs)) {
+        distinct.putIfAbsent(finding.key(), finding);
+      }
     }
     List<Finding> findings = List.copyOf(distinct.values());
     RunOutcome outcome = RunOutcome.of(trial.conclusion().status(), findings);

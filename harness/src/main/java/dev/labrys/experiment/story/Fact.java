@@ -91,6 +91,9 @@ sealed interface Fact {
   /// A node has logged a line, and the nodes have logged `count` lines like it since a time.
   record Logged(String node, String line, int count, long fromNanos) implements Fact {}
 
+  /// Faults that began before the violation, but are not among the steps.
+  record OtherFaults(List<FaultChange> closest, boolean hasMore) implements Fact {}
+
   /// An adversary was enabled.
   record Adversary(long fromNanos, long toNanos, List<Tactic.Kind> tactics) implements Fact {}
 

@@ -34,6 +34,9 @@ final class Selection {
   private static final int MAX_OPERATIONS = 4;
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
+  private static final int MAX_OTHER_FAULTS = 2;
+  private static final Comparator<Line> CLOSEST_FIRST =
+      Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos());
 
   /// If a run has no more faults than this, as after shrinking, each of them probably matters.
   private static final int FEW_FAULTS = 5;
@@ -79,6 +82,7 @@ final class Selection {
       if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
         addLeaders();
       }
+      noteOtherFaults();
       addNotes();
     }
     facts.events().entries(Entry.Configured.class).stream()
@@ -92,10 +96,7 @@ final class Selection {
     Set<Line> steps = new LinkedHashSet<>();
     Causes causes = new Causes(execution);
     for (Line line :
-        lines.stream()
-            .filter(line -> line.rank() <= Line.REMOTE)
-            .sorted(Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos()))
-            .toList()) {
+        lines.stream().filter(line -> line.rank() <= Line.REMOTE).sorted(CLOSEST_FIRST).toList()) {
       List<Moment> needed =
           Optional.ofNullable(line.moment()).stream().flatMap(causes::of).toList();
       List<Line> added =
@@ -341,11 +342,6 @@ final class Selection {
             .filter(line -> fault.startNanos() <= line.nanos() && line.nanos() <= endNanos)
             .toList();
     if (!during.isEmpty()) {
-      if (facts.events().faults().size() <= FEW_FAULTS
-          && !isInstant
-          && !Faults.onlyStopsProcess(fault)) {
-        return Line.PROOF;
-      }
       // What the nodes did explains more than a fault that has ended, or that affects others.
       boolean affectsProof =
           during.stream()
@@ -435,6 +431,30 @@ final class Selection {
                 Story.Kind.EVENT,
                 leader));
       }
+    }
+  }
+
+  /// A reader would otherwise take the steps for those of a healthy cluster.
+  private void noteOtherFaults() {
+    List<Line> steps = steps();
+    List<Fact.FaultChange> omitted =
+        lines.stream()
+            .filter(line -> line.rank() <= Line.REMOTE && !steps.contains(line))
+            .sorted(CLOSEST_FIRST)
+            .<Fact.FaultChange>mapMulti((line, changes) -> {
+              if (line.fact() instanceof Fact.FaultChange change && !change.isHealing()) {
+                changes.accept(change);
+              }
+            })
+            .toList();
+    if (!omitted.isEmpty()) {
+      notes.add(
+          new Fact.OtherFaults(
+              omitted.stream()
+                  .limit(MAX_OTHER_FAULTS)
+                  .sorted(Comparator.comparingLong(Fact.FaultChange::nanos))
+                  .toList(),
+              omitted.size() > MAX_OTHER_FAULTS));
     }
   }
 

@@ -53,6 +53,7 @@ record Wording(int nodes, boolean knowsRoles) {
       case Fact.Adversary(long from, long to, List<Tactic.Kind> tactics) ->
           "Between %s and %s, an adversary may act. It %s."
               .formatted(time(from), time(to), list(tactics, Tactic.Kind::action));
+      case Fact.OtherFaults faults -> otherFaults(faults);
       case Fact.NewNodes(Set<String> names) ->
           "The cluster starts without %s.".formatted(String.join(", ", names));
       case Fact.ChangedSettings(List<String> assignments) ->
@@ -77,6 +78,14 @@ record Wording(int nodes, boolean knowsRoles) {
               .formatted(time(nanos), node, Sentences.name(message));
       case Fact.Caveat caveat -> caveat(caveat);
     };
+  }
+
+  private String otherFaults(Fact.OtherFaults faults) {
+    return faults.closest().stream()
+        .map(fault -> "At %s: %s".formatted(time(fault.nanos()), of(fault)))
+        .collect(
+            Collectors.joining(
+                " ", "Other faults. ", faults.hasMore() ? " The page has more." : ""));
   }
 
   private static String stop(Fact.Stop stop) {
