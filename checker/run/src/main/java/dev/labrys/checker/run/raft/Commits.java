@@ -28,7 +28,8 @@ final class Commits {
   /// takes effect with their sync, and is safe unless it acts on them earlier.
   private final Map<NodeView, Event.State> unsyncedCommits = new HashMap<>();
 
-  /// The last entry of its own term that was on a majority when a leader stepped down.
+  /// The last entry of its own term that was on a majority when a leader stepped down, until it
+  /// leads again.
   private final Map<NodeView, Position> committable = new HashMap<>();
 
   private boolean isCommitUnknown;
@@ -63,6 +64,7 @@ final class Commits {
     if (hasLog
         && node.isLeader()
         && (before.role() != Event.Role.LEADER || before.term() != node.state.term())) {
+      committable.remove(node);
       requireComplete(node, committed.lastIndexBy(node.state.term() - 1));
     }
     if (index < before.commitIndex()) {

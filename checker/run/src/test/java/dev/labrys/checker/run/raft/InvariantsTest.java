@@ -636,5 +636,9 @@ final class InvariantsTest {
     assertThatThrownBy(() ->
             new EventScript().play(APPENDED + deposed + "2: entry 1 1 7; durable 1 1\n" + commit))
         .hasMessageContaining("does not lead");
+    String reelected = "2: follower 3 1 0; grant 1 3\n1: leader 3 1 0\n";
+    assertThatThrownBy(
+            () -> new EventScript().play(REPLICATED + deposed + reelected + "1: leader 3 1 1"))
+        .hasMessageContaining("counting its replicas");
   }
 }
