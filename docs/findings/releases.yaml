@@ -189,20 +189,21 @@ cases:
     title: A single-node cluster loses acknowledged writes
     set: {version: 3.5.0, file-system: ext4}
     link: https://github.com/etcd-io/etcd/issues/14370
-    symptoms: [{finding: lost-write, faults: [power-loss]}, {finding: stale-read, faults: [power-loss]}]
+    symptoms: [{finding: lost-write, faults: [power-loss, single-node]}, {finding: stale-read, faults: [power-loss, single-node]}]
   - system: etcd
     name: first-start
     title: A single member never serves if it is killed during its first start
     set: {version: 3.7.5, file-system: ext4}
     link: https://github.com/etcd-io/etcd/issues/12578
-    symptoms: [{finding: no-recovery, faults: [crash-point]}]
+    symptoms: [{finding: no-recovery, faults: [crash-point, single-node]}]
     traced: true
   - system: etcd
     name: torn-database
     title: A member does not start after the first write to its database is torn
     set: {version: 3.7.5, file-system: ext4}
     link: https://github.com/etcd-io/etcd/issues/16596
-    symptoms: [{finding: failed-restart, faults: [crash-point, power-loss]}]
+    symptoms: [{finding: failed-restart, at: bbolt, faults: [crash-point, power-loss]}]
+    traced: true
   - system: consul
     name: node-id
     title: A new server does not start after a power loss

@@ -9,4 +9,4 @@ upstream:
   links:
     "#12578": https://github.com/etcd-io/etcd/issues/12578
 symptoms:
-  - {finding: no-recovery, faults: [crash-point]}
+  - {finding: no-recovery, faults: [crash-point, single-node]}

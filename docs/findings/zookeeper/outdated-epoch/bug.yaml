@@ -9,3 +9,4 @@ upstream:
     ZOOKEEPER-2354: https://github.com/apache/zookeeper/pull/1109
 symptoms:
   - {finding: crash, at: "IOException The current epoch is older"}
+  - {finding: crash, at: "IOException Found null"}

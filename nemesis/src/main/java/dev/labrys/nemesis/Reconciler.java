@@ -30,9 +30,6 @@ final class Reconciler {
   /// The timeout of a node action or a network change.
   static final long TIMEOUT = 60_000_000_000L;
 
-  /// The retry interval for membership changes.
-  private static final long MEMBERS_INTERVAL = 100_000_000;
-
   private static final int MAX_HEAL_ATTEMPTS = 3;
   private static final String NETWORK = "network";
   private static final String MEMBERS = "members";
@@ -273,7 +270,8 @@ final class Reconciler {
                     failure.orElse(
                         new TimeoutException("timed out changing the membership to " + members))));
           } else {
-            timeline.at(timeline.nowNanos() + MEMBERS_INTERVAL, this::requestMembers);
+            timeline.at(
+                timeline.nowNanos() + cluster.pollInterval().toNanos(), this::requestMembers);
           }
         });
   }

@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 /// @param faults the kinds of the faults and the names of the situations that preceded it
 public record Circumstances(
     String version, SortedMap<String, String> settings, SortedSet<String> faults) {
+  /// The situation of a cluster that has only one node.
+  static final String SINGLE_NODE = "single-node";
+
   public static final Circumstances UNKNOWN =
       new Circumstances("", new TreeMap<>(), new TreeSet<>());
 
@@ -36,6 +39,9 @@ public record Circumstances(
     events.all(Entry.Reached.class).stream()
         .filter(reached -> reached.nanos() <= violation.timeNanos())
         .forEach(reached -> faults.addAll(reached.entry().situations().keySet()));
+    if (events.setup().nodes().size() == 1) {
+      faults.add(SINGLE_NODE);
+    }
     // A trigger can cut the power too.
     if (events.all(Entry.Damaged.class).stream()
         .anyMatch(damage ->

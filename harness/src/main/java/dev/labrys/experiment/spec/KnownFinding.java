@@ -75,7 +75,8 @@ public record KnownFinding(
   }
 
   private static String faultKind(Yaml yaml) {
-    if (Situation.named(YamlFields.text(yaml)).isPresent()) {
+    if (Situation.named(YamlFields.text(yaml)).isPresent()
+        || YamlFields.text(yaml).equals(Circumstances.SINGLE_NODE)) {
       return YamlFields.text(yaml);
     }
     return Stream.of(FaultKind.values())

@@ -431,7 +431,7 @@ public enum Field {
       "known.faults",
       Type.LIST,
       Scope.HUNTS,
-      "Kinds of faults and situations that preceded the violation."),
+      "Kinds of faults and situations that preceded the violation, or `single-node`."),
   KNOWN_ISSUE("known.issue", Type.STRING, Scope.HUNTS, "Where the bug is tracked."),
   KNOWN_UNTIL(
       "known.until",
