@@ -7,6 +7,7 @@ import static dev.labrys.nemesis.FaultOption.DIRECTION;
 import static dev.labrys.nemesis.FaultOption.DROP;
 import static dev.labrys.nemesis.FaultOption.DUPLICATE;
 import static dev.labrys.nemesis.FaultOption.FILE;
+import static dev.labrys.nemesis.FaultOption.JITTER;
 import static dev.labrys.nemesis.FaultOption.REORDER;
 
 import dev.labrys.nemesis.Fault.Phrases;
@@ -35,7 +36,10 @@ final class FaultPhrases {
   static Phrases latency(Fault fault) {
     String subject = messages(fault) + " are";
     return new Phrases(
-        subject + " delayed by " + DELAY.print(fault.get(DELAY)), subject + " no longer delayed");
+        subject
+            + (fault.get(JITTER).isZero() ? " delayed by " : " delayed by about ")
+            + DELAY.print(fault.get(DELAY)),
+        subject + " no longer delayed");
   }
 
   static Phrases unreliable(Fault fault) {

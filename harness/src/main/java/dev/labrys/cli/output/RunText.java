@@ -101,6 +101,7 @@ public final class RunText {
                   .filter(stats -> stats.ok() > 0)
                   .map(RunText::latency)
                   .collect(Collectors.joining("\n                ")));
+      lines.add("                including requests that were due while all clients were blocked");
     }
     lines.add(
         "  availability  "

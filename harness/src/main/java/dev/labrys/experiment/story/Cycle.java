@@ -41,7 +41,8 @@ record Cycle(Map<Moment, List<Moment>> steps, List<Gap> gaps) {
       boolean changesLog,
       boolean takesSnapshot,
       List<Exchange> received,
-      Set<Exchange> sent) {}
+      Set<Exchange> sent,
+      boolean isBroadcast) {}
 
   private record Exchange(Summary.Kind kind, boolean isOk) {
     boolean isRoutine() {
@@ -126,7 +127,8 @@ record Cycle(Map<Moment, List<Moment>> steps, List<Gap> gaps) {
         moment.received == null
             ? List.of()
             : List.of(Exchange.of(moment.received), Exchange.of(moment.received.response)),
-        sent);
+        sent,
+        moment.sent.stream().map(message -> message.to).distinct().count() > 1);
   }
 
   /// Returns whether such moments are also the usual ones in a healthy cluster.

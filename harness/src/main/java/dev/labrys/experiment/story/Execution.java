@@ -96,6 +96,12 @@ final class Execution implements Observer {
     private long step;
     private boolean hasPanicked;
 
+    private void answer(Message request, Message response) {
+      pendingRequests.remove(request);
+      response.request = request;
+      request.response = response;
+    }
+
     /// Returns the writes that no completed sync covers.
     ///
     /// @param file empty for all files
@@ -354,12 +360,18 @@ final class Execution implements Observer {
     moment.source = "";
     moment.sent.add(message);
     messages.put(++sends, message);
-    if (moment.received != null
-        && moment.receives(Summary.Kind.SNAPSHOT_REQUEST)
-        && message.isAcknowledgment()
-        && moment.received.summary.index() == send.summary().index()
-        && !send.summary().answers(moment.received.summary)) {
-      // Some libraries acknowledge a snapshot as they do entries.
+    // Some libraries acknowledge a snapshot as they do entries.
+    Optional<Message> snapshot =
+        cursor.pendingRequests.stream()
+            .filter(request -> request.from() == send.to())
+            .findFirst()
+            .filter(request ->
+                request.summary.kind() == Summary.Kind.SNAPSHOT_REQUEST
+                    && message.isAcknowledgment()
+                    && request.summary.index() == send.summary().index()
+                    && request.summary.term() == send.summary().term());
+    if (snapshot.isPresent()) {
+      cursor.answer(snapshot.get(), message);
       return;
     }
     // The most recent request comes first. An acknowledgment belongs to the one with its entries.
@@ -393,11 +405,7 @@ final class Execution implements Observer {
                 .filter(request -> request.summary.term() == send.summary().term())
                 .findFirst())
         .or(() -> requests.stream().findFirst())
-        .ifPresent(request -> {
-          cursor.pendingRequests.remove(request);
-          message.request = request;
-          request.response = message;
-        });
+        .ifPresent(request -> cursor.answer(request, message));
   }
 
   /// A heartbeat without a previous entry may overtake other requests, and its answer has no index.

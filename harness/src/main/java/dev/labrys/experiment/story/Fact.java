@@ -92,7 +92,7 @@ sealed interface Fact {
   record Logged(String node, String line, int count, long fromNanos) implements Fact {}
 
   /// Faults that began before the violation, but are not among the steps.
-  record OtherFaults(List<FaultChange> closest, boolean hasMore) implements Fact {}
+  record OtherFaults(List<FaultChange> closest) implements Fact {}
 
   /// An adversary was enabled.
   record Adversary(long fromNanos, long toNanos, List<Tactic.Kind> tactics) implements Fact {}

@@ -446,15 +446,11 @@ final class Selection {
                 changes.accept(change);
               }
             })
+            .limit(MAX_OTHER_FAULTS)
+            .sorted(Comparator.comparingLong(Fact.FaultChange::nanos))
             .toList();
     if (!omitted.isEmpty()) {
-      notes.add(
-          new Fact.OtherFaults(
-              omitted.stream()
-                  .limit(MAX_OTHER_FAULTS)
-                  .sorted(Comparator.comparingLong(Fact.FaultChange::nanos))
-                  .toList(),
-              omitted.size() > MAX_OTHER_FAULTS));
+      notes.add(new Fact.OtherFaults(omitted));
     }
   }
 

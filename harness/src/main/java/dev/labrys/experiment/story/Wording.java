@@ -83,9 +83,7 @@ record Wording(int nodes, boolean knowsRoles) {
   private String otherFaults(Fact.OtherFaults faults) {
     return faults.closest().stream()
         .map(fault -> "At %s: %s".formatted(time(fault.nanos()), of(fault)))
-        .collect(
-            Collectors.joining(
-                " ", "Other faults. ", faults.hasMore() ? " The page has more." : ""));
+        .collect(Collectors.joining(" ", "Other faults include these. ", ""));
   }
 
   private static String stop(Fact.Stop stop) {
@@ -146,7 +144,7 @@ record Wording(int nodes, boolean knowsRoles) {
     String error = result.error().isEmpty() ? "no error message" : result.error();
     return "%,d x %s%s"
         .formatted(
-            count.getValue(), result.function(), result.isOk() ? " succeeded" : ": " + error);
+            count.getValue(), result.function(), result.isOk() ? " completed" : ": " + error);
   }
 
   private static String gap(Cycle.Gap gap) {

@@ -153,7 +153,7 @@ public final class Replicas {
                     Violation.Kind.FAILED_ADMIN_OPERATION,
                     List.of(),
                     step.nanos(),
-                    "%s did not become and stay the leader in %s of attempts to transfer the leadership, although all nodes had caught up and no fault was active"
+                    "%s did not become and stay the leader in %s of attempts to transfer the leadership, although all nodes had applied the committed entries and no fault was active"
                         .formatted(node, Timed.seconds(step.nanos() - step.entry().fromNanos()))),
                 excuses.forViolation(node, step.nanos()),
                 List.of()));

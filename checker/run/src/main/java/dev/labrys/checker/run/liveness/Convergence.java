@@ -160,8 +160,7 @@ final class Convergence {
     NodeStatus.Log earlierLog =
         leaders(since(middle)).filter(leader::isSame).findFirst().orElse(leader).status().log();
     if (earlierLog.isKnown() && leader.status().log().committed() < earlierLog.last()) {
-      return new Violated(
-          LivenessFailure.LEADER_WITHOUT_COMMIT, describeUncommitted(leader, earlierLog.last()));
+      return new Violated(LivenessFailure.LEADER_WITHOUT_COMMIT, describeUncommitted(leader));
     }
     return requirement.nodes().stream()
         .flatMap(node -> describeUnapplied(node, earlierLog).stream())
@@ -205,7 +204,7 @@ final class Convergence {
         .formatted(leader.node(), leader.status().term());
   }
 
-  private static String describeUncommitted(Leader leader, long index) {
+  private static String describeUncommitted(Leader leader) {
     NodeStatus status = leader.status();
     boolean isTailFromOldTerm =
         status.log().lastTerm() >= 0 && status.log().lastTerm() < status.term();
@@ -216,7 +215,7 @@ final class Convergence {
                 : "entries of the current term are not committed",
             leader.node(),
             status.term(),
-            index,
+            status.log().last(),
             status.log().committed());
   }
 
