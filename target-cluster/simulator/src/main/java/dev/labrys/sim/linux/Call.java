@@ -123,8 +123,12 @@ final class Call {
 
   /// Waits until a file is durable, and continues with `next`.
   long sync(Inode inode, Handler next) throws IOException {
+    return sync(inode, false, next);
+  }
+
+  long sync(Inode inode, boolean isDataSync, Handler next) throws IOException {
     CompletableFuture<Boolean> isDurable = new CompletableFuture<>();
-    machine.volume.sync(inode, isDurable::complete);
+    machine.volume.sync(inode, isDataSync, isDurable::complete);
     return finish(_ -> {
       Errno.EIO.failIf(!isDurable.getNow(true));
       return isDurable.isDone() ? then(next) : BLOCKED;

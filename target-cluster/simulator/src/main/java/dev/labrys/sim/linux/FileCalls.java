@@ -48,12 +48,8 @@ final class FileCalls {
     table.on("getdents64", FileCalls::list);
     table.command("ftruncate", call -> file(call).resize(call.word(1)));
     table.command("fallocate", FileCalls::allocate);
-    table.on(
-        "fsync fdatasync",
-        call ->
-            call.description(0).target instanceof Device.RealFile
-                ? 0
-                : call.sync(file(call).inode, _ -> 0));
+    table.on("fsync", call -> sync(call, false));
+    table.on("fdatasync", call -> sync(call, true));
     table.on("sync syncfs", FileCalls::syncAll);
     table.on("msync", call -> call.has(2, MS_SYNC) ? syncMapping(call) : 0);
     table.command("mmap", FileCalls::map);
@@ -159,6 +155,12 @@ final class FileCalls {
     if (call.integer(1) == 0 && end > file(call).inode.size()) {
       file(call).resize(end);
     }
+  }
+
+  private static long sync(Call call, boolean isDataSync) throws IOException {
+    return call.description(0).target instanceof Device.RealFile
+        ? 0
+        : call.sync(file(call).inode, isDataSync, _ -> 0);
   }
 
   private static long syncAll(Call call) throws IOException {

@@ -35,5 +35,6 @@ public sealed interface Change {
   /// A completed sync.
   ///
   /// @param covered the number of changes in the journal when it began
-  record Sync(int inode, int covered) implements Change {}
+  /// @param isDataOnly whether it is an `fdatasync` of a file whose blocks were only overwritten
+  record Sync(int inode, int covered, boolean isDataOnly) implements Change {}
 }

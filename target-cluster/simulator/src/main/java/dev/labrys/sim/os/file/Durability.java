@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 
 /// Decides which changes survive a power loss.
 public enum Durability {
-  /// ext4 with default options. Changes of metadata survive in order, and any sync commits them
-  /// all. Each file keeps a prefix of its unsynced writes, and a page that a committed truncation
-  /// has cut in two.
+  /// ext4 with default options. Changes of metadata survive in order, and a sync commits them all,
+  /// unless it needs none. Each file keeps a prefix of its unsynced writes, and a page that a
+  /// committed truncation has cut in two.
   EXT4,
 
   /// A sync covers one file or directory. Each directory, and each page of a file, keeps a prefix
@@ -26,6 +26,9 @@ public enum Durability {
 
   /// Linux writes back data of 30 seconds ago, and looks for it every five.
   private static final long WRITEBACK_MILLIS = 35_000;
+
+  /// ext4 commits its journal at this interval.
+  private static final long COMMIT_MILLIS = 5_000;
 
   private static final Sequence METADATA = new Sequence(Change.ALL);
 
@@ -59,19 +62,17 @@ public enum Durability {
       }
     }
     survivors.removeIf(Change.Sync.class::isInstance);
-    survivors.add(new Change.Sync(Change.ALL, survivors.size()));
+    survivors.add(new Change.Sync(Change.ALL, survivors.size(), false));
     return survivors;
   }
 
   /// If the journal ends with a write of several pages, often draws the first of them to lose, and
   /// otherwise returns -1. Independent losses would rarely keep all that precedes such a write.
   private static int tornPage(List<Change> journal, RandomGenerator random) {
-    // Each write is followed by the update of the modification time.
+
     int end = journal.size() - 1;
     int first = end;
-    while (first > 0
-        && journal.getLast() instanceof Change.Touch
-        && journal.get(first - 1) instanceof Change.Write) {
+    while (first > 0 && endsWrite(journal, end) && journal.get(first - 1) instanceof Change.Write) {
       first--;
     }
     return end - first > 1 && random.nextInt(100) < TORN_PERCENTAGE
@@ -83,25 +84,26 @@ public enum Durability {
     BitSet durable = new BitSet();
     BitSet synced = new BitSet();
     long nowMillis = lastWriteMillis(journal);
+    boolean precedesCommit = false;
     Set<Sequence> cutPages = new HashSet<>();
     // The syncs that have ended, but not begun, as the journal is read backwards.
     Deque<Change.Sync> running = new ArrayDeque<>();
     for (int i = journal.size() - 1; i >= 0; i--) {
       Change change = journal.get(i);
-      if (this == EXT4
-          && change instanceof Change.Touch touch
-          && touch.millis() < nowMillis - WRITEBACK_MILLIS
-          && i > 0
-          && journal.get(i - 1) instanceof Change.Write) {
-        synced.set(Change.ALL);
+      if (this == EXT4 && change instanceof Change.Touch touch && endsWrite(journal, i)) {
+        precedesCommit |= touch.millis() < nowMillis - COMMIT_MILLIS;
+        if (touch.millis() < nowMillis - WRITEBACK_MILLIS) {
+          synced.set(Change.ALL);
+        }
       }
       if (change instanceof Change.Sync sync) {
         running.add(sync);
       }
       while (!running.isEmpty() && running.element().covered() > i) {
+        precedesCommit |= !running.element().isDataOnly();
         synced.set(running.remove().inode());
       }
-      boolean isCommitted = !synced.isEmpty() && sequences(change).contains(METADATA);
+      boolean isCommitted = precedesCommit && sequences(change).contains(METADATA);
       if (isCommitted && change instanceof Change.Replace) {
         synced.set(change.inode());
       }
@@ -127,9 +129,16 @@ public enum Durability {
     return durable;
   }
 
+  /// Returns whether a change sets the time of a write. A program may set any other time itself.
+  private static boolean endsWrite(List<Change> journal, int index) {
+    return index > 0
+        && journal.get(index) instanceof Change.Touch
+        && journal.get(index - 1) instanceof Change.Write;
+  }
+
   private static long lastWriteMillis(List<Change> journal) {
-    for (Change change : journal.reversed()) {
-      if (change instanceof Change.Touch touch) {
+    for (int i = journal.size() - 1; i > 0; i--) {
+      if (journal.get(i) instanceof Change.Touch touch && endsWrite(journal, i)) {
         return touch.millis();
       }
     }

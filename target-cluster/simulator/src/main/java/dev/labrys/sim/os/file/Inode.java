@@ -23,6 +23,9 @@ public final class Inode {
   boolean isDirectory;
   long modifiedMillis;
 
+  /// Whether it has been created, resized or given new blocks since its last sync began.
+  boolean hasNewLayout = true;
+
   private final TreeMap<Long, byte[]> pages = new TreeMap<>();
   private long size;
 
@@ -89,6 +92,7 @@ public final class Inode {
   }
 
   void write(long position, byte[] data) {
+    hasNewLayout |= position + data.length > size || !pages.containsKey(position / PAGE_BYTES);
     size = Math.max(size, position + data.length);
     System.arraycopy(
         data,
@@ -108,6 +112,7 @@ public final class Inode {
       write(start, new byte[PAGE_BYTES - offset(start)]);
     }
     size = bytes;
+    hasNewLayout = true;
     if (mapping != null) {
       mapping.resize(size);
     }

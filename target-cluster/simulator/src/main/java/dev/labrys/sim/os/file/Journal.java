@@ -34,7 +34,8 @@ public final class Journal {
       case Change.Resize resize -> write('L', resize, resize.size(), none, out);
       case Change.Touch touch -> write('T', touch, touch.millis(), none, out);
       case Change.Replace replace -> write('R', replace, 0, none, out);
-      case Change.Sync sync -> write('S', sync, sync.covered(), none, out);
+      case Change.Sync sync ->
+          write(sync.isDataOnly() ? 's' : 'S', sync, sync.covered(), none, out);
     }
   }
 
@@ -81,7 +82,8 @@ public final class Journal {
       case 'L' -> new Change.Resize(inode, number);
       case 'T' -> new Change.Touch(inode, number);
       case 'R' -> new Change.Replace(inode);
-      case 'S' -> new Change.Sync(inode, (int) number);
+      case 'S' -> new Change.Sync(inode, (int) number, false);
+      case 's' -> new Change.Sync(inode, (int) number, true);
       default -> throw new IllegalArgumentException("unknown tag " + tag);
     };
   }

@@ -222,13 +222,23 @@ public final class Volume {
 
   /// Tries to make a file or directory durable, and later tells `done` whether it is.
   public void sync(Inode inode, Consumer<Boolean> done) {
+    sync(inode, false, done);
+  }
+
+  /// @param isDataSync whether the call is `fdatasync`
+  public void sync(Inode inode, boolean isDataSync, Consumer<Boolean> done) {
     kernel.flush();
-    Change sync = new Change.Sync(inode.number, journalLength);
+    Change sync =
+        new Change.Sync(
+            inode.number, journalLength, isDataSync && !inode.isDirectory && !inode.hasNewLayout);
+    inode.hasNewLayout = false;
     kernel
         .devices()
         .sync(isDurable -> {
           if (isDurable) {
             commit(sync);
+          } else {
+            inode.hasNewLayout = true;
           }
           done.accept(isDurable);
         });

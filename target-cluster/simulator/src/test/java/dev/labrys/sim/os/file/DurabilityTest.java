@@ -39,7 +39,7 @@ final class DurabilityTest {
     }
     journal.add(new Change.Touch(5, 0));
     if (isSynced) {
-      journal.add(new Change.Sync(5, journal.size()));
+      journal.add(new Change.Sync(5, journal.size(), false));
     }
 
     assertThat(
@@ -49,5 +49,29 @@ final class DurabilityTest {
                         .filter(Change.Write.class::isInstance)
                         .count()))
         .hasSameElementsAs(LongStream.rangeClosed(minPages, 3).boxed().toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1, false", "true, 1, true", "true, 6, false"})
+  void syncOfOverwrittenDataCommitsNoMetadata(
+      boolean isDataOnly, long ageSeconds, boolean mayBeLost) {
+    Change removal = new Change.Unlink(2, "other");
+    List<Change> journal =
+        List.of(
+            removal,
+            OLD,
+            new Change.Touch(5, 0),
+            OLD,
+            new Change.Touch(5, ageSeconds * 1000),
+            new Change.Sync(5, 5, isDataOnly));
+
+    List<List<Change>> outcomes =
+        IntStream.range(0, 20)
+            .mapToObj(seed -> Durability.EXT4.survivors(journal, new Seed(seed).stream("loss")))
+            .toList();
+
+    assertThat(outcomes).allMatch(survivors -> survivors.contains(OLD));
+    assertThat(outcomes.stream().anyMatch(survivors -> !survivors.contains(removal)))
+        .isEqualTo(mayBeLost);
   }
 }
