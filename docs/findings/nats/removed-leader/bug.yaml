@@ -7,4 +7,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
-  - {finding: failed-admin-operation, faults: [remove]}
+  - {finding: failed-admin-operation, version: 2.15.3, faults: [remove]}

@@ -102,10 +102,12 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
     for (int count = 1 + draw.random().nextInt(3); count > 0; count--) {
       Fault fault = fault();
       boolean awaitsElection = draw.chance(20) && cluster.system().reportsStatus();
+      // A server may write megabytes for each snapshot, and the simulated disk keeps them all.
+      boolean isCostly = fault.kind() == SNAPSHOT && cluster.profile() == Profile.BINARIES;
       Step step = fault.isEvent() ? begin(fault) : inject(fault, draw.range(0.2, 8), nested(fault));
       steps.add(
           step.when(awaitsElection ? ELECTION : Condition.NOW)
-              .until(untilNanos, draw.shortRange(0.2, 5)));
+              .until(untilNanos, isCostly ? draw.range(2, 5) : draw.shortRange(0.2, 5)));
     }
     lateMessages(untilNanos).ifPresent(steps::add);
     return steps;

@@ -55,8 +55,13 @@ final class LostQuorum {
                                     ? draw.any(ACTOR, ACTOR, ACTOR, MINORITY)
                                     : MINORITY),
                         draw.range(0.1, 1))));
+    // A run of binaries begins with a leader.
+    Condition start =
+        run.cluster().profile() == Profile.BINARIES
+            ? Condition.NOW
+            : Condition.of(Situation.NEW_LEADER);
     // The actor remains the first leader, even while there is none.
-    Step once = run.steps().after(1.5, Steps.batch(steps)).when(Condition.of(Situation.NEW_LEADER));
+    Step once = run.steps().after(1.5, Steps.batch(steps)).when(start);
     return run.healed(List.of(once), run.cluster().profile().warmUp + 6);
   }
 }

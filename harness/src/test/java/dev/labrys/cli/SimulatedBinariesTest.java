@@ -175,4 +175,9 @@ final class SimulatedBinariesTest {
                 .out())
         .startsWith("INVALID");
   }
+
+  @Test
+  void scenarioDoesNotWaitForTheFirstElectionWhichPrecedesTheRun() {
+    assertThat(simulate("hunt etcd --runs 1 --scenario lost-quorum").out()).contains("1 valid");
+  }
 }
