@@ -190,6 +190,7 @@ cases:
     set: {version: 3.5.0, file-system: ext4}
     link: https://github.com/etcd-io/etcd/issues/14370
     symptoms: [{finding: lost-write, faults: [power-loss, single-node]}, {finding: stale-read, faults: [power-loss, single-node]}]
+    traced: true
   - system: etcd
     name: first-start
     title: A single member never serves if it is killed during its first start
@@ -202,7 +203,7 @@ cases:
     title: A member does not start after the first write to its database is torn
     set: {version: 3.7.5, file-system: ext4}
     link: https://github.com/etcd-io/etcd/issues/16596
-    symptoms: [{finding: failed-restart, at: bbolt, faults: [crash-point, power-loss]}]
+    symptoms: [{finding: failed-restart, at: "fatal error fault", faults: [crash-point, power-loss]}, {finding: failed-restart, at: "failed to open database", faults: [crash-point, power-loss]}]
     traced: true
   - system: consul
     name: node-id

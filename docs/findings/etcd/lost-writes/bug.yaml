@@ -11,3 +11,6 @@ upstream:
 symptoms:
   - {finding: stale-read, version: 3.4.16, faults: [disk-stall, power-loss]}
   - {finding: lost-write, version: 3.5.0}
+  - {finding: stale-read, version: 3.5.0, faults: [power-loss, single-node]}
+  - {finding: revision-conflict, version: 3.5.0, faults: [power-loss, single-node]}
+  - {finding: inconsistent-history, version: 3.5.0, faults: [power-loss, single-node]}

@@ -8,4 +8,5 @@ upstream:
   links:
     "#16596": https://github.com/etcd-io/etcd/issues/16596
 symptoms:
-  - {finding: failed-restart, at: bbolt, faults: [crash-point, power-loss]}
+  - {finding: failed-restart, at: "fatal error fault", faults: [crash-point, power-loss]}
+  - {finding: failed-restart, at: "failed to open database", faults: [crash-point, power-loss]}

@@ -338,7 +338,14 @@ final class Illustration {
     Optional<Story.Replica> polled =
         Optional.of(moment)
             .filter(_ -> !execution.has(Feature.STATE) && !hasState)
-            .map(_ -> observed(report.nodes().get(moment.node - 1).name(), nanos, 0));
+            .map(_ -> report.nodes().get(moment.node - 1).name())
+            // A poll notices the restart of a simulated server only later.
+            .filter(node ->
+                !execution.has(Feature.PROCESS)
+                    || period(node, nanos)
+                        .filter(seen -> seen.condition() == NodePeriod.Condition.DOWN)
+                        .isEmpty())
+            .map(node -> observed(node, nanos, 0));
     return new Story.Replica(
         moment.isCrash()
             ? "down"
@@ -364,10 +371,7 @@ final class Illustration {
 
   /// Returns the last status of a node that was observed by polling.
   private Story.Replica observed(String node, long nanos, int columns) {
-    Optional<NodePeriod> seen =
-        events.periods().stream()
-            .filter(period -> period.interval().fromNanos() <= nanos && period.node().equals(node))
-            .reduce((_, later) -> later);
+    Optional<NodePeriod> seen = period(node, nanos);
     String role =
         switch (seen.map(NodePeriod::condition).orElse(NodePeriod.Condition.UNKNOWN)) {
           case LEADER -> "leader";
@@ -387,5 +391,11 @@ final class Illustration {
         -1,
         "",
         Collections.nCopies(columns, Story.Replica.ABSENT));
+  }
+
+  private Optional<NodePeriod> period(String node, long nanos) {
+    return events.periods().stream()
+        .filter(period -> period.interval().fromNanos() <= nanos && period.node().equals(node))
+        .reduce((_, later) -> later);
   }
 }
