@@ -1,6 +1,6 @@
 title: A power loss after a snapshot silently drops committed writes
 effect: data-loss
-versions: [3.7.5]
+versions: [3.6.18, 3.7.5]
 found-by: hunt
 upstream:
   status: reported

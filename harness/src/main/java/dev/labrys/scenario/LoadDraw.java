@@ -6,6 +6,7 @@ import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.SupportedWorkloads;
 import dev.labrys.system.file.SystemUnderTest;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,13 +81,14 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// Returns a run in which each node nearly always has a read in progress, if links are slow.
   static Experiment withConstantReads(Experiment run) {
     Experiment.Load load = run.load();
+    Duration timeout = Collections.min(List.of(load.timeout(), run.cluster().electionTimeout()));
     double rate =
         Math.min(
             100, Math.ceil(200.0 * Profile.SECOND / run.cluster().electionTimeout().toNanos()));
     return run.toBuilder()
         .load(
             new Experiment.Load(
-                READS.workload(), 20, rate, load.time(), load.timeout(), Client.Routing.OWN_NODE))
+                READS.workload(), 20, rate, load.time(), timeout, Client.Routing.OWN_NODE))
         .build();
   }
 

@@ -50,23 +50,25 @@ final class StaleLeader {
 
   private static List<Step> steps(RunBuilder run, RunBuilder.Phase phase) {
     Draw draw = run.draw();
-    double delay = draw.between(1, 2);
+    double delay = draw.between(1.3, 2);
     double beforePause = draw.between(0.25, 0.6);
     Step stale =
         inject(
                 deafLeader(draw.duration(delay)),
                 draw.exactly(delay + draw.between(0.3, 1)),
                 delay(draw.exactly(beforePause)),
-                inject(PAUSE_LEADER, draw.exactly(delay - beforePause + draw.between(-0.2, 0.2))))
+                inject(PAUSE_LEADER, draw.exactly(delay - beforePause + draw.between(0.01, 0.2))))
             .until(phase.endNanos(), draw.exactly(draw.between(0.2, 1)));
+    // Requests must already be in flight at the first fault.
+    Step later = run.steps().after(0.3, stale);
     // All links are slightly slow, so that messages are always in flight.
     Fault slow =
         LATENCY
             .on(ALL)
-            .with(DELAY, draw.duration(draw.any(0.005, 0.01, 0.02)))
+            .with(DELAY, draw.duration(draw.any(0.01, 0.02)))
             .with(JITTER, Duration.ZERO);
     return run.cluster().allows(slow)
-        ? List.of(inject(slow, draw.exactly(phase.length() * 0.9)), stale)
+        ? List.of(inject(slow, draw.exactly(phase.length() * 0.9)), later)
         : List.of(stale);
   }
 
