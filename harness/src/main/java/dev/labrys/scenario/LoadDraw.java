@@ -30,6 +30,10 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// The limit on the planned operations of simulated binaries. Most runs end earlier.
   private static final int MAX_BINARY_OPERATIONS = 1_500;
 
+  // The load of a run with constant reads.
+  private static final double READS_PER_ELECTION = 200;
+  private static final int MAX_READ_RATE = 100;
+
   private static final Choice READS = new Choice("register:reads=85", true);
   private static final Choice REGISTER = new Choice("register");
   private static final Choice MANY_KEYS = new Choice("register:keys=50,skew=0");
@@ -84,7 +88,9 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     Duration timeout = Collections.min(List.of(load.timeout(), run.cluster().electionTimeout()));
     double rate =
         Math.min(
-            100, Math.ceil(200.0 * Profile.SECOND / run.cluster().electionTimeout().toNanos()));
+            MAX_READ_RATE,
+            Math.ceil(
+                READS_PER_ELECTION * Profile.SECOND / run.cluster().electionTimeout().toNanos()));
     return run.toBuilder()
         .load(
             new Experiment.Load(

@@ -225,7 +225,7 @@ public final class Volume {
     sync(inode, false, done);
   }
 
-  /// @param isDataSync whether the call is `fdatasync`
+  /// Performs an `fdatasync` if `isDataSync`, and otherwise an `fsync`.
   public void sync(Inode inode, boolean isDataSync, Consumer<Boolean> done) {
     kernel.flush();
     Change sync =
