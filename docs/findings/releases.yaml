@@ -183,6 +183,7 @@ cases:
     title: A deposed leader serves stale linearizable reads
     set: {version: installed, file-system: ext4}
     link: https://github.com/etcd-io/etcd/issues/20418
+    # Not marked as traced, because etcd/compacted-transaction has this symptom in the workload `revision`.
     symptoms: [{finding: stale-read, version: 3.4.23, faults: [latency, pause]}]
   - system: etcd
     name: lost-writes

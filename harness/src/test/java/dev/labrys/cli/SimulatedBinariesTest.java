@@ -78,7 +78,11 @@ final class SimulatedBinariesTest {
   void msyncCoversOnlyItsOwnFile(String behavior, String verdict) throws IOException {
     Files.writeString(
         folder.resolve("plan"),
-        "1s..1100ms power-loss:target=n1\n2s..2100ms power-loss:target=n1\n2500ms..2600ms power-loss:target=n1\n");
+        """
+        1s..1100ms power-loss:target=n1
+        2s..2100ms power-loss:target=n1
+        2500ms..2600ms power-loss:target=n1
+        """);
 
     CommandLineResult run = simulate(RUN + " --set file-system=posix --set behavior=" + behavior);
 
