@@ -29,7 +29,11 @@ public final class Availability {
   private final List<Interval> requestIntervals;
 
   private Availability(
-      String noun, List<Operation> all, List<Operation> served, List<Operation> requests) {
+      String noun,
+      List<Operation> all,
+      List<Operation> served,
+      List<Operation> requests,
+      long maxGapNanos) {
     this.noun = noun;
     this.all = all;
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
@@ -44,9 +48,10 @@ public final class Availability {
         merge(
             requests,
             (from, to) ->
-                countUpTo(anySuccesses, from) == countUpTo(anySuccesses, to)
-                    && busy.stream()
-                        .anyMatch(each -> each.fromNanos() <= from && to <= each.toNanos()));
+                to - from <= maxGapNanos
+                    || (countUpTo(anySuccesses, from) == countUpTo(anySuccesses, to)
+                        && busy.stream()
+                            .anyMatch(each -> each.fromNanos() <= from && to <= each.toNanos())));
   }
 
   /// Returns the intervals in which `requests` were outstanding.
@@ -72,7 +77,16 @@ public final class Availability {
   /// Returns the availability for writes, or for reads if the workload has no writes. A system can
   /// serve reads while it is unable to commit.
   public static Availability of(History history) {
-    List<Operation> all = history.operations();
+    return ofWrites(history.operations(), 0);
+  }
+
+  /// Returns the availability for writes, in which a time of up to `maxGapNanos` without a write
+  /// does not end an outage.
+  Availability forWrites(long maxGapNanos) {
+    return ofWrites(all, maxGapNanos);
+  }
+
+  private static Availability ofWrites(List<Operation> all, long maxGapNanos) {
     List<Operation> writes =
         all.stream()
             .filter(operation ->
@@ -80,13 +94,15 @@ public final class Availability {
                     ? OperationEffects.changedState(operation)
                     : OperationEffects.isWrite(operation))
             .toList();
-    return counting("write", writes.isEmpty() ? all : writes, all);
+    return counting("write", writes.isEmpty() ? all : writes, all, maxGapNanos);
   }
 
   /// Returns the availability for requests of any kind, which shows an outage in which clients
   /// happened to send few writes.
-  Availability forAllRequests() {
-    return counting("request", all, all);
+  ///
+  /// @param maxGapNanos the longest time without a request that does not end an outage
+  Availability forAllRequests(long maxGapNanos) {
+    return counting("request", all, all, maxGapNanos);
   }
 
   /// Returns the availability for reads, which may bypass the log and so fail on their own.
@@ -94,7 +110,7 @@ public final class Availability {
     List<Operation> reads =
         all.stream().filter(operation -> OperationEffects.isRead(operation.function())).toList();
     // If none has ever succeeded, the system may not implement them.
-    return counting("read", reads.stream().anyMatch(Operation::isOk) ? reads : List.of(), all);
+    return counting("read", reads.stream().anyMatch(Operation::isOk) ? reads : List.of(), all, 0);
   }
 
   /// Returns the name of the operations that are counted.
@@ -102,12 +118,14 @@ public final class Availability {
     return noun;
   }
 
-  private static Availability counting(String noun, List<Operation> counted, List<Operation> all) {
+  private static Availability counting(
+      String noun, List<Operation> counted, List<Operation> all, long maxGapNanos) {
     return new Availability(
         noun,
         all,
         counted.stream().filter(Operation::isOk).toList(),
-        counted.stream().filter(operation -> !isPromptRejection(operation)).toList());
+        counted.stream().filter(operation -> !isPromptRejection(operation)).toList(),
+        maxGapNanos);
   }
 
   /// Returns whether the system served requests before `time`, but never changed its state.

@@ -26,6 +26,10 @@ record Recovery(
     List<RunHistory.MalformedReply> malformed) {
   private static final String CHECKER = "recovery";
 
+  /// If requests fail at once, none is outstanding for most of an outage. This many, spread over
+  /// the bound, still show it.
+  private static final int MIN_REQUESTS_PER_BOUND = 20;
+
   CheckResult check() {
     long quietStart = events.start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
     if (quietStart == RecordedFault.NEVER) {
@@ -40,8 +44,12 @@ record Recovery(
           "no write succeeded at any time, so recovery was not tested");
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
+    long maxGapNanos = boundNanos() / MIN_REQUESTS_PER_BOUND;
     Optional<CheckResult> outage =
-        Stream.of(service, service.forAllRequests(), service.forReads())
+        Stream.of(
+                service.forWrites(maxGapNanos),
+                service.forAllRequests(maxGapNanos),
+                service.forReads())
             .flatMap(requests -> checkOutages(requests, quietStart, end).stream())
             .min(
                 Comparator.comparingLong(

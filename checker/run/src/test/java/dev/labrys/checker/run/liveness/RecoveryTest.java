@@ -11,6 +11,7 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeStatus;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -264,5 +265,22 @@ final class RecoveryTest {
     }
 
     assertThat(verdict(Status.INVALID)).contains("no read succeeded");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "3, 0"})
+  void writesThatFailAtOnceShowAnOutageUnlessTheyAreSparse(int gapSeconds, int outages) {
+    startQuietPeriod();
+    for (int write = 0; write < 20; write++) {
+      run.beginWrite(2);
+      run.clients().fail(2);
+      run.after(gapSeconds);
+    }
+    run.finish();
+    Availability writes =
+        Availability.of(run.recorder().toRecord().history().whole())
+            .forWrites(Duration.ofSeconds(2).toNanos());
+
+    assertThat(writes.outages(0, Duration.ofMinutes(1).toNanos())).hasSize(outages);
   }
 }
