@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.experiment.store.RunStore;
+import dev.labrys.record.RecordedFault;
+import dev.labrys.record.RunFiles;
+import dev.labrys.record.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +91,18 @@ final class SimulatedBinariesTest {
     CommandLineResult run = simulate(RUN + " --set file-system=posix --set behavior=" + behavior);
 
     assertThat(run.out()).as(run.toString()).startsWith(verdict);
+  }
+
+  @Test
+  void killDoesNotWaitUntilARestartedServerIsReady() throws IOException {
+    Files.writeString(
+        folder.resolve("plan"), "500ms..600ms kill:target=n1\n1s..1100ms kill:target=n1\n");
+
+    simulate(RUN + " --set behavior=slow-restart");
+
+    RecordedFault second = RunRecord.read(RunFiles.in(firstRun())).events().faults().getLast();
+    assertThat(Duration.ofNanos(second.activeNanos())).hasSeconds(1);
+    assertThat(Duration.ofNanos(second.healedNanos())).isGreaterThan(Duration.ofSeconds(4));
   }
 
   @Test

@@ -72,6 +72,8 @@ class Handler(socketserver.StreamRequestHandler):
 # This precedes all requests, because libffi reads /proc when it creates a callback.
 HANDLER = ctypes.CFUNCTYPE(None)(lambda: os._exit(1 + os.path.exists("/proc/self/smaps")))
 ctypes.CDLL(None).signal(signal.SIGSEGV, HANDLER)
+if BEHAVIOR == "slow-restart" and os.path.exists("id"):
+    time.sleep(3)
 if not os.path.exists("id"):
     if BEHAVIOR == "in-place":
         open("id", "w").close()

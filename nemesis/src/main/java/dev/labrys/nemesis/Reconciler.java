@@ -139,6 +139,10 @@ final class Reconciler {
     for (NodeId node : desired.nodes().keySet()) {
       DesiredState.Node state = state(node);
       if (!state.equals(before.nodes().get(node))) {
+        if (state.process() != DesiredState.ProcessState.RUNNING
+            && state.process() != DesiredState.ProcessState.PAUSED) {
+          cluster.expectHalt(node);
+        }
         set(node, () -> reconcile(node, state), tally.expect(node.name()));
       } else if (dirtyNodes.contains(node)) {
         set(node, () -> reconcile(node, state), _ -> {});

@@ -238,6 +238,10 @@ public interface Cluster extends AutoCloseable {
     return log.isPresent() ? log.get().takeCrashLine() : Optional.empty();
   }
 
+  /// Announces that `node` will be stopped, so that an earlier start need not wait until it is
+  /// ready. Some servers are ready only once they reach a quorum. This method must not block.
+  default void expectHalt(NodeId node) {}
+
   /// Returns whether a node whose writes were made to fail may have stopped serving without an
   /// exit.
   default boolean mayHaveDisabledItself(NodeId node) throws IOException {

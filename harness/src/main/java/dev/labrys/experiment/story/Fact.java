@@ -61,6 +61,8 @@ sealed interface Fact {
       USUAL,
       /// An overlapping fault overrides the effect of this change.
       MASKED,
+      /// Its nodes may have been affected at quite different times.
+      STAGGERED,
       /// It found nothing to damage.
       NONE,
       /// It is the absence of a node that has never been a member.

@@ -32,6 +32,12 @@ public record FaultSentences(int size) {
         switch (change.effect()) {
           case USUAL -> phrases(change.recorded(), change.fault());
           case JOINING -> JOINING;
+          case STAGGERED ->
+              named(
+                  change.fault(),
+                  "began at %s, and reaches its last node"
+                      .formatted(Wording.time(change.recorded().startNanos())),
+                  "ends");
           case MASKED ->
               named(
                   change.fault(),

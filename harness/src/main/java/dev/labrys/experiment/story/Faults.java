@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /// The faults of a run, as facts.
 final class Faults {
+  /// How long an injection may take and still count as one step for all its nodes.
+  private static final long MAX_INJECTION_NANOS = 1_000_000_000;
+
   private final RunEvents events;
   private final Map<RecordedFault, Fault> faults = new LinkedHashMap<>();
 
@@ -85,6 +88,9 @@ final class Faults {
     if (events.hasLeftFilesIntact(fault)) {
       return Effect.NONE;
     }
+    if (isStaggered(fault) && (!isHealing || fault.healingNanos() < fault.activeNanos())) {
+      return Effect.STAGGERED;
+    }
     return faults.keySet().stream()
             .filter(other ->
                 other.id() != fault.id()
@@ -94,6 +100,14 @@ final class Faults {
             .anyMatch(other -> masks(other, fault, isHealing))
         ? Effect.MASKED
         : Effect.USUAL;
+  }
+
+  /// Each node first completes its earlier actions, such as a slow start.
+  private static boolean isStaggered(RecordedFault fault) {
+    return fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS)
+        && fault.fault().nodes().size() > 1
+        && fault.activeNanos() != RecordedFault.NEVER
+        && fault.activeNanos() - fault.startNanos() > MAX_INJECTION_NANOS;
   }
 
   /// A node that is down is not killed, paused or restarted, and a link does not recover while it

@@ -44,10 +44,16 @@ public final class Blocking {
 
   /// Waits until a file or directory is durable.
   public static void sync(Inode inode) throws IOException {
+    sync(inode, false);
+  }
+
+  /// Performs an `fdatasync` if `isDataSync`, and otherwise an `fsync`.
+  public static void sync(Inode inode, boolean isDataSync) throws IOException {
     Task task = Task.current();
     AtomicReference<Boolean> result = new AtomicReference<>();
     task.machine.volume.sync(
         inode,
+        isDataSync,
         isDurable -> {
           result.set(isDurable);
           task.wake();

@@ -156,7 +156,7 @@ public final class DescriptorHooks {
 
   @Hook(value = FILES, when = SIMULATED)
   public static int force0(FileDescriptor fd, boolean includesMetadata) throws IOException {
-    Blocking.sync(file(fd).inode);
+    Blocking.sync(file(fd).inode, !includesMetadata);
     return 0;
   }
 

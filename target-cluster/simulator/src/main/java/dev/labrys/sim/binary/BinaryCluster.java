@@ -161,6 +161,9 @@ public final class BinaryCluster implements Rejoins.Host {
       member.terminate();
     }
     hardware.act(action, id);
+    if (action != NodeAction.RESUME && !member.node.isUp()) {
+      member.halting = new CompletableFuture<>();
+    }
     // A server may hang or exit on a faulty disk, and is started again when that is healed.
     if (action == NodeAction.START
         && member.conditions.disk() == NodeConditions.Disk.HEALTHY
@@ -168,6 +171,11 @@ public final class BinaryCluster implements Rejoins.Host {
       member.awaitReady();
       member.applyStall();
     }
+  }
+
+  @Override
+  public void expectHalt(NodeId id) {
+    member(id).halting.complete(true);
   }
 
   @Override
@@ -335,6 +343,10 @@ public final class BinaryCluster implements Rejoins.Host {
     private Release release = selected;
     private NodeConditions.Stall stall = NodeConditions.Stall.NONE;
     private NodeConditions conditions = NodeConditions.DEFAULT;
+
+    /// Done from the announcement of a halt until the node is down.
+    private CompletableFuture<Boolean> halting = new CompletableFuture<>();
+
     private boolean expectsExit;
     private boolean isJoining;
     private boolean hasLoggedCrash;
@@ -418,8 +430,9 @@ public final class BinaryCluster implements Rejoins.Host {
     /// A trigger may restart the node meanwhile.
     void awaitReady() throws IOException {
       long deadline = fibers.nanos() + runbook().timeout().toNanos();
-      while (!server().ready.getNow(false)) {
-        if (!node.isUp() || !fibers.await(server().ready, deadline)) {
+      while (!server().ready.getNow(false) && !(halting.isDone() && node.isUp())) {
+        if (!node.isUp()
+            || !fibers.await(CompletableFuture.anyOf(server().ready, halting), deadline)) {
           throw new IOException(
               "%s %s. Its last output:%n%s"
                   .formatted(

@@ -76,7 +76,7 @@ final class AsyncIoCalls {
           counter.add(1);
         };
     if (file.isSynchronous() || (writeFlags & RWF_DSYNC_OR_SYNC) != 0) {
-      call.machine.volume.sync(file.inode, complete);
+      call.machine.volume.sync(file.inode, false, complete);
     } else {
       complete.accept(true);
     }

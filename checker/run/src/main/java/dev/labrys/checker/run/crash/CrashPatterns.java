@@ -1,12 +1,16 @@
 package dev.labrys.checker.run.crash;
 
 import dev.labrys.record.Shortage;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Infers from the output of a process why it exited.
 public final class CrashPatterns {
   private static final int MAX_EXCERPT_LENGTH = 4_000;
+
+  /// The lines that may follow the reason for an exit, such as a usage text.
+  private static final int MAX_EPILOGUE_LINES = 12;
 
   /// Matches the start of the fatal error messages of common runtimes and loggers.
   private static final Pattern CRASH =
@@ -38,6 +42,10 @@ public final class CrashPatterns {
           "\\bSIG(TERM|INT|HUP|QUIT)\\b|received signal|signal: (terminated|interrupt)",
           Pattern.CASE_INSENSITIVE);
 
+  /// Matches a line that begins with an error, or that a logger has given that level.
+  private static final Pattern ERROR =
+      Pattern.compile("^\\W*[Ee]rror\\b|\\b(ERROR|ERR|FTL)\\b|\\blevel\"?[=:]\\s*\"?error\\b");
+
   private CrashPatterns() {}
 
   /// Returns the output from the last crash message onward, or its tail if there is none. Control
@@ -51,6 +59,14 @@ public final class CrashPatterns {
     return output
         .substring(from, Math.min(output.length(), from + MAX_EXCERPT_LENGTH))
         .replaceAll("[\\p{Cntrl}\\p{Cf}\\p{Cs}&&[^\\n\\t]]", "?");
+  }
+
+  /// Returns the error with which a process has probably exited, if it has not crashed.
+  static Optional<String> finalError(String output) {
+    return output.strip().lines().toList().reversed().stream()
+        .limit(MAX_EPILOGUE_LINES + 1)
+        .filter(ERROR.asPredicate())
+        .findFirst();
   }
 
   /// Returns whether the output contains a crash message.

@@ -55,9 +55,14 @@ public final class CrashPlace {
     if (CrashPatterns.isCrash(excerpt)) {
       return of(excerpt);
     }
-    // Without a known prefix, the message is the line before the stack, or else the last line.
     Matcher frame = FRAME.matcher(excerpt);
-    String head = frame.find() ? excerpt.substring(0, frame.start()).stripTrailing() : excerpt;
+    if (!frame.find()) {
+      return of(
+          CrashPatterns.finalError(excerpt)
+              .orElse(excerpt.substring(excerpt.lastIndexOf('\n') + 1)));
+    }
+    // Without a known prefix, the message is the line before the stack.
+    String head = excerpt.substring(0, frame.start()).stripTrailing();
     return of(excerpt.substring(head.lastIndexOf('\n') + 1));
   }
 

@@ -41,6 +41,9 @@ final class CrashPlaceTest {
             "log.rs: index is compacted"),
         Arguments.of(
             "{\"level\":\"fatal\",\"ts\":#,\"msg\":\"failed to open WAL\"}", "failed to open WAL"),
+        Arguments.of("Error: empty ID\nUsage:\n  -v  verbose logging", "Error empty ID"),
+        Arguments.of("[ERROR] no node ID\n[INFO] exit code #", "no node ID"),
+        Arguments.of("[ERROR] peer lost\n" + "serving\n".repeat(20) + "bad log", "bad log"),
         Arguments.of("listening\ncannot read /data/n#/log", "cannot read"));
   }
 

@@ -221,11 +221,8 @@ public final class Volume {
   }
 
   /// Tries to make a file or directory durable, and later tells `done` whether it is.
-  public void sync(Inode inode, Consumer<Boolean> done) {
-    sync(inode, false, done);
-  }
-
-  /// Performs an `fdatasync` if `isDataSync`, and otherwise an `fsync`.
+  ///
+  /// @param isDataSync whether this is an `fdatasync` and not an `fsync`
   public void sync(Inode inode, boolean isDataSync, Consumer<Boolean> done) {
     kernel.flush();
     Change sync =
