@@ -8,4 +8,5 @@ upstream:
   links:
     "#3489": https://github.com/hashicorp/consul/issues/3489
 symptoms:
-  - {finding: failed-restart, version: 1.7.3, faults: [power-loss]}
+  - {finding: failed-restart, at: Error creating agent, version: 1.7.3, faults: [power-loss]}
+  - {finding: crash, at: Error creating agent, version: 1.7.3, faults: [power-loss]}

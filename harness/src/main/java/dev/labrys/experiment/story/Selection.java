@@ -3,6 +3,7 @@ package dev.labrys.experiment.story;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -136,6 +137,7 @@ final class Selection {
       for (int i = 0; i < operations.size(); i++) {
         addOperation(operations.get(i), operations.size() - 1 - i);
       }
+      addOrigin(operations.getLast(), all.subList(0, all.size() - operations.size()));
       addFailedWrite(operations);
     } else {
       addBreach();
@@ -145,6 +147,16 @@ final class Selection {
   /// Returns a time by which a stalled cluster has settled into its cycle.
   private long stallNanos() {
     return Math.max(0, violation.timeNanos() - facts.record().setup().recoveryNanos() * 2 / 3);
+  }
+
+  /// Adds the write whose value a read has returned.
+  private void addOrigin(Operation read, List<Operation> candidates) {
+    if (read.outcome() instanceof Outcome.Ok(Value value) && !value.isNil()) {
+      candidates.stream()
+          .filter(write -> write.input().equals(value))
+          .findFirst()
+          .ifPresent(write -> addOperation(write, Line.RELATED));
+    }
   }
 
   /// Adds the last operation on the same key that failed although it had been appended.
