@@ -13,16 +13,22 @@ fail() {
   exit 1
 }
 
-! grep -Eq '^futures *=.*"0\.1[."]' "$original/../labrpc/Cargo.toml" ||
-  fail "this edition of the lab uses futures 0.1; only those with futures 0.3 are supported"
-
 # Links are followed, so that no edit reaches the original.
 # The copies get new timestamps, or Cargo would take them for those of an earlier build.
 mkdir workspace
 tar -chC "$original/.." --exclude=target --exclude=.git --exclude='*.log' . | tar -xmC workspace
 
 cp "$here/transport.rs" workspace/labrpc/src
-printf '\npub mod transport;\n' >>workspace/labrpc/src/lib.rs
+futures=03 opt_level=1
+if grep -Eq '^futures *=.*"0\.1[."]' workspace/labrpc/Cargo.toml; then
+  # Its executor corrupts memory if a current compiler optimizes it.
+  futures=01 opt_level=0
+fi
+cp "$here/futures$futures.rs" workspace/labrpc/src/compat.rs
+printf '\npub mod compat;\npub mod transport;\n' >>workspace/labrpc/src/lib.rs
+
+# Old editions ask for nightly features that are now stable, or that only their benchmarks need.
+sed -Ei.orig 's/^#!\[feature\((integer_atomics|test)\)]//' workspace/labrpc/src/lib.rs "$crate/src/lib.rs"
 
 # A solution may have moved these types to submodules.
 for type in Raft Node ApplyMsg; do
@@ -38,7 +44,7 @@ cp "$here/main.rs" "$crate/src/bin/labrys-node.rs"
 printf '\npub mod labrys;\n' >>"$crate/src/lib.rs"
 
 [ -n "$target" ] || exit 0
-export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_OPT_LEVEL=1 RUSTFLAGS="${RUSTFLAGS:-} --cap-lints=allow"
+export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_OPT_LEVEL=$opt_level RUSTFLAGS="${RUSTFLAGS:-} --cap-lints=allow"
 [ "${LABRYS_BUILD:-}" = debug ] || export CARGO_PROFILE_DEV_DEBUG=false
 cargo build --quiet --manifest-path "$crate/Cargo.toml" --bin labrys-node --message-format short \
   --target-dir "$target" ||

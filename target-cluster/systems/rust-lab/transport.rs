@@ -8,8 +8,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use std::{io, thread};
 
-use futures::executor::block_on_stream;
-
+use crate::compat::{block_on_stream, dispatch};
 use crate::{Client, Error, Network, Result, Rpc, Server};
 
 /// The course's network takes up to seven seconds to fail a call.
@@ -74,18 +73,15 @@ impl Transport {
                 name => {
                     let method = methods.get(name).copied().unwrap_or_else(|| subject.leak());
                     methods.insert(method);
-                    let (transport, server) = (self.clone(), server.clone());
-                    self.network.spawn_poller(async move {
-                        match server.dispatch(method, &body).await {
-                            Ok(reply) => {
-                                observe(sender, method, &body, &reply);
-                                transport.send(sender, call, REPLY, &reply);
-                            }
-                            Err(e) => {
-                                transport.send(sender, call, ERROR, format!("{e:?}").as_bytes())
-                            }
+                    let transport = self.clone();
+                    let respond = move |request: &[u8], result: Result<Vec<u8>>| match result {
+                        Ok(reply) => {
+                            observe(sender, method, request, &reply);
+                            transport.send(sender, call, REPLY, &reply);
                         }
-                    });
+                        Err(e) => transport.send(sender, call, ERROR, format!("{e:?}").as_bytes()),
+                    };
+                    dispatch(&self.network, server.clone(), method, body, respond);
                 }
             }
         }

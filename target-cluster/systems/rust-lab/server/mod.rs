@@ -13,7 +13,7 @@ use std::sync::{Arc, Mutex, MutexGuard, mpsc};
 use std::time::Duration;
 use std::{env, thread};
 
-use futures::executor::block_on_stream;
+use labrpc::compat::{block_on_stream, unbounded};
 use labrpc::transport::{Transport, unique_id};
 
 use crate::proto::raftpb::{RaftClient, add_raft_service};
@@ -45,7 +45,7 @@ pub fn run() -> io::Result<()> {
     events::open(event_file)?;
     let persister = FilePersister::open("persister")?;
     let mut store = Store::restore(&persister.snapshot()).unwrap_or_default();
-    let (sender, messages) = futures::channel::mpsc::unbounded();
+    let (sender, messages) = unbounded();
     let clients = transport.clients().map(RaftClient::new).collect();
     let node = Node::new(Raft::new(clients, me, Box::new(persister), sender));
     let service = Arc::new(Service {

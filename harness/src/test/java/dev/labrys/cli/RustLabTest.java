@@ -62,10 +62,23 @@ final class RustLabTest {
   }
 
   @Test
-  void rejectsTheOldestEdition() throws IOException {
+  void runsTheEditionWithFutures01() throws IOException {
+    String rpc = "labrpc/src/lib.rs";
     edit("labrpc/Cargo.toml", "futures.workspace = true", "futures = \"0.1\"");
+    edit("raft/Cargo.toml", "futures.workspace = true", "futures = \"0.1\"");
+    edit("raft/src/raft/mod.rs", "futures::channel", "futures::sync");
+    edit(rpc, "futures::channel", "futures::sync");
+    edit(rpc, "std::future::Future", "futures::Future");
+    edit(rpc, "use futures::executor::block_on;", "");
+    edit(rpc, "block_on(", "Future::wait(");
+    edit(rpc, "Output = ()", "Item = (), Error = ()");
+    edit(rpc, "Ready<Result<Vec<u8>>>", "FutureResult<Vec<u8>, Error>");
 
-    assertThat(CommandLineResult.in(tree, "hunt", ".").err()).contains("uses futures 0.1");
+    assertThat(
+            labrys(
+                "run . --deploy simulation --seed 1 --nodes 3 --time 5s --rate 20 --faults none",
+                0))
+        .startsWith("VALID");
   }
 
   @Test

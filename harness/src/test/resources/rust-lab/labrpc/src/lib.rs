@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use futures::channel::{mpsc, oneshot};
 use futures::executor::block_on;
+use futures::future;
 
 #[derive(Debug)]
 pub enum Error {
@@ -68,7 +69,7 @@ impl ServerBuilder {
 pub struct Server(Handler);
 
 impl Server {
-    async fn dispatch(&self, method: &'static str, request: &[u8]) -> Result<Vec<u8>> {
-        Ok(self.0(method, &String::from_utf8_lossy(request)).into())
+    fn dispatch(&self, method: &'static str, request: &[u8]) -> future::Ready<Result<Vec<u8>>> {
+        future::ok(self.0(method, &String::from_utf8_lossy(request)).into())
     }
 }
