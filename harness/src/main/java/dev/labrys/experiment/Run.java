@@ -13,6 +13,8 @@ import dev.labrys.history.Event;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.report.RunReport;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sim.CrashPoints;
 import dev.labrys.sim.Simulation;
 import dev.labrys.sim.Trace;
 import java.io.Closeable;
@@ -210,6 +212,9 @@ public final class Run {
                 simulation -> {
                   simulation.observe(printed);
                   trace.ifPresent(lines -> simulation.observe(new Trace(lines)));
+                  if (simulation.features().contains(Feature.PROCESS)) {
+                    trace.map(CrashPoints::tracing).ifPresent(simulation::observe);
+                  }
                   preparation.accept(simulation);
                 });
     printed.save(folder.nodes());

@@ -119,9 +119,11 @@ final class CrashPointScenarios {
   /// Ends with a failover, so that the cluster depends on the nodes that have recovered.
   private static Experiment withFailover(RunBuilder run, List<Step> steps, double end) {
     List<Step> all = new ArrayList<>(steps);
+    // The search for a leader would wait until a stalled disk has completed its sync.
+    Target target = run.cluster().nodes() == 1 ? ALL : LEADER;
     run
         .cluster()
-        .possible(List.of(ISOLATE.on(LEADER), POWER_LOSS.on(LEADER), KILL.on(LEADER)))
+        .possible(List.of(ISOLATE.on(LEADER), POWER_LOSS.on(target), KILL.on(target)))
         .stream()
         .findFirst()
         .map(fault ->

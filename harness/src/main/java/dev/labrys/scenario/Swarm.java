@@ -13,6 +13,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.system.file.SystemUnderTest;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.IntToDoubleFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -39,6 +41,9 @@ public final class Swarm {
   /// The first simulated run of a rare scenario is due as if it had this weight. At the very start,
   /// those runs would take half of a short hunt.
   private static final int MIN_FIRST_WEIGHT = 12;
+
+  /// The most runs that the heaviest scenario of simulated servers gets for each of the second.
+  private static final int MAX_WEIGHT_RATIO = 2;
 
   private final ClusterPlan cluster;
   private final OptionalInt nodes;
@@ -190,6 +195,9 @@ public final class Swarm {
   public Stream<Slot> slots(Seed seed) {
     List<Scenario> scenarios = scenarios();
     double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
+    if (Profile.of(cluster).simulatesServers()) {
+      limitHeaviest(weights);
+    }
     long[] counts = new long[weights.length];
     double firstPass =
         Profile.of(cluster).isSimulated() ? 1.0 / (MIN_FIRST_WEIGHT * SAMPLE_SIZE) : 0;
@@ -204,6 +212,14 @@ public final class Swarm {
       RandomGenerator random = seed.stream(scenario.name() + " " + ++counts[next]);
       return new Slot(LongStream.of(counts).sum(), scenario, random.nextInt(Integer.MAX_VALUE));
     });
+  }
+
+  /// A weight that makes up for a rare kind of cluster would crowd out all other scenarios in a
+  /// system that has only that kind.
+  private static void limitHeaviest(double[] weights) {
+    double[] sorted = DoubleStream.of(weights).sorted().toArray();
+    double limit = MAX_WEIGHT_RATIO * sorted[Math.max(0, sorted.length - 2)];
+    Arrays.setAll(weights, i -> Math.min(weights[i], limit));
   }
 
   public Experiment draw(Slot slot) {

@@ -74,7 +74,14 @@ final class SimulatedBinariesTest {
 
     assertThat(run.exitCode()).as(run.toString()).isOne();
     assertThat(run.out())
-        .contains("n1 is killed right after the creation of id", "the ID is empty");
+        .contains(
+            "n1 is killed right after the creation of id",
+            "n1 is seen to have exited",
+            "the ID is empty");
+    assertThat(
+            CommandLineResult.in(folder, "replay", firstRun().toString(), "--trust", "--trace")
+                .out())
+        .contains("n1 file operation=the creation of id");
   }
 
   @ParameterizedTest
@@ -121,6 +128,7 @@ final class SimulatedBinariesTest {
   @ParameterizedTest
   @CsvSource({
     "unknown-call, inotify_init1",
+    "refused-call, a call of memfd_create",
     "spin, loop without a system call",
     "system-file, reading /sys/block/sda/size"
   })
@@ -138,6 +146,14 @@ final class SimulatedBinariesTest {
         StandardOpenOption.APPEND);
 
     assertThat(simulate(RUN + " --set behavior=unknown-call").out()).startsWith("VALID");
+  }
+
+  @Test
+  void callThatMayFailDoesNotExcuseAnExit() throws IOException {
+    Files.writeString(
+        folder.resolve("store.yaml"), "refused-calls: [memfd_create]\n", StandardOpenOption.APPEND);
+
+    assertThat(simulate(RUN + " --set behavior=refused-call").out()).startsWith("INVALID");
   }
 
   @Test

@@ -103,6 +103,15 @@ final class SwarmTest {
   }
 
   @Test
+  void firstStartsDoNotCrowdOutTheOtherScenariosOfASingleServer() {
+    ClusterPlan etcd = new ClusterPlan("etcd", Deployment.SIMULATION, 1, Settings.NONE);
+
+    assertThat(new Swarm(etcd, OptionalInt.of(1), Capabilities.all()).slots(new Seed(1)).limit(100))
+        .filteredOn(slot -> slot.scenario().equals(CrashPointScenarios.SOLE_FIRST_START))
+        .hasSizeBetween(10, 50);
+  }
+
+  @Test
   void weighsAScenarioByTheDrawnElectionTimeout() {
     Scenario slow =
         new Scenario("slow", "", new Scenario.Weight(1, 1, 9), List.of(), Mixed.SCENARIO.draw());

@@ -51,6 +51,8 @@ def answer(verb, key="", value=""):
         return "fail unsupported"
     if BEHAVIOR == "unknown-call":
         ctypes.CDLL(None).inotify_init1(0)
+    if BEHAVIOR == "refused-call" and ctypes.CDLL(None).memfd_create(b"value", 0) < 0:
+        os._exit(1)
     if BEHAVIOR == "crash-handler":
         ctypes.string_at(8)
     while BEHAVIOR == "spin":

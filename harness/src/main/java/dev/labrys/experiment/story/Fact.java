@@ -81,6 +81,9 @@ sealed interface Fact {
   /// A node has panicked at the end of its step.
   record Panic() implements Fact {}
 
+  /// Polling has shown that a node has exited by itself.
+  record Exit(String node) implements Fact {}
+
   /// Polling has shown a leader.
   record Leader(String node, long term) implements Fact {}
 

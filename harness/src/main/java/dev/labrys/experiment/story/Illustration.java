@@ -161,7 +161,10 @@ final class Illustration {
   private int position(Line line) {
     Moment own = line.moment();
     boolean isAfterItsTime =
-        line.kind() == Story.Kind.VIOLATION || line.kind() == Story.Kind.OUTPUT;
+        line.kind() == Story.Kind.VIOLATION
+            || line.kind() == Story.Kind.OUTPUT
+            // Without steps of the nodes, the fault also stands for their stops and starts.
+            || (line.kind() == Story.Kind.FAULT && !facts.hasSteps());
     long nanos = originNanos + line.nanos() + (isAfterItsTime ? 1 : 0);
     int low = 0;
     for (int high = moments.size(); low < high; ) {

@@ -80,6 +80,7 @@ final class Selection {
       slice.ranks().forEach(this::addMoment);
       addFaults();
       addLosses();
+      addFirstExit();
       if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
         addLeaders();
       }
@@ -404,6 +405,23 @@ final class Selection {
                     facts.fileOperation(node, nanos))));
       }
     }
+  }
+
+  /// A failed restart is certain only long after that.
+  private void addFirstExit() {
+    facts.events().all(Entry.Exited.class).stream()
+        .filter(exit ->
+            violation.kind() == Violation.Kind.FAILED_RESTART
+                && violation.nodes().contains(exit.entry().node()))
+        .findFirst()
+        .ifPresent(exit ->
+            lines.add(
+                new Line(
+                    Line.CAUSE,
+                    exit.nanos(),
+                    facts.number(exit.entry().node()),
+                    Story.Kind.EVENT,
+                    new Fact.Exit(exit.entry().node()))));
   }
 
   private void addLosses() {

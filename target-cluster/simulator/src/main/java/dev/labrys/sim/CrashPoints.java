@@ -63,6 +63,20 @@ public final class CrashPoints implements Observer {
 
   CrashPoints() {}
 
+  /// Returns an observer that adds the file operations of servers to a trace.
+  public static Observer tracing(Consumer<Trace.Line> lines) {
+    CrashPoints points = new CrashPoints();
+    return new Observer() {
+      @Override
+      public void output(long nanos, int node, Output output) {
+        points.output(nanos, node, output);
+        if (!points.operation.isEmpty()) {
+          lines.accept(new Trace.Line(nanos, node, "file", Map.of("operation", points.operation)));
+        }
+      }
+    };
+  }
+
   /// Sets the listener for each crash right after a file operation.
   public void onCrash(Consumer<Entry> listener) {
     onCrash = listener;
@@ -109,6 +123,10 @@ public final class CrashPoints implements Observer {
     if (output instanceof Output.Append(String file, byte[] changes)
         && file.equals(NodeDevices.JOURNAL)) {
       observe(disk(node), Journal.first(changes));
+    } else if (output instanceof Output.Replace(String file, byte[] survivors)
+        && file.equals(NodeDevices.JOURNAL)) {
+      // A power loss may have undone renames.
+      Journal.decode(survivors).forEach(disk(node).names::apply);
     }
   }
 

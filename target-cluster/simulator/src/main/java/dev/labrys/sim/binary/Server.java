@@ -244,7 +244,7 @@ final class Server implements Node {
     } else {
       emit(
           new Output.Abort(
-              "n%d exited with code %d. Its last output:\n%s\nIf that does not explain it: the simulation had just refused %s. Supply a missing file in the field 'simulated-files', and write only below {data} or $TMPDIR"
+              "n%d exited with code %d. Its last output:\n%s\nIf that does not explain it: the simulation had just refused %s. Supply a missing file in the field 'simulated-files', list a call that the server can do without in 'refused-calls', and write only below {data} or $TMPDIR"
                   .formatted(machine.number(), code, tail(MAX_QUOTED), String.join(", ", gaps))));
     }
   }

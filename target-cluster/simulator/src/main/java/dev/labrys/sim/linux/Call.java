@@ -213,6 +213,16 @@ final class Call {
     return length;
   }
 
+  /// Fails a call that Linux would perform. An exit soon afterward is then not the program's fault,
+  /// unless the user has chosen to let the call fail.
+  void refuseIf(boolean condition, Errno errno) throws SystemError {
+    String name = CallNames.name(number);
+    if (condition && !machine.installation.refusedCalls().contains(name) && !process.isCrashing()) {
+      machine.files.addGap("a call of " + name);
+    }
+    errno.failIf(condition);
+  }
+
   /// Ends the run, so that a gap in the model does not look like a bug in the program, unless the
   /// user has chosen to let the call fail.
   long unsupported() throws SystemError {

@@ -24,13 +24,15 @@ final class CallTable {
     FileCalls.register(this);
     SocketCalls.register(this);
     PollCalls.register(this);
-    // Programs have a fallback for these, because older kernels and sandboxes lack them.
+    // C libraries and runtimes hide the lack of these.
+    on(
+        "clone3 rseq statx membarrier faccessat2 fchmodat2 pidfd_open epoll_pwait2 close_range"
+            + " get_mempolicy mbind",
+        _ -> -Errno.ENOSYS.number());
+    // Most programs have a fallback for these, because older kernels and sandboxes lack them.
     refuse(
-        "clone3 rseq statx io_uring_setup membarrier copy_file_range faccessat2 fchmodat2 openat2"
-            + " pidfd_open epoll_pwait2 close_range get_mempolicy mbind sendmmsg preadv2 pwritev2",
-        Errno.ENOSYS);
-    refuse(
-        "landlock_create_ruleset seccomp bpf perf_event_open userfaultfd memfd_create",
+        "io_uring_setup copy_file_range openat2 sendmmsg preadv2 pwritev2 landlock_create_ruleset"
+            + " seccomp bpf perf_event_open userfaultfd memfd_create",
         Errno.ENOSYS);
     refuse("sendfile splice", Errno.EINVAL);
     refuse(
@@ -62,6 +64,6 @@ final class CallTable {
   }
 
   private void refuse(String names, Errno errno) {
-    on(names, _ -> -errno.number());
+    command(names, call -> call.refuseIf(true, errno));
   }
 }

@@ -150,7 +150,7 @@ final class FileCalls {
   }
 
   private static void allocate(Call call) throws IOException {
-    Errno.EOPNOTSUPP.failIf(call.has(1, ~FALLOC_FL_KEEP_SIZE));
+    call.refuseIf(call.has(1, ~FALLOC_FL_KEEP_SIZE), Errno.EOPNOTSUPP);
     long end = call.word(2) + call.word(3);
     if (call.integer(1) == 0 && end > file(call).inode.size()) {
       file(call).resize(end);

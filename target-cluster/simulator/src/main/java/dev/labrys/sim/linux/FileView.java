@@ -93,7 +93,7 @@ public final class FileView {
     return taken;
   }
 
-  private void addGap(String gap) {
+  void addGap(String gap) {
     if (gaps.size() < MAX_GAPS && gaps.putIfAbsent(gap, machine.clock().nowNanos()) == null) {
       newGaps.add(gap);
     }

@@ -143,7 +143,7 @@ final class PathCalls {
   }
 
   private static long open(Call call, Path path, int flags) throws IOException {
-    Errno.EOPNOTSUPP.failIf((flags & O_TMPFILE) != 0);
+    call.refuseIf((flags & O_TMPFILE) != 0, Errno.EOPNOTSUPP);
     Errno.ENOTDIR.failIf((flags & O_DIRECTORY) != 0 && !status(call, path, true).isDirectory());
     DescriptorTable table = call.process.descriptors;
     return switch (path.toString()) {
