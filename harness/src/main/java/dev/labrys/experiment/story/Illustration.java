@@ -163,8 +163,8 @@ final class Illustration {
     boolean isAfterItsTime =
         line.kind() == Story.Kind.VIOLATION
             || line.kind() == Story.Kind.OUTPUT
-            // Without steps of the nodes, the fault also stands for their stops and starts.
-            || (line.kind() == Story.Kind.FAULT && !facts.hasSteps());
+            // Without steps of the nodes, a fault also stands for their stops and starts.
+            || (!facts.hasSteps() && slice.ranks().isEmpty());
     long nanos = originNanos + line.nanos() + (isAfterItsTime ? 1 : 0);
     int low = 0;
     for (int high = moments.size(); low < high; ) {
