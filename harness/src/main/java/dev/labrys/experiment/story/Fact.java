@@ -81,7 +81,7 @@ sealed interface Fact {
   /// A node has panicked at the end of its step.
   record Panic() implements Fact {}
 
-  /// Polling has shown that a node has exited by itself.
+  /// Polling has shown that a node has exited without being asked to.
   record Exit(String node) implements Fact {}
 
   /// Polling has shown a leader.
