@@ -12,7 +12,7 @@
   <description>The command line: runs, hunts, suites and reproductions.</description>
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->
-    <test.classes-at-once>4</test.classes-at-once>
+    <test.classes-at-once>3</test.classes-at-once>
   </properties>
   <dependencies>
     <dependency>
