@@ -79,11 +79,30 @@ static uint64_t hash_of(unsigned short type, struct raft_buffer data)
     return type == RAFT_BARRIER ? type : labrys_hash(bytes_of(data)) + type;
 }
 
+/* The library exports no decoder. After a version byte and a count of 8 bytes, each server has a
+ * little-endian ID of 8 bytes, a null-terminated address, and a role byte. */
+static void report_configuration(raft_index index, const char *encoded)
+{
+    struct labrys_nodes voters = {0};
+    const char *server = encoded + 1 + sizeof(uint64_t);
+    for (int i = 0; i < encoded[1]; i++) {
+        const char *role = strchr(server + sizeof(uint64_t), '\0') + 1;
+        if (*role == RAFT_VOTER) {
+            voters.ids[voters.count++] = server[0];
+        }
+        server = role + 1;
+    }
+    labrys_config(index, &voters, NULL);
+}
+
 static void report_entries(const struct node *node, raft_index from)
 {
     for (raft_index index = from; index <= storage_last_index(&node->storage); index++) {
         const struct raft_entry *entry = storage_entry(&node->storage, index);
         labrys_entry(index, entry->term, hash_of(entry->type, entry->buf));
+        if (entry->type == RAFT_CHANGE) {
+            report_configuration(index, entry->buf.base);
+        }
     }
 }
 
@@ -670,7 +689,7 @@ int main(void)
         .malloc = heap_malloc, .free = heap_free, .calloc = heap_calloc, .realloc = heap_realloc};
     raft_heap_set(&heap);
     return labrys_main(&(struct labrys_handlers){
-        .features = "state log apply durable messages members transfer",
+        .features = "state log apply durable messages members config-at-append transfer",
         .start = on_start, .request = on_request, .message = on_message, .timer = on_timer,
         .synced = on_synced, .members = on_members, .transfer = on_transfer});
 }

@@ -110,7 +110,7 @@ final class Journal implements RaftStore {
   @Override
   public void persistLogEntries(List<LogEntry> entries) {
     for (LogEntry entry : entries) {
-      out.accept(Reporter.entry(entry));
+      out.appended(entry);
       write(entry);
     }
   }

@@ -64,6 +64,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
             Feature.DURABLE,
             Feature.MESSAGES,
             Feature.MEMBERS,
+            Feature.CONFIG_AT_APPEND,
             Feature.TRANSFER,
             Feature.SNAPSHOT,
             Feature.FLEXIBLE));

@@ -58,7 +58,7 @@ final class Reporter implements Consumer<Output> {
         outputs.accept(new Event.Snapshot(snapshotIndex, log.snapshotEntry().getTerm()));
       }
       for (long i = snapshotIndex + 1; isReplaced && i <= log.lastLogOrSnapshotIndex(); i++) {
-        outputs.accept(entry(log.getLogEntry(i)));
+        report(log.getLogEntry(i));
       }
       if (isReplaced && state != null) {
         durable();
@@ -94,7 +94,21 @@ final class Reporter implements Consumer<Output> {
     accept(new Event.Apply(index, entry(raft.log().getLogEntry(index)).hash()));
   }
 
-  static Event.Entry entry(LogEntry entry) {
+  void appended(LogEntry entry) {
+    poll();
+    report(entry);
+  }
+
+  private void report(LogEntry entry) {
+    outputs.accept(entry(entry));
+    if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
+      outputs.accept(
+          new Event.Config(
+              entry.getIndex(), new Event.Members(numbers(change.getVotingMembers()), List.of())));
+    }
+  }
+
+  private static Event.Entry entry(LogEntry entry) {
     Object content =
         entry.getOperation() instanceof UpdateRaftGroupMembersOp change
             ? numbers(change.getVotingMembers())

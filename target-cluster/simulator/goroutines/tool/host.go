@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -87,6 +88,8 @@ func (r *relay) step(line string) {
 // host serves the simulator over its pipes.
 func host(program string) {
 	runtime.GOMAXPROCS(1)
+	// The stack of the relay would not explain a hang.
+	signal.Ignore(syscall.SIGQUIT)
 	r := newRelay(program)
 	inputs, outputs, err := wire.Connect()
 	check(err)

@@ -69,6 +69,7 @@ mod store;
 pub mod tokio;
 
 use std::collections::BTreeMap;
+use std::ffi::c_int;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Write};
 use std::marker::PhantomData;
@@ -140,6 +141,25 @@ fn report_panics() {
     }));
 }
 
+/// Prints the stack on SIGQUIT, which Labrys sends when a step hangs.
+fn report_hangs() {
+    const SIGQUIT: c_int = 3;
+    unsafe extern "C" {
+        fn signal(number: c_int, handler: extern "C" fn(c_int)) -> usize;
+    }
+    extern "C" fn print_stack(_: c_int) {
+        IS_ABORTING.store(true, Relaxed);
+        eprintln!(
+            "{}",
+            stack::describe("Stack (most recent call first):", None).replace('\t', "\n")
+        );
+        std::process::exit(2)
+    }
+    // SAFETY: the handler is not async-signal-safe, but it never returns to the interrupted code,
+    // and Labrys kills the process if it deadlocks.
+    unsafe { signal(SIGQUIT, print_stack) };
+}
+
 /// The running nodes, by their numbers.
 #[doc(hidden)]
 pub type Nodes<N> = BTreeMap<u64, (Arc<Env>, N)>;
@@ -167,6 +187,7 @@ impl<N: Node> Host<N> {
 
     /// Handles inputs until all nodes have stopped. Returns false if the connection has closed.
     fn serve_nodes(&mut self) -> io::Result<bool> {
+        report_hangs();
         let (mut nodes, mut line) = (BTreeMap::new(), String::new());
         while self.inputs.read_line(&mut line)? > 0 {
             if line.starts_with("debug ") {

@@ -18,7 +18,7 @@ use openraft::{Config, EmptyNode, LinearizerOption, RaftMetrics, ReadPolicy, ali
 use crate::machine::{Machine, SnapshotData};
 use crate::{Command, Node, refuse};
 
-pub const FEATURES: &str = "state log apply durable messages members learners campaign transfer snapshot read-index always-replies disk-errors";
+pub const FEATURES: &str = "state log apply durable messages members learners config-at-append campaign transfer snapshot read-index always-replies disk-errors";
 
 openraft::declare_raft_types!(pub Types: D = Command, Node = EmptyNode, LeaderId = LeaderId<u64, u64>);
 

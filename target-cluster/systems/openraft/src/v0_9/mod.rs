@@ -11,7 +11,7 @@ use openraft::{AnyError, CommittedLeaderId, Config, EmptyNode, RaftMetrics, Stor
 
 use crate::{Command, Node, refuse};
 
-pub const FEATURES: &str = "state log apply durable messages members learners campaign snapshot read-index always-replies disk-errors";
+pub const FEATURES: &str = "state log apply durable messages members learners config-at-append campaign snapshot read-index always-replies disk-errors";
 
 openraft::declare_raft_types!(pub Types: D = Command, R = String, NodeId = u64, Node = EmptyNode,
     Entry = Entry, SnapshotData = Cursor<Vec<u8>>, AsyncRuntime = openraft::TokioRuntime);

@@ -5,10 +5,12 @@ self.random instead of the modules time and random, and don't use threads, socke
 """
 
 import base64
+import faulthandler
 import hashlib
 import os
 import pdb
 import random
+import signal
 import socket
 import sys
 import traceback
@@ -150,6 +152,7 @@ def serve(node_class, features=()):
     """Hosts all nodes until the simulator disconnects."""
     if "LABRYS_INPUT" not in os.environ:
         raise SystemExit("LABRYS_INPUT is not set: name this program under 'simulate' in a system file")
+    faulthandler.register(signal.SIGQUIT, all_threads=False)
     nodes = {}
     inputs = open(os.environ["LABRYS_INPUT"], encoding="utf-8", newline="\n")
     with inputs, open(os.environ["LABRYS_OUTPUT"], "w", encoding="utf-8") as outputs:

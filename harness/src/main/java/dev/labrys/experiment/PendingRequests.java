@@ -2,25 +2,34 @@ package dev.labrys.experiment;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.record.Entry;
+import dev.labrys.record.RunRecorder;
 import dev.labrys.record.node.Observer;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.Simulation;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/// Tracks the client and admin requests that running nodes have not answered.
+/// Records the client and admin requests that running nodes leave unanswered for a recovery bound.
 final class PendingRequests implements Observer {
   private final Map<Long, Entry.Unanswered> pending = new LinkedHashMap<>();
 
-  boolean isEmpty() {
-    return pending.isEmpty();
+  private final Simulation simulation;
+  private final RunRecorder recorder;
+  private final long boundNanos;
+
+  PendingRequests(Simulation simulation, RunRecorder recorder) {
+    this.simulation = simulation;
+    this.recorder = recorder;
+    this.boundNanos = recorder.events().setup().recoveryNanos();
   }
 
-  Optional<Entry.Unanswered> oldest() {
-    return pending.values().stream().findFirst();
+  /// Waits for all replies, for at most a recovery bound.
+  void await() {
+    simulation.runUntil(pending::isEmpty, simulation.nowNanos() + boundNanos);
+    pending.values().stream().findFirst().ifPresent(recorder::record);
   }
 
   @Override
@@ -43,13 +52,17 @@ final class PendingRequests implements Observer {
   }
 
   private void add(long nanos, int node, long id, String request) {
-    pending.put(id, new Entry.Unanswered(NodeId.numbered(node).name(), request, nanos));
+    pending.put(id, new Entry.Unanswered(NodeId.numbered(node).name(), request, nanos, 0));
   }
 
   @Override
   public void output(long nanos, int node, Output output) {
     if (output instanceof Output.Reply reply) {
-      pending.remove(reply.id());
+      Entry.Unanswered request = pending.remove(reply.id());
+      // Unrelated requests may have released it.
+      if (request != null && nanos - request.fromNanos() >= boundNanos) {
+        recorder.record(request);
+      }
     }
   }
 

@@ -105,6 +105,12 @@ final class RunPhases implements ClientPool.Listener {
 
   /// Performs all phases.
   void run(FaultPlan plan, Connector connector) throws IOException, InterruptedException {
+    run(plan, connector, () -> {});
+  }
+
+  /// Performs all phases, and calls `afterLoad` when the clients have stopped.
+  void run(FaultPlan plan, Connector connector, Runnable afterLoad)
+      throws IOException, InterruptedException {
     try (monitor) {
       progress.step("testing");
       progress.startLoad(monitor::leader);
@@ -121,6 +127,7 @@ final class RunPhases implements ClientPool.Listener {
         monitor.start();
         load(plan.plan(), clients);
       }
+      afterLoad.run();
       progress.step("auditing the data");
       Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
       new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();

@@ -12,6 +12,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.Tolerance;
+import dev.labrys.experiment.audit.Connector;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.FaultKind;
@@ -216,26 +217,38 @@ final class SimulatedRun {
       throws IOException, InterruptedException {
 
     FaultPlan plan = FaultPlan.of(context, cluster);
-    PendingRequests requests = new PendingRequests();
+    PendingRequests requests = new PendingRequests(simulation, recorder);
     if (simulation.features().contains(Feature.ALWAYS_REPLIES)) {
       simulation.observe(requests);
     }
     simulation.start();
     SimTimeline timeline = new SimTimeline(simulation);
+    Connector connector =
+        (nodes, routing, operations, listener) ->
+            ClientPool.simulated(
+                nodes.stream()
+                    .map(node -> client(simulation, cluster.nodes().indexOf(node) + 1, routing))
+                    .toList(),
+                timeline,
+                operations,
+                listener);
     phases(simulation, cluster, timeline, recorder)
-        .run(
-            plan,
-            (nodes, routing, operations, listener) ->
-                ClientPool.simulated(
-                    nodes.stream()
-                        .map(node -> client(simulation, cluster.nodes().indexOf(node) + 1, routing))
-                        .toList(),
-                    timeline,
-                    operations,
-                    listener));
-    simulation.runUntil(
-        requests::isEmpty, simulation.nowNanos() + experiment.nemesis().recovery().toNanos());
-    requests.oldest().ifPresent(recorder::record);
+        .run(plan, connector, () -> awaitReplies(simulation, requests, recorder));
+    requests.await();
+  }
+
+  /// Precedes the audit, whose elections would free a node that is stuck.
+  private void awaitReplies(Simulation simulation, PendingRequests requests, RunRecorder recorder) {
+    if (!context.isStopped()
+        && experiment.cluster().tolerances().contains(Tolerance.IDLE_PERIODS)
+        && recorder.events().permanentFaults().isEmpty()) {
+      requests.await();
+      if (simulation.features().contains(Feature.READ_INDEX)
+          && !simulation.features().contains(Feature.ALWAYS_REPLIES)
+          && system.usesKeyValueRequests()) {
+        ReadProbes.perform(simulation, recorder);
+      }
+    }
   }
 
   private void runBinaries(

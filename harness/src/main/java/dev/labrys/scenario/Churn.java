@@ -5,6 +5,7 @@ import static dev.labrys.nemesis.FaultKind.DEMOTE;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.FaultKind.RETIRE;
 import static dev.labrys.nemesis.FaultKind.TRANSFER;
 import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
 import static dev.labrys.nemesis.Target.Role.LEADER;
@@ -50,8 +51,9 @@ final class Churn {
         && draw.chance(40)) {
       return drawWithLostNode(run);
     }
-    if (run.cluster().nodes() > 2 && run.cluster().allows(DEMOTE.on(ONE)) && draw.chance(25)) {
-      return drawWithLastingLearner(run);
+    List<Fault> lasting = run.cluster().possible(List.of(DEMOTE.on(ONE), RETIRE.on(ONE)));
+    if (run.cluster().nodes() > 2 && !lasting.isEmpty() && draw.chance(35)) {
+      return drawWithLastingChange(run, draw.anyOf(lasting).kind());
     }
     double end = draw.any(12, 20);
     List<Step> steps = new ArrayList<>();
@@ -99,15 +101,16 @@ final class Churn {
         plan, end, nodes.get(1), List.of(Situation.MIXED_CONFIGURATIONS), draw.between(6, end));
   }
 
-  /// One node is demoted for good, often while it is away. Its promotion would repair a learner
-  /// that is stuck.
-  private static Experiment drawWithLastingLearner(RunBuilder run) {
+  /// One node is demoted or removed for good, often while it is away. Reverting the change would
+  /// repair a learner that is stuck, and hide a change that is always refused.
+  private static Experiment drawWithLastingChange(RunBuilder run, FaultKind kind) {
     Draw draw = run.draw();
     double end = 8;
-    Target learner = Target.of(List.of(run.steps().shuffledNodes().getFirst()));
+    Target node = Target.of(List.of(run.steps().shuffledNodes().getFirst()));
+    Fault change = kind.on(node);
     List<Step> steps = new ArrayList<>(run.steps().background(end));
-    steps.add(run.steps().after(draw.between(0.1, 2), Steps.begin(DEMOTE.on(learner))));
-    for (Fault absence : run.cluster().possible(List.of(draw.any(ISOLATE, KILL).on(learner)))) {
+    steps.add(run.steps().after(draw.between(0.1, 2), Steps.begin(change)));
+    for (Fault absence : run.cluster().possible(List.of(draw.any(ISOLATE, KILL).on(node)))) {
       steps.add(inject(absence, draw.range(1, 4)).until(draw.nanos(end), draw.range(0.2, 2)));
     }
     run.steps().singleFailover(draw.between(2, end - Steps.MAX_FAILOVER)).ifPresent(steps::add);
@@ -115,6 +118,8 @@ final class Churn {
         new Plan(
             List.of(Steps.batch(steps).at(draw.nanos(run.cluster().profile().warmUp))),
             new Plan.Ending(
-                draw.nanos(end), List.of(DEMOTE.on(learner)), Plan.Ending.UNTIL_RECOVERED)));
+                draw.nanos(end),
+                kind == DEMOTE ? List.of(change) : List.of(),
+                Plan.Ending.UNTIL_RECOVERED)));
   }
 }

@@ -105,16 +105,20 @@ record DrawnCluster(
     }
     if (!fault.avoids(notTolerated)
         || (fault.hazards().contains(Hazard.CLOCK) && !tolerances.contains(Tolerance.CLOCK_SKEW))
-        || (fault.changesMembers()
-            && !tolerances.contains(
-                fault.has(FaultEffect.RETIRES_NODE)
-                    ? Tolerance.REPLACEMENTS
-                    : Tolerance.MEMBERSHIP_CHANGES))) {
+        || (fault.changesMembers() && !toleratesChange(fault))) {
       return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
     }
     return Feasible.unsupported(List.of(fault), capabilities).stream()
         .map(Feasible.Unsupported::reason)
         .findFirst();
+  }
+
+  /// A server that is removed for good may need an operator to shut it down.
+  private boolean toleratesChange(Fault change) {
+    boolean readmits = tolerances.contains(Tolerance.MEMBERSHIP_CHANGES);
+    return change.has(FaultEffect.RETIRES_NODE)
+        ? tolerances.contains(Tolerance.REPLACEMENTS) || (readmits && profile == Profile.SIMULATED)
+        : readmits;
   }
 
   private boolean affectsOnlyMinority(Fault fault) {

@@ -3,6 +3,10 @@ package dev.labrys.scenario;
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
+import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.FaultOption.DROP;
+import static dev.labrys.nemesis.FaultOption.DUPLICATE;
 import static dev.labrys.nemesis.Target.Role.ALL;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
@@ -14,7 +18,9 @@ import static dev.labrys.scenario.Steps.inject;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Percentage;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
@@ -32,7 +38,7 @@ final class Idle {
       new Scenario(
           "idle",
           "Clients are disconnected from the time of a fault until long after it",
-          new Scenario.Weight(30, 16, 16),
+          new Scenario.Weight(90, 16, 16),
           List.of(Need.tolerance(Tolerance.IDLE_PERIODS), Need.fault(DISCONNECT)),
           Idle::draw);
 
@@ -52,13 +58,28 @@ final class Idle {
               .at(draw.nanos(start + 1))
               .until(draw.nanos(HEALED), draw.range(0.3, 1)));
     }
+    // No later message makes up for one of the last that is lost.
+    Fault lossy =
+        UNRELIABLE
+            .on(ALL)
+            .with(DROP, Percentage.of(30))
+            .with(DUPLICATE, Percentage.of(0))
+            .with(DELAY_RANGE, draw.upTo(0.05));
+    if (draw.chance(50) && run.cluster().allows(lossy)) {
+      steps.add(inject(lossy, draw.exactly(Steps.MAX_FAILOVER)).at(draw.nanos(start)));
+    }
+    boolean isSimulated = run.cluster().profile().isSimulated();
     return run.build(
         new Plan(
             List.of(batch(steps)),
             new Plan.Ending(
                 draw.nanos(end),
                 List.of(),
-                run.cluster().profile().isSimulated() ? Plan.Ending.UNTIL_RECOVERED : 0)));
+                isSimulated ? Plan.Ending.UNTIL_RECOVERED : 0,
+                isSimulated && draw.chance(90)
+                    ? List.of(new Condition(Condition.Kind.SETTLED, 1))
+                    : List.of(),
+                draw.nanos(start + Steps.MAX_FAILOVER))));
   }
 
   /// Draws an adversary, or a fault and a failover as the last requests arrive, or a quick restart

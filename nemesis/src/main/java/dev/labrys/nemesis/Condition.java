@@ -30,6 +30,8 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
     ELECTION,
     /// There is no leader.
     LEADERLESS,
+    /// All nodes have applied the whole log of their leader, and owe no reply.
+    SETTLED,
     /// The leader has at least `count` uncommitted entries.
     UNCOMMITTED,
     /// A node has a newer snapshot.
@@ -75,6 +77,7 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
       case STEP -> false; // Polling does not show steps.
 
       case ELECTION -> now.leaderTerm() > before.leaderTerm();
+      case SETTLED -> now.isSettled();
       case LEADERLESS -> now.leaderTerm() < 0;
       case UNCOMMITTED -> now.uncommitted() >= count;
       case SNAPSHOT ->
@@ -105,9 +108,9 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
       }
     }
     throw new InvalidInputException(
-        "\"%s\" is not a condition; expected election, leaderless, uncommitted=3, snapshot,"
+        "\"%s\" is not a condition; expected election, leaderless, settled, uncommitted=3,"
                 .formatted(text)
-            + " operations=1000 or, in simulation, step or a situation such as split-vote");
+            + " snapshot, operations=1000 or, in simulation, step or a situation such as split-vote");
   }
 
   @Override

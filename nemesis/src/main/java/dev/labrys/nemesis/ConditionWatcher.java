@@ -82,7 +82,7 @@ final class ConditionWatcher implements PlanEnvironment.Watch {
 
   private void poll(Consumer<Observation> onDone) {
     AtomicReference<Observation> observed =
-        new AtomicReference<>(Observation.of(new TreeMap<>(), operations.getAsLong()));
+        new AtomicReference<>(Observation.of(new TreeMap<>(), false, operations.getAsLong()));
     long start = timeline.nowNanos();
     timeline.perform(
         "poll conditions",
@@ -99,6 +99,9 @@ final class ConditionWatcher implements PlanEnvironment.Watch {
     for (NodeId node : nodes) {
       cluster.status(node).ifPresent(reported -> statuses.put(node, reported));
     }
-    return Observation.of(statuses, operations.getAsLong());
+    return Observation.of(
+        statuses,
+        statuses.size() == nodes.size() && !cluster.owesReplies(),
+        operations.getAsLong());
   }
 }

@@ -2,6 +2,7 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.record.NodeStatus;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -12,9 +13,14 @@ import java.util.TreeMap;
 /// @param leaderTerm the highest term that has a leader, or -1
 /// @param uncommitted the number of uncommitted entries in that leader's log, or -1 if unknown
 /// @param snapshots the last index in each node's snapshot, for the nodes that report it
+/// @param isSettled whether [Condition.Kind#SETTLED] holds
 /// @param operations the number of client operations completed so far
 record Observation(
-    long leaderTerm, long uncommitted, SortedMap<NodeId, Long> snapshots, long operations) {
+    long leaderTerm,
+    long uncommitted,
+    SortedMap<NodeId, Long> snapshots,
+    boolean isSettled,
+    long operations) {
 
   Observation {
     snapshots = Collections.unmodifiableSortedMap(new TreeMap<>(snapshots));
@@ -22,11 +28,14 @@ record Observation(
 
   /// Returns a copy with the given number of completed operations.
   Observation withOperations(long completed) {
-    return new Observation(leaderTerm, uncommitted, snapshots, completed);
+    return new Observation(leaderTerm, uncommitted, snapshots, isSettled, completed);
   }
 
   /// Combines the statuses of the nodes that responded.
-  static Observation of(SortedMap<NodeId, NodeStatus> statuses, long operations) {
+  ///
+  /// @param haveAllReplied whether all nodes responded, and owe no other reply
+  static Observation of(
+      SortedMap<NodeId, NodeStatus> statuses, boolean haveAllReplied, long operations) {
     long term = -1;
     long uncommitted = -1;
     SortedMap<NodeId, Long> snapshots = new TreeMap<>();
@@ -41,6 +50,21 @@ record Observation(
         snapshots.put(entry.getKey(), log.snapshot());
       }
     }
-    return new Observation(term, uncommitted, snapshots, operations);
+    return new Observation(
+        term,
+        uncommitted,
+        snapshots,
+        haveAllReplied && haveConverged(statuses.values()),
+        operations);
+  }
+
+  private static boolean haveConverged(Collection<NodeStatus> statuses) {
+    return statuses.stream()
+        .filter(status -> status.isLeader() && status.log().isKnown())
+        .anyMatch(leader ->
+            statuses.stream()
+                .allMatch(status ->
+                    status.term() == leader.term()
+                        && status.log().applied() == leader.log().last()));
   }
 }

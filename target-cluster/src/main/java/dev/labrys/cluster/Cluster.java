@@ -242,6 +242,11 @@ public interface Cluster extends AutoCloseable {
   /// ready. Some servers are ready only once they reach a quorum. This method must not block.
   default void expectHalt(NodeId node) {}
 
+  /// Returns whether a node that promises to answer every request is known to have one pending.
+  default boolean owesReplies() {
+    return false;
+  }
+
   /// Returns whether a node whose writes were made to fail may have stopped serving without an
   /// exit.
   default boolean mayHaveDisabledItself(NodeId node) throws IOException {

@@ -118,7 +118,14 @@ final class Selection {
     List<Operation> all = facts.operations();
     List<Operation> operations = all.subList(Math.max(0, all.size() - MAX_OPERATIONS), all.size());
     if (violation.kind() == Violation.Kind.UNANSWERED_REQUEST) {
-      Entry.Unanswered request = facts.events().entries(Entry.Unanswered.class).getFirst();
+      Entry.Unanswered request =
+          facts.events().all(Entry.Unanswered.class).stream()
+              .filter(each ->
+                  each.nanos() == violation.timeNanos()
+                      && violation.nodes().contains(each.entry().node()))
+              .findFirst()
+              .orElseThrow()
+              .entry();
       slice.unanswered(facts.number(request.node()), facts.originNanos() + request.fromNanos());
       addVerdict();
     } else if (violation.kind().isLiveness()) {

@@ -217,6 +217,12 @@ public final class SimCluster implements Cluster {
   }
 
   @Override
+  public boolean owesReplies() {
+    return simulation.features().contains(Feature.ALWAYS_REPLIES)
+        && simulation.nodes().stream().anyMatch(SimNode::hasCallers);
+  }
+
+  @Override
   public List<String> takeRemarks() {
     List<String> taken = List.copyOf(remarks);
     remarks.clear();

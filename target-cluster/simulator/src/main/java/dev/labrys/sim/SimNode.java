@@ -271,6 +271,10 @@ public final class SimNode {
     }
   }
 
+  boolean hasCallers() {
+    return !callers.isEmpty();
+  }
+
   /// Returns a number that identifies the node's current connections; -1 if it is down.
   long connections() {
     return isUp ? epoch : -1;

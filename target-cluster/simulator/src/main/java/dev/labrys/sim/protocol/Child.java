@@ -279,8 +279,9 @@ final class Child {
   }
 
   private Exhausted exhausted(Limit limit, String problem) {
+    String stack = limit == Limit.STEP_TIME ? process.describeStack() : "";
     close();
-    return new Exhausted(limit, true, problem + "\n" + describeStep());
+    return new Exhausted(limit, true, problem + "\n" + describeStep() + stack);
   }
 
   /// Closes the child, and returns the exception for a problem in its last step.

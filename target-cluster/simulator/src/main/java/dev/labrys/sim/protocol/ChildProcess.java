@@ -32,14 +32,25 @@ final class ChildProcess {
   private static final Pattern FATAL_ERROR =
       Pattern.compile("(?m)^(?:fatal error|panic): (?:.{0,300}\n){1,24}");
 
+  /// The main thread in the dumps of Go, of Java, and of the SDKs for Python and Rust.
+  private static final Pattern MAIN_STACK =
+      Pattern.compile(
+          "(?m)^(?:goroutine 1 |\"main\" |Stack \\(most recent).*\n((?:.{1,300}\n){1,24})");
+
+  private static final Duration STACK_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration STACK_POLL = Duration.ofMillis(200);
+
   private static final String ADDRESSES = "\\+0x.*|\\b\\w+=0x\\w+|0x[0-9a-f]{6,}";
 
   /// Runs its arguments, and kills their process group when standard input is closed. The kernel
-  /// closes that pipe even if this JVM is killed.
+  /// closes that pipe even if this JVM is killed. Each line sends them SIGQUIT, which they ignore
+  /// unless they handle it.
   private static final String SUPERVISOR =
       """
       exec 3<&0
-      (read -r _ <&3; kill -s KILL -- "-$$" || kill -s KILL "$$") >/dev/null 2>&1 &
+      trap '' QUIT
+      send() { kill -s "$1" -- "-$$" || kill -s "$1" "$$"; }
+      (while read -r _ <&3; do send QUIT; done; send KILL) >/dev/null 2>&1 &
       exec "$@" </dev/null 3<&-
       """;
 
@@ -113,6 +124,31 @@ final class ChildProcess {
             ? fatal.group().replaceAll(ADDRESSES, "")
             : new String(tail, StandardCharsets.UTF_8).strip();
     return text.isEmpty() ? "" : "; its last output:\n" + text;
+  }
+
+  /// Returns the stack of its main thread as the end of a message; empty if it prints none on
+  /// SIGQUIT. The process must be killed afterward.
+  synchronized String describeStack() {
+    drain();
+    StringBuilder dump = new StringBuilder();
+    try {
+      process.getOutputStream().write('\n');
+      process.getOutputStream().flush();
+      InputStream output = process.getInputStream();
+      for (long polls = STACK_TIMEOUT.dividedBy(STACK_POLL); polls > 0; polls--) {
+        Await.sleep(STACK_POLL);
+        int count = output.available();
+        dump.append(new String(output.readNBytes(count), StandardCharsets.UTF_8));
+        Matcher stack = MAIN_STACK.matcher(dump);
+        if (count == 0 && stack.find()) {
+          return "\nthe stack of its main thread:\n"
+              + stack.group(1).replaceAll(ADDRESSES, "").stripTrailing();
+        }
+      }
+    } catch (IOException _) {
+      // The process has exited.
+    }
+    return "";
   }
 
   /// Returns whether its last output reports a lack of resources, which may precede a fatal error.

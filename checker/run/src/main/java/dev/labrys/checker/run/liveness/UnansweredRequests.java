@@ -2,33 +2,43 @@ package dev.labrys.checker.run.liveness;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.record.Entry;
-import dev.labrys.record.RecordedFault;
+import dev.labrys.record.FaultEffect;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
 import java.util.List;
 import java.util.Optional;
 
 /// Finds a request that a node has left pending for a whole recovery bound on a healthy cluster,
-/// although it promises to answer each one. Clients don't show this, because they time out.
+/// although it promises to answer each one, or the request was repeated. Clients don't show this,
+/// because they time out.
 final class UnansweredRequests {
   private static final String CHECKER = "requests";
 
   private UnansweredRequests() {}
 
   static Optional<CheckResult> check(RunEvents events) {
-    long healedNanos =
-        events.faults().stream()
-            .filter(RecordedFault::wasStarted)
-            .mapToLong(RecordedFault::healedNanos)
-            .max()
-            .orElse(0);
     return events.all(Entry.Unanswered.class).stream()
         .filter(pending ->
-            pending.nanos() - Math.max(healedNanos, pending.entry().fromNanos())
+            pending.nanos()
+                    - Math.max(healedNanos(events, pending.nanos()), pending.entry().fromNanos())
                 >= events.setup().recoveryNanos())
         .findFirst()
         .map(pending -> new CheckResult.Violated(CHECKER, violation(pending)));
+  }
+
+  /// Returns the end of the faults that began before `nanos`. A request must not depend on later
+  /// ones, so the absence of clients is no excuse.
+  private static long healedNanos(RunEvents events, long nanos) {
+    return events.faults().stream()
+        .filter(fault ->
+            fault.wasStarted()
+                && fault.startNanos() <= nanos
+                && !fault.has(FaultEffect.CUTS_OFF_CLIENTS))
+        .mapToLong(new Excuses(events)::endNanos)
+        .max()
+        .orElse(0);
   }
 
   private static Violation violation(Timed<Entry.Unanswered> pending) {
@@ -38,11 +48,14 @@ final class UnansweredRequests {
         Violation.Kind.UNANSWERED_REQUEST,
         List.of(request.node()),
         pending.nanos(),
-        "%s received '%s' at %s and kept running, but had not answered it %s later"
+        "%s received '%s' at %s and kept running, but had not answered it%s %s later"
             .formatted(
                 request.node(),
                 request.request(),
                 Timed.seconds(request.fromNanos()),
+                request.repetitions() == 0
+                    ? ""
+                    : ", or any of its %d repetitions,".formatted(request.repetitions()),
                 Timed.seconds(pending.nanos() - request.fromNanos())));
   }
 }

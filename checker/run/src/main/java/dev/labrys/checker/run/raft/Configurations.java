@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Checks that nodes use the configurations in their logs, and that leaders change them safely.
 final class Configurations {
@@ -35,7 +36,14 @@ final class Configurations {
   /// previous one only afterwards.
   private final Map<NodeView, Position> created = new HashMap<>();
 
+  private final Map<NodeView, Mismatch> mismatches = new HashMap<>();
+
   Event.Members initial;
+
+  /// Voters that differ from those of a node's last configuration entry.
+  ///
+  /// @param lastIndex the end of its log when they were first seen
+  private record Mismatch(Position entry, Event.Members used, long lastIndex) {}
 
   Configurations(
       Set<Feature> features,
@@ -87,11 +95,36 @@ final class Configurations {
     effectiveIndex(node)
         .ifPresent(index -> {
           Position used = latest(node, Math.max(index, node.log.snapshot().index()));
-          requireVoters(node, used);
+          requireVoters(node, used, "takes part in an election");
           if (node.isLeader()) {
             requireRecent(node, used);
           }
         });
+  }
+
+  void starting(NodeView node) {
+    mismatches.remove(node);
+  }
+
+  /// Checks the voters of a node in any role. They are no longer being updated if they outlast both
+  /// the arrival and the application of a later entry.
+  void applied(NodeView node) {
+    if (entries.isEmpty() || !features.contains(Feature.CONFIG_AT_APPEND)) {
+      return;
+    }
+    Position entry = latest(node, node.log.lastIndex());
+    Mismatch first = mismatches.get(node);
+    if (entry.index() == 0
+        || members(entry).voters().isEmpty()
+        || isSame(members(entry), node.members())) {
+      mismatches.remove(node);
+    } else if (first == null
+        || !first.entry().equals(entry)
+        || !first.used().equals(node.members())) {
+      mismatches.put(node, new Mismatch(entry, node.members(), node.log.lastIndex()));
+    } else if (node.applied > first.lastIndex()) {
+      requireVoters(node, entry, "has applied entry %d and continues".formatted(node.applied));
+    }
   }
 
   /// Returns whether the adapter says when a configuration takes effect.
@@ -126,20 +159,20 @@ final class Configurations {
     }
   }
 
-  private void requireVoters(NodeView node, Position entry) {
+  private void requireVoters(NodeView node, Position entry, String action) {
     Event.Members expected = members(entry);
     if (expected.voters().isEmpty()) {
       entries.put(entry, node.members());
       firstUsers.put(entry, node);
-    } else if (!isSame(expected.voters(), node.members().voters())
-        || !isSame(expected.outgoing(), node.members().outgoing())) {
+    } else if (!isSame(expected, node.members())) {
       NodeView other = firstUsers.get(entry);
       waivers.raise(
           Invariant.CURRENT_VOTERS
               .violated(
-                  "%s takes part in an election with %s, but %s has %s%s"
+                  "%s %s with %s, but %s has %s%s"
                       .formatted(
                           node,
+                          action,
                           node.describeVoters(),
                           name(entry),
                           NodeView.describe(expected),
@@ -176,7 +209,59 @@ final class Configurations {
           Invariant.MEMBERSHIP_OVERLAP
               .violated("%s appended %s %s".formatted(node, name(next), problem), node)
               .about(next.index(), previous.index()));
+    } else if (areKnown && mayHaveRivals(node)) {
+      requireOverlapWithRivals(node, stable, next);
     }
+  }
+
+  /// Until a leader commits an entry of its term, a node that holds an earlier leader's uncommitted
+  /// configuration can still be elected under it.
+  private boolean mayHaveRivals(NodeView leader) {
+    return features.contains(Feature.CONFIG_AT_APPEND)
+        && leader.state.term() > 1
+        && leader.log.at(committed.prefixOf(leader.log, leader.log.lastIndex())).term()
+            != leader.state.term();
+  }
+
+  /// See Ongaro, "bug in single-server membership changes", raft-dev, 2015.
+  private void requireOverlapWithRivals(NodeView leader, Position stable, Position next) {
+
+    successors(members(stable))
+        .filter(rival -> mayDisagree(rival, members(next)))
+        .findFirst()
+        .ifPresent(rival ->
+            waivers.raise(
+                Invariant.MEMBERSHIP_OVERLAP
+                    .violated(
+                        "%s appended %s with %s before it had committed an entry of its term, so it could not rule out an earlier leader's change from %s to %s, whose majorities need not overlap its own"
+                            .formatted(
+                                leader,
+                                name(next),
+                                NodeView.describe(members(next)),
+                                NodeView.describe(members(stable)),
+                                rival.voters()),
+                        leader)
+                    .about(next.index(), stable.index())));
+  }
+
+  /// Returns configurations that may follow `members` without the knowledge of a later leader: the
+  /// end of a joint configuration, or the addition or removal of one voter.
+  private Stream<Event.Members> successors(Event.Members members) {
+    // A leader that needed every vote has seen all logs.
+    if (Stream.concat(members.voters().stream(), members.outgoing().stream())
+        .noneMatch(absent -> NodeView.isQuorum(members, voter -> voter != absent))) {
+      return Stream.empty();
+    }
+    if (!members.outgoing().isEmpty()) {
+      return Stream.of(new Event.Members(members.voters(), List.of()));
+    }
+    return IntStream.rangeClosed(1, nodes)
+        .mapToObj(changed ->
+            IntStream.rangeClosed(1, nodes)
+                .filter(node -> members.voters().contains(node) != (node == changed))
+                .boxed()
+                .toList())
+        .map(voters -> new Event.Members(voters, List.of()));
   }
 
   /// Returns the last configuration entry of a node up to `index`, or zero if there is none.
@@ -200,6 +285,10 @@ final class Configurations {
             .<IntPredicate>mapToObj(subset -> node -> (subset & (1 << (node - 1))) != 0)
             .anyMatch(
                 side -> NodeView.isQuorum(first, side) && NodeView.isQuorum(second, side.negate()));
+  }
+
+  private static boolean isSame(Event.Members first, Event.Members second) {
+    return isSame(first.voters(), second.voters()) && isSame(first.outgoing(), second.outgoing());
   }
 
   private static boolean isSame(List<Integer> first, List<Integer> second) {

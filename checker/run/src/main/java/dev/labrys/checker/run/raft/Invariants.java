@@ -114,6 +114,7 @@ public final class Invariants implements Observer {
       }
       logs.starting(node);
       commits.starting(node);
+      configurations.starting(node);
       node.start(configurations.initial);
     } else if (input instanceof Input.Request request) {
       commits.requested(request.id());
@@ -187,6 +188,7 @@ public final class Invariants implements Observer {
       case Event.Apply apply -> {
         saw("apply", Feature.APPLY);
         commits.apply(node, apply);
+        configurations.applied(node);
       }
       case Event.Restore(long index) -> commits.restore(node, index);
       case Event.Digest digest -> commits.digest(node, digest);

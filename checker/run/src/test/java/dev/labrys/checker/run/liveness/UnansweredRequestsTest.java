@@ -19,7 +19,7 @@ final class UnansweredRequestsTest {
     run.phase(Entry.Phase.QUIET);
     run.serveUntil(10);
     run.audit();
-    run.record(new Entry.Unanswered("n2", "put a 1", arrivalSecond * RunScript.SECOND));
+    run.record(new Entry.Unanswered("n2", "put a 1", arrivalSecond * RunScript.SECOND, 0));
     run.finish();
 
     assertThat(run.results("requests"))
