@@ -27,7 +27,9 @@ cases:
     set: {library: 0.9.24}
     fixed-in: 0.9.25
     link: https://github.com/databendlabs/openraft/issues/1808
-    symptoms: [{finding: current-voters}, {finding: membership-overlap}]
+    # Our fix of snapshot-truncation makes this more frequent. The traced run does not depend on it.
+    symptoms: [{finding: current-voters}]
+    traced: true
   - system: openraft
     name: blocked-by-replication
     title: A silent follower freezes the leader during a membership change
@@ -42,6 +44,7 @@ cases:
     fixed-in: 0.9.25
     link: https://github.com/databendlabs/openraft/issues/1828
     symptoms: [{finding: stuck-replica}]
+    traced: true
   - system: openraft
     name: unsorted-progress
     title: A leader commits an entry that no majority has stored

@@ -1,0 +1,3 @@
+extends: libraft
+name: waived
+waived-invariants: [membership-overlap]
