@@ -25,6 +25,8 @@
     <connection>scm:git:${project.url}.git</connection>
   </scm>
   <modules>
+    <!-- Depends on no module, and so uses the processors that the first ones leave idle. -->
+    <module>harness/toolchains</module>
     <module>histories/protocol</module>
     <module>histories</module>
     <module>checker</module>

@@ -28,6 +28,7 @@ final class PendingRequests implements Observer {
 
   /// Waits for all replies, for at most a recovery bound.
   void await() {
+    pending.values().removeIf(request -> recorder.events().isRetired(request.node()));
     simulation.runUntil(pending::isEmpty, simulation.nowNanos() + boundNanos);
     pending.values().stream().findFirst().ifPresent(recorder::record);
   }
@@ -52,7 +53,7 @@ final class PendingRequests implements Observer {
   }
 
   private void add(long nanos, int node, long id, String request) {
-    pending.put(id, new Entry.Unanswered(NodeId.numbered(node).name(), request, nanos, 0));
+    pending.put(id, new Entry.Unanswered(NodeId.numbered(node).name(), request, nanos));
   }
 
   @Override

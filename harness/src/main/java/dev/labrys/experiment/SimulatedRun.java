@@ -233,21 +233,16 @@ final class SimulatedRun {
                 operations,
                 listener);
     phases(simulation, cluster, timeline, recorder)
-        .run(plan, connector, () -> awaitReplies(simulation, requests, recorder));
+        .run(plan, connector, () -> awaitReplies(requests, recorder));
     requests.await();
   }
 
   /// Precedes the audit, whose elections would free a node that is stuck.
-  private void awaitReplies(Simulation simulation, PendingRequests requests, RunRecorder recorder) {
+  private void awaitReplies(PendingRequests requests, RunRecorder recorder) {
     if (!context.isStopped()
         && experiment.cluster().tolerances().contains(Tolerance.IDLE_PERIODS)
         && recorder.events().permanentFaults().isEmpty()) {
       requests.await();
-      if (simulation.features().contains(Feature.READ_INDEX)
-          && !simulation.features().contains(Feature.ALWAYS_REPLIES)
-          && system.usesKeyValueRequests()) {
-        ReadProbes.perform(simulation, recorder);
-      }
     }
   }
 

@@ -132,6 +132,23 @@ final class SabotagedRaftTest {
   }
 
   @Test
+  void followerThatDropsAllReadsIsFoundAlthoughItServesThemAsTheLeader() throws IOException {
+    replace("\"messages\"]", "\"messages\", \"transfer\"]");
+    replace(
+        "    def propose(",
+        """
+            def on_transfer(self, request, target):
+                self.set_timer(HEARTBEAT, 999 * labrys.MILLISECOND)
+                self.ok(request, '')
+
+            def propose(\
+        """);
+    insertAfter("request, command):", "if command[0] == 'get' and self.role != 'leader': return");
+
+    assertThat(run(1, "register", KILL_LEADER)).contains("served no read");
+  }
+
+  @Test
   void compareAndSetThatNeverSucceedsIsNotTested() throws IOException {
     insertAfter("request, command):", "if command[0] == 'cas': return self.unknown(request, 'no')");
 

@@ -134,13 +134,10 @@ public sealed interface Entry {
   /// A simulation has continued past a violation of `property` that the user already knows.
   record Continued(String property) implements Entry {}
 
-  /// A running node has not answered a request, although it promises to answer every one, or has
-  /// received it repeatedly.
+  /// A running node that promises to answer every request has not answered this one.
   ///
-  /// @param fromNanos the time at which it first arrived
-  /// @param repetitions how often it was sent again
-  record Unanswered(String node, String request, long fromNanos, int repetitions)
-      implements Entry {}
+  /// @param fromNanos the time at which it arrived
+  record Unanswered(String node, String request, long fromNanos) implements Entry {}
 
   /// A real node has exited without being asked to.
   record Exited(String node, UnexpectedExit exit) implements Entry {}

@@ -194,6 +194,24 @@ final class PlanOnClusterTest {
   }
 
   @Test
+  void clusterSettlesOnlyWhenEveryNodeHasCaughtUp() {
+    Trial trial =
+        new Trial(
+            7,
+            """
+            plan:
+              - together:
+                  - {at: 1s, fault: isolate:target=n1, for: 4s}
+                  - {at: 3s, fault: cut-clients:target=all, for: 8s}
+                  - {at: 3s, when: settled, fault: pause:target=n2, for: 1s}
+            """);
+    trial.run(15);
+
+    assertThat(trial.times(FaultPhase.BEGINS)).hasSize(3);
+    assertThat(trial.times(FaultPhase.BEGINS).getLast()).isBetween(5 * SECOND, 7 * SECOND);
+  }
+
+  @Test
   void conditionTimeoutSkipsOnlyItsStep() {
     Trial trial =
         new Trial(

@@ -70,11 +70,6 @@ public interface SimulatedSystem {
     return Optional.empty();
   }
 
-  /// Returns whether its nodes understand `get`, `put` and `cas`.
-  default boolean usesKeyValueRequests() {
-    return client((_, _, _) -> {}).isEmpty();
-  }
-
   /// Sends the requests of one client. It finds the leader, and retries where that is safe until
   /// the current operation times out.
   @FunctionalInterface

@@ -159,15 +159,13 @@ public final class Audit {
   ///
   /// @param nonLocal the reads that can't be performed locally
   private List<Action> probes(List<Action> nonLocal) {
-    if (!mayTransfer()
-        && !nonLocal.isEmpty()
-        && (!events.setup().isSimulated()
-            || experiment.load().routing() == Client.Routing.OWN_NODE)) {
-      // This is the only chance to reach the data of a follower.
-      return nonLocal;
+    if (events.setup().isSimulated() && experiment.load().routing() != Client.Routing.OWN_NODE) {
+      return List.of();
     }
-    // The simulator itself notices a node that hangs.
-    return expected.keySet().stream().limit(events.setup().isSimulated() ? 0 : 1).toList();
+    // Without transfers, this is the only chance to reach the data of a follower.
+    return mayTransfer() || nonLocal.isEmpty()
+        ? expected.keySet().stream().limit(1).toList()
+        : nonLocal;
   }
 
   /// The leadership of an existing cluster is left alone by a run without faults. Without statuses,

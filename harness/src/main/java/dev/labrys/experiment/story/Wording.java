@@ -217,8 +217,7 @@ record Wording(int nodes, boolean knowsRoles) {
       case RESOURCE_EXHAUSTION -> "A node releases the resources that it no longer needs.";
       case NO_RECOVERY, FAILED_ADMIN_OPERATION ->
           "A cluster is available whenever a majority is running and connected (Raft paper, §2).";
-      case UNANSWERED_REQUEST ->
-          "A running node answers a read that is repeated and, with the feature always-replies, every request.";
+      case UNANSWERED_REQUEST -> "This system declares that a running node answers every request.";
       case STUCK_REPLICA ->
           "A leader retries until all followers have stored and applied all entries (Raft paper,"
               + " §5.3).";

@@ -391,7 +391,7 @@ final class LayeringTest {
     String tidy = Checkout.text(Checkout.ROOT.resolve("harness/tidy/pom.xml")).orElseThrow();
 
     assertThat(MODULE.matcher(root).results().map(module -> module.group(1)))
-        .filteredOn(module -> !module.matches("examples/.*|harness/(tidy|release)"))
+        .filteredOn(module -> !module.matches("examples/.*|harness/(tidy|toolchains|release)"))
         .isNotEmpty()
         .allMatch(module -> tidy.contains("<artifactId>" + artifact(module) + "</artifactId>"));
   }

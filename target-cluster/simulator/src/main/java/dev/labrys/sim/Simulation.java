@@ -94,7 +94,7 @@ public final class Simulation implements AutoCloseable {
     }
     this.network = new SimNetwork(this, size);
     this.situations = new Situations(this);
-    this.adversary = new Adversary(this, situations, system.usesKeyValueRequests());
+    this.adversary = new Adversary(this, situations, system.client((_, _, _) -> {}).isEmpty());
     observers.add(situations);
     this.adapter = system.open();
   }

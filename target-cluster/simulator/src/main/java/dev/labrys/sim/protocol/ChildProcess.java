@@ -37,6 +37,8 @@ final class ChildProcess {
       Pattern.compile(
           "(?m)^(?:goroutine 1 |\"main\" |Stack \\(most recent).*\n((?:.{1,300}\n){1,24})");
 
+  private static final String GO_ARGUMENTS_AND_PLACE =
+      "\\([^()]*\\)\n\t\\S*/(\\S+:\\d+)(?: .*)?(?=\n)";
   private static final Duration STACK_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration STACK_POLL = Duration.ofMillis(200);
 
@@ -142,7 +144,11 @@ final class ChildProcess {
         Matcher stack = MAIN_STACK.matcher(dump);
         if (count == 0 && stack.find()) {
           return "\nthe stack of its main thread:\n"
-              + stack.group(1).replaceAll(ADDRESSES, "").stripTrailing();
+              + stack
+                  .group(1)
+                  .replaceAll(GO_ARGUMENTS_AND_PLACE, "($1)")
+                  .replaceAll("(?m)^\\h*", "  ")
+                  .stripTrailing();
         }
       }
     } catch (IOException _) {

@@ -158,6 +158,23 @@ final class ChildPoolTest {
 
   @ParameterizedTest
   @ValueSource(
+      strings = {
+        "goroutine 1 [running]:\\nraft.spin(0xc000123456, {0x1})\\n\\t/src/raft.src:7 +0x1f fp=0x1",
+        "\"main\" #3 runnable\\n\\tat raft.spin(raft.src:7)",
+        "Stack (most recent call first):\\nat raft.spin(raft.src:7)"
+      })
+  void hangShowsTheStackOfTheMainThread(String dump) throws IOException {
+    String statement =
+        "import signal; signal.signal(3, lambda *_: print('%s\\n\\nother thread')); time.sleep(999)"
+            .formatted(dump);
+    try (ChildPool pool = impatientPool(statement);
+        Nodes nodes = pool.open()) {
+      assertThatThrownBy(() -> step(nodes, TIMER)).hasMessageEndingWith("raft.spin(raft.src:7)");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
       strings = {"time.sleep(999)", "os.kill(os.getpid(), 9)", "sys.exit('Too many open files')"})
   void failureThatDoesNotRepeatLeavesNoTrace(String failure, @TempDir Path folder)
       throws IOException {

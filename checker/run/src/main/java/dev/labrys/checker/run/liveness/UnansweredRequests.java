@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds a request that a node has left pending for a whole recovery bound on a healthy cluster,
-/// although it promises to answer each one, or the request was repeated. Clients don't show this,
-/// because they time out.
+/// although it promises to answer each one. Clients don't show this, because they time out.
 final class UnansweredRequests {
   private static final String CHECKER = "requests";
 
@@ -20,6 +19,8 @@ final class UnansweredRequests {
 
   static Optional<CheckResult> check(RunEvents events) {
     return events.all(Entry.Unanswered.class).stream()
+        // A node that was removed for good may never learn the outcome.
+        .filter(pending -> !events.isRetired(pending.entry().node()))
         .filter(pending ->
             pending.nanos()
                     - Math.max(healedNanos(events, pending.nanos()), pending.entry().fromNanos())
@@ -48,14 +49,11 @@ final class UnansweredRequests {
         Violation.Kind.UNANSWERED_REQUEST,
         List.of(request.node()),
         pending.nanos(),
-        "%s received '%s' at %s and kept running, but had not answered it%s %s later"
+        "%s received '%s' at %s and kept running, but had not answered it %s later"
             .formatted(
                 request.node(),
                 request.request(),
                 Timed.seconds(request.fromNanos()),
-                request.repetitions() == 0
-                    ? ""
-                    : ", or any of its %d repetitions,".formatted(request.repetitions()),
                 Timed.seconds(pending.nanos() - request.fromNanos())));
   }
 }

@@ -38,6 +38,7 @@ final class Configurations {
 
   private final Map<NodeView, Mismatch> mismatches = new HashMap<>();
 
+  private long firstLedTerm = Long.MAX_VALUE;
   Event.Members initial;
 
   /// Voters that differ from those of a node's last configuration entry.
@@ -87,6 +88,9 @@ final class Configurations {
   /// Checks the voters of a node that starts or wins an election. At other times, it may still be
   /// replaying or updating them.
   void state(NodeView node, Event.State before) {
+    if (node.isLeader()) {
+      firstLedTerm = Math.min(firstLedTerm, node.state.term());
+    }
     if (entries.isEmpty()
         || node.state.role() == Event.Role.FOLLOWER
         || (node.state.role() == before.role() && node.state.term() == before.term())) {
@@ -218,7 +222,7 @@ final class Configurations {
   /// configuration can still be elected under it.
   private boolean mayHaveRivals(NodeView leader) {
     return features.contains(Feature.CONFIG_AT_APPEND)
-        && leader.state.term() > 1
+        && leader.state.term() > firstLedTerm
         && leader.log.at(committed.prefixOf(leader.log, leader.log.lastIndex())).term()
             != leader.state.term();
   }

@@ -19,11 +19,33 @@ final class UnansweredRequestsTest {
     run.phase(Entry.Phase.QUIET);
     run.serveUntil(10);
     run.audit();
-    run.record(new Entry.Unanswered("n2", "put a 1", arrivalSecond * RunScript.SECOND, 0));
+    run.record(new Entry.Unanswered("n2", "put a 1", arrivalSecond * RunScript.SECOND));
     run.finish();
 
     assertThat(run.results("requests"))
         .hasSize(violations)
         .allMatch(result -> result.reason().contains("n2 received 'put a 1'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CUTS_OFF_CLIENTS, n2, 20, 1",
+    "PAUSES_PROCESS, n1, 20, 0",
+    "RETIRES_NODE, n2, 1, 0",
+    "RETIRES_NODE, n1, 1, 1"
+  })
+  void lateReplyIsExcusedOnlyByFaultsOfNodesOrByRetirement(
+      FaultEffect effect, String target, int healingSecond, int violations) {
+    RunScript run = RunScript.simulated(true);
+    long fault = run.inject(target, effect);
+    run.at(healingSecond).heal(fault);
+    run.at(20).record(new Entry.Unanswered("n2", "get a", RunScript.SECOND));
+    run.at(21).heal(run.inject("n3", FaultEffect.PAUSES_PROCESS));
+    run.phase(Entry.Phase.QUIET);
+    run.serveUntil(30);
+    run.audit();
+    run.finish();
+
+    assertThat(run.results("requests")).hasSize(violations);
   }
 }

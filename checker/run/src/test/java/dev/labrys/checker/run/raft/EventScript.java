@@ -15,8 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
-/// Feeds [Invariants] the events of three nodes from a script.
+/// Feeds [Invariants] the events of a script, by default of three nodes.
 ///
 /// Each line is one step, `NODE: EVENT; EVENT...`. A node that is down starts first. Before the
 /// script, all nodes have started with empty disks.
@@ -34,8 +35,18 @@ final class EventScript {
   }
 
   EventScript(Set<Feature> features, Waivers waivers) {
-    invariants = new Invariants(features, List.of(1, 2, 3), List.of("n1", "n2", "n3"), waivers);
-    play("1: follower 0 0 0\n2: follower 0 0 0\n3: follower 0 0 0");
+    this(features, waivers, 3, 3);
+  }
+
+  EventScript(Set<Feature> features, Waivers waivers, int voters, int size) {
+    List<Integer> nodes = IntStream.rangeClosed(1, size).boxed().toList();
+    invariants =
+        new Invariants(
+            features,
+            nodes.subList(0, voters),
+            nodes.stream().map(node -> "n" + node).toList(),
+            waivers);
+    nodes.forEach(node -> play(node + ": follower 0 0 0"));
   }
 
   void play(String script) {

@@ -366,6 +366,48 @@ final class InvariantsTest {
   }
 
   @Test
+  void aFollowerMayLagBehindItsConfigurationOnlyUntilItAppliesALaterEntry() {
+    String behind =
+        APPENDED
+            + "1: config 1 1 2; voters 1 2\n2: entry 1 1 7; durable 1 1; ack 1 1 1\n1: leader 1 1 1\n2: follower 1 1 1; apply 1 7\n"
+            + "1: entry 2 1 8; durable 2 1\n2: entry 2 1 8; durable 2 1; ack 1 1 2\n1: leader 1 1 2\n";
+    String apply = "2: follower 1 1 2; apply 2 8";
+
+    assertThatCode(() -> new EventScript().play(behind + "2: voters 1 2\n" + apply))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(behind + apply))
+        .hasMessageContaining("n2 has applied entry 2 and continues with the voters [1, 2, 3]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CONFIG_AT_APPEND, 4, 0, 1 2 3, true",
+    "CONFIG_AT_APPEND, 4, 0, 1 2 3 4 5, true",
+    "CONFIG_AT_APPEND, 4, 1, 1 2 3, false",
+    "CONFIG_AT_APPEND, 4, 0, 1 2 3 4, false",
+    "CONFIG_AT_APPEND, 3, 0, 1 2, false",
+    "CONFIG_AT_APPEND, 3, 0, 1 2 3 4, false",
+    "CONFIG_AT_APPEND, 2, 0, 1, false",
+    "CONFIG_AT_APPLY, 4, 0, 1 2 3, false"
+  })
+  void aChangeBeforeTheFirstCommitMustOverlapThoseOfEarlierLeaders(
+      Feature point, int voters, int commitIndex, String next, boolean isViolation) {
+    EventScript script =
+        new EventScript(Set.of(Feature.STATE, Feature.LOG, point), Waivers.NONE, voters, 5);
+    script.play(
+        "2: leader 1 2 0\n1: leader 2 1 0; entry 1 2 7\n2: follower 2 1 0; entry 1 2 7\n3: follower 2 1 0; entry 1 2 7\n1: leader 2 1 "
+            + commitIndex);
+    String change = "1: entry 2 2 8; config 2 " + next;
+
+    if (isViolation) {
+      assertThatThrownBy(() -> script.play(change))
+          .hasMessageContaining("before it had committed an entry of its term");
+    } else {
+      assertThatCode(() -> script.play(change)).doesNotThrowAnyException();
+    }
+  }
+
+  @Test
   void judgesRecoveredCommitIndexByTheVotersAtTheCrash() {
     String restart = "1: crash\n1: entry 1 1 7; voters 1 2 3; follower 1 1 1";
 

@@ -12,42 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs `cargo fmt`, `clippy` and the tests of the Rust code, and checks that the Rust systems
-/// replay exactly.
+/// Checks the Rust templates, and that the Rust systems replay exactly.
 @Tag("full")
 @Timeout(900)
-final class RustCodeTest {
+final class RustSystemsTest {
   private static final Path CLUSTER = Path.of("../target-cluster");
 
   @TempDir private Path folder;
-
-  @ParameterizedTest
-  @CsvSource({"simulator/sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
-  void checksCrate(String directory, boolean hasTests) throws Exception {
-    cargo(directory, "fmt --check");
-    // The features of openraft's adapter exclude each other.
-    String features = directory.endsWith("openraft") ? "--features one" : "--all-features";
-    cargo(directory, "clippy --locked --all-targets %s -- -D warnings".formatted(features));
-    if (hasTests) {
-      cargo(directory, "test --locked --all-features");
-    }
-  }
-
-  @Test
-  void checksTheLabAdapter() throws Exception {
-    Path script = CLUSTER.resolve("systems/rust-lab/build.sh").toAbsolutePath();
-    Path raft = Path.of("src/test/resources/rust-lab/raft/src/raft").toAbsolutePath();
-    ProcessBuilder copy = new ProcessBuilder("sh", script.toString(), raft.toString());
-    assertThat(copy.directory(folder.toFile()).start().waitFor()).isZero();
-    Files.copy(Path.of("../rustfmt.toml"), folder.resolve("rustfmt.toml"));
-
-    String workspace = folder.resolve("workspace").toString();
-    cargo(workspace, "fmt --check -- --style-edition 2024");
-    cargo(workspace, "clippy -- -D warnings");
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"raft-rs", "openraft"})
@@ -104,7 +77,7 @@ final class RustCodeTest {
     ProcessBuilder builder = new ProcessBuilder(("nice cargo " + arguments).split(" ", -1));
     builder
         .environment()
-        .put("CARGO_TARGET_DIR", Path.of("target/cargo").toAbsolutePath().toString());
+        .put("CARGO_TARGET_DIR", Path.of("../target/cargo").toAbsolutePath().toString());
     // With the same profile, the crates share their compiled dependencies.
     builder.environment().put("CARGO_PROFILE_DEV_DEBUG", "false");
     Process process =

@@ -1,0 +1,96 @@
+package dev.labrys.toolchains;
+
+import static dev.labrys.toolchains.Tool.ROOT;
+import static dev.labrys.toolchains.Tool.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs `gofmt`, `go vet` and the unit tests of the Go code.
+@Tag("full")
+@Timeout(900)
+final class GoCodeTest {
+  private static final Path CLUSTER = ROOT.resolve("target-cluster");
+
+  @TempDir private Path folder;
+
+  @Test
+  void everyFileIsFormatted() throws Exception {
+    assertThat(
+            run(
+                ROOT,
+                "gofmt",
+                "-d",
+                "target-cluster",
+                "harness/src",
+                "harness/bench",
+                "docs",
+                "examples"))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "../harness/bench/mutate",
+        "simulator/goroutines/tool",
+        "simulator/sdk/conformance/go",
+        "simulator/sdk/go",
+        "systems/etcd-raft",
+        "systems/gateway",
+        "systems/hashicorp-raft",
+        "systems/lab",
+        "systems/nats",
+        "systems/consul",
+        "systems/dqlite",
+        "systems/rabbitmq"
+      })
+  void checksModule(String directory) throws Exception {
+    vetAndTest(CLUSTER.resolve(directory), "");
+  }
+
+  /// Without `-trimpath`, so that Go's build cache is shared with the server.
+  @Test
+  void checksEtcdGateway() throws Exception {
+    run(CLUSTER.resolve("systems/etcd"), "env", "GOFLAGS=", "go", "test", "-vet=all", ".");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"etcd-raft, v3.6.0, gogo", "hashicorp-raft, 1.6.1, ''"})
+  void checksAdapterWithPreviousLibrary(String system, String library, String tags)
+      throws Exception {
+    run(folder, "sh", CLUSTER.resolve("systems/" + system + "/build.sh"), library);
+    vetAndTest(folder.resolve("adapter"), tags);
+  }
+
+  @Test
+  void checksServerTemplate() throws Exception {
+    run(ROOT, "go", "vet", "harness/src/main/resources/dev/labrys/cli/scaffold/server/node.go");
+  }
+
+  /// Needs the patched runtime, whose overlay the build of a lab writes.
+  @Test
+  void checksHookInVirtualTime() throws Exception {
+    Path lab = ROOT.resolve("harness/src/test/resources/lab/raft");
+    run(folder, "sh", CLUSTER.resolve("simulator/goroutines/build.sh"), "lab", lab);
+    Path hook = CLUSTER.resolve("simulator/sdk/go/hook");
+    String overlay = "-overlay=" + folder.resolve("gopath/src/labrys/overlay.json");
+    Path test = folder.resolve("test");
+    run(hook, "go", "vet", "-tags=faketime");
+    run(hook, "go", "test", "-c", "-o", test, "-vet=off", "-tags=faketime,labrysexact", overlay);
+    assertThat(run(folder, "env", "GOMAXPROCS=1", test, "-test.v", "-test.timeout=0"))
+        .contains("--- PASS");
+  }
+
+  private static void vetAndTest(Path module, String tags) throws Exception {
+    run(module, "go", "vet", "-tags=" + tags, "./...");
+    run(module, "go", "test", "-tags=" + tags, "./...");
+  }
+}
