@@ -8,4 +8,5 @@ upstream:
   links:
     "#2051": https://github.com/databendlabs/openraft/pull/2051
 symptoms:
+  - {finding: membership-overlap, within: 2s}
   - {finding: leader-completeness, within: 5s, node: any}

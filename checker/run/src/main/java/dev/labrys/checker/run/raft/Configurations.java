@@ -118,9 +118,7 @@ final class Configurations {
     }
     Position entry = latest(node, node.log.lastIndex());
     Mismatch first = mismatches.get(node);
-    if (entry.index() == 0
-        || members(entry).voters().isEmpty()
-        || isSame(members(entry), node.members())) {
+    if (entry.index() == 0 || !isDeclared(entry) || isSame(members(entry), node.members())) {
       mismatches.remove(node);
     } else if (first == null
         || !first.entry().equals(entry)
@@ -199,7 +197,7 @@ final class Configurations {
     Position previous = latest(node, next.index() - 1);
     Position stable =
         latest(node, Math.min(previous.index(), committed.prefixOf(node.log, next.index())));
-    boolean areKnown = !members(next).voters().isEmpty() && !members(stable).voters().isEmpty();
+    boolean areKnown = isDeclared(next) && isDeclared(stable);
     if (areKnown ? mayDisagree(members(stable), members(next)) : !stable.equals(previous)) {
       String problem =
           areKnown
@@ -281,6 +279,12 @@ final class Configurations {
 
   private Event.Members members(Position entry) {
     return entries.getOrDefault(entry, initial);
+  }
+
+  /// Returns whether an entry was reported with its voters. Otherwise, two lists may not describe
+  /// all of its quorums.
+  private boolean isDeclared(Position entry) {
+    return !members(entry).voters().isEmpty() && !firstUsers.containsKey(entry);
   }
 
   private boolean mayDisagree(Event.Members first, Event.Members second) {

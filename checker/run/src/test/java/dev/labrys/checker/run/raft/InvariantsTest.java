@@ -408,6 +408,18 @@ final class InvariantsTest {
   }
 
   @Test
+  void comparesOnlyTheMajoritiesOfConfigurationsThatWereReportedInFull() {
+    Set<Feature> features = Set.of(Feature.STATE, Feature.LOG, Feature.CONFIG_AT_APPEND);
+    String script =
+        "1: leader 1 1 0; entry 1 1 7; config 1%s; voters 1 2\n2: entry 1 1 7\n1: leader 1 1 1\n1: leader 2 1 1\n1: entry 2 2 8; config 2 3";
+
+    assertThatCode(() -> new EventScript(features).play(script.formatted("")))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript(features).play(script.formatted(" 1 2")))
+        .hasMessageContaining("need not overlap");
+  }
+
+  @Test
   void judgesRecoveredCommitIndexByTheVotersAtTheCrash() {
     String restart = "1: crash\n1: entry 1 1 7; voters 1 2 3; follower 1 1 1";
 
