@@ -53,7 +53,7 @@ settings:
   # single changes one voter at a time. joint uses joint consensus, and auto-leave lets the library end it.
   # auto does so only for several changes.
   conf-change: single
-  # Sometimes forget the leader, transfer to it, or propose an invalid membership change.
+  # Sometimes forget the leader, transfer to it, or propose an invalid membership change. Never set Config.Applied.
   extra-calls: "false"
   # A planted bug in the adapter: every node sends its messages before it syncs its log.
   send-before-sync: "false"

@@ -44,13 +44,18 @@ func readSettings(env *labrys.Env) settings {
 }
 
 func (n *node) libraryConfig() *raft.Config {
+	applied := n.applied
+	if n.extraCalls {
+		// The library then starts after the stored snapshot.
+		applied = 0
+	}
 	return &raft.Config{
 		Logger:                    newLogger(n.env),
 		ID:                        n.env.ID,
 		ElectionTick:              electionTicks,
 		HeartbeatTick:             heartbeatTicks,
 		Storage:                   n.storage,
-		Applied:                   n.applied,
+		Applied:                   applied,
 		AsyncStorageWrites:        n.writeMode == asyncWrites,
 		MaxSizePerMsg:             numberSetting(n.env, "max-message-size"),
 		MaxCommittedSizePerReady:  numberSetting(n.env, "max-committed-size"),

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"reflect"
 	"sort"
 	"strings"
@@ -85,6 +86,9 @@ func (n *node) reportCommitment() {
 // reportRole reports the library's current term and role, even if the leader's loop is still running.
 func (n *node) reportRole() {
 	term, role := n.currentTerm(), n.raft.State()
+	if role == raft.Shutdown {
+		fatal(errors.New("the library has shut itself down"))
+	}
 	// The library should store a term before it uses it.
 	if n.term.Uint() > term {
 		term = n.term.Uint()

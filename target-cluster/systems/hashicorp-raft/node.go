@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"path/filepath"
 	"strconv"
 	"sync"
 	"time"
@@ -64,6 +65,9 @@ func start(p *goroutines.Process) goroutines.Service {
 	}
 	if voter, isSupported := any(n).(preVoter); isSupported {
 		voter.configurePreVote(config)
+	} else if filepath.IsAbs(p.Settings["library"]) && p.Settings["pre-vote"] == "true" {
+		// Hunts would expect it to tolerate partial partitions.
+		panic("this working tree has no pre-vote; add --set pre-vote=false")
 	}
 	n.recoverDisk(config)
 	var machine raft.FSM = n

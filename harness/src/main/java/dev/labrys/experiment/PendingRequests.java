@@ -19,11 +19,21 @@ final class PendingRequests implements Observer {
   private final Simulation simulation;
   private final RunRecorder recorder;
   private final long boundNanos;
+  private final boolean toleratesIdleness;
 
-  PendingRequests(Simulation simulation, RunRecorder recorder) {
+  /// @param toleratesIdleness whether a reply must not depend on later requests
+  PendingRequests(Simulation simulation, RunRecorder recorder, boolean toleratesIdleness) {
+    this.toleratesIdleness = toleratesIdleness;
     this.simulation = simulation;
     this.recorder = recorder;
     this.boundNanos = recorder.events().setup().recoveryNanos();
+  }
+
+  /// Precedes the audit, whose elections would free a node that is stuck.
+  void awaitAfterLoad() {
+    if (toleratesIdleness && recorder.events().permanentFaults().isEmpty()) {
+      await();
+    }
   }
 
   /// Waits for all replies, for at most a recovery bound.
@@ -61,7 +71,7 @@ final class PendingRequests implements Observer {
     if (output instanceof Output.Reply reply) {
       Entry.Unanswered request = pending.remove(reply.id());
       // Unrelated requests may have released it.
-      if (request != null && nanos - request.fromNanos() >= boundNanos) {
+      if (request != null && toleratesIdleness && nanos - request.fromNanos() >= boundNanos) {
         recorder.record(request);
       }
     }

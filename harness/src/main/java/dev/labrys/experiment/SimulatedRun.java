@@ -217,7 +217,11 @@ final class SimulatedRun {
       throws IOException, InterruptedException {
 
     FaultPlan plan = FaultPlan.of(context, cluster);
-    PendingRequests requests = new PendingRequests(simulation, recorder);
+    PendingRequests requests =
+        new PendingRequests(
+            simulation,
+            recorder,
+            experiment.cluster().tolerances().contains(Tolerance.IDLE_PERIODS));
     if (simulation.features().contains(Feature.ALWAYS_REPLIES)) {
       simulation.observe(requests);
     }
@@ -227,23 +231,14 @@ final class SimulatedRun {
         (nodes, routing, operations, listener) ->
             ClientPool.simulated(
                 nodes.stream()
-                    .map(node -> client(simulation, cluster.nodes().indexOf(node) + 1, routing))
+                    .map(node ->
+                        client(simulation, cluster.nodes().indexOf(node) + 1, routing, recorder))
                     .toList(),
                 timeline,
                 operations,
                 listener);
-    phases(simulation, cluster, timeline, recorder)
-        .run(plan, connector, () -> awaitReplies(requests, recorder));
+    phases(simulation, cluster, timeline, recorder).run(plan, connector, requests::awaitAfterLoad);
     requests.await();
-  }
-
-  /// Precedes the audit, whose elections would free a node that is stuck.
-  private void awaitReplies(PendingRequests requests, RunRecorder recorder) {
-    if (!context.isStopped()
-        && experiment.cluster().tolerances().contains(Tolerance.IDLE_PERIODS)
-        && recorder.events().permanentFaults().isEmpty()) {
-      requests.await();
-    }
   }
 
   private void runBinaries(
@@ -289,12 +284,18 @@ final class SimulatedRun {
         });
   }
 
-  private SimClient client(Simulation simulation, int node, Client.Routing routing) {
-    return new SimClient(
-        simulation,
-        system,
-        node,
-        routing == Client.Routing.OWN_NODE,
-        experiment.load().timeout().toNanos());
+  private SimClient client(
+      Simulation simulation, int node, Client.Routing routing, RunRecorder recorder) {
+    SimClient client =
+        new SimClient(
+            simulation,
+            system,
+            node,
+            routing == Client.Routing.OWN_NODE,
+            experiment.load().timeout().toNanos());
+    if (recorder.events().start(Entry.Phase.REPLICA_AUDIT).isPresent()) {
+      client.pinReads();
+    }
+    return client;
   }
 }

@@ -37,7 +37,7 @@ final class Idle {
   static final Scenario SCENARIO =
       new Scenario(
           "idle",
-          "Clients are disconnected from the time of a fault until long after it",
+          "Clients are disconnected during a fault and the recovery from it",
           new Scenario.Weight(90, 16, 16),
           List.of(Need.tolerance(Tolerance.IDLE_PERIODS), Need.fault(DISCONNECT)),
           Idle::draw);
@@ -76,7 +76,7 @@ final class Idle {
                 draw.nanos(end),
                 List.of(),
                 isSimulated ? Plan.Ending.UNTIL_RECOVERED : 0,
-                isSimulated && draw.chance(90)
+                isSimulated && draw.chance(75)
                     ? List.of(new Condition(Condition.Kind.SETTLED, 1))
                     : List.of(),
                 draw.nanos(start + Steps.MAX_FAILOVER))));

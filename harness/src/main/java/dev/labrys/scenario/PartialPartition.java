@@ -10,7 +10,7 @@ final class PartialPartition {
       new Scenario(
           "partial-partition",
           "After failovers, a minority stays down or connected in one direction",
-          new Scenario.Weight(2, 4, 4),
+          new Scenario.Weight(20, 4, 4),
           List.of(
               Need.SPARE_NODE,
               Need.tolerance(Tolerance.PARTIAL_PARTITIONS),

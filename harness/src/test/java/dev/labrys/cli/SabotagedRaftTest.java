@@ -132,20 +132,36 @@ final class SabotagedRaftTest {
   }
 
   @Test
-  void followerThatDropsAllReadsIsFoundAlthoughItServesThemAsTheLeader() throws IOException {
-    replace("\"messages\"]", "\"messages\", \"transfer\"]");
-    replace(
-        "    def propose(",
-        """
-            def on_transfer(self, request, target):
-                self.set_timer(HEARTBEAT, 999 * labrys.MILLISECOND)
-                self.ok(request, '')
-
-            def propose(\
-        """);
+  void followerThatDropsAllReadsIsStuckUnlessAllFollowersDo() throws IOException {
     insertAfter("request, command):", "if command[0] == 'get' and self.role != 'leader': return");
+    run(0, "register", KILL_LEADER);
 
+    replace("!= 'leader': return", "!= 'leader' and self.files: return");
+    replace("\"messages\"]", "\"messages\", \"transfer\"]");
+    replace("    def propose(", "    def on_transfer(self, *_): pass\n    def propose(");
     assertThat(run(1, "register", KILL_LEADER)).contains("served no read");
+  }
+
+  @Test
+  void replyThatWaitsForTheNextRequestIsLateOnlyIfIdlenessIsTolerated() throws IOException {
+    replace("\"messages\"]", "\"messages\", \"always-replies\"]");
+    insertAfter("on_start(self):", "self.started, self.held = self.now, []");
+    insertAfter(
+        "request, command):",
+        "if 2e9 < self.now - self.started < 4e9: return self.held.append(request)\n        while self.held: self.unknown(self.held.pop(), 'late')");
+    Files.writeString(
+        folder.resolve("idle.yaml"),
+        """
+        plan: [{at: 2500ms, fault: "cut-clients:target=all", for: 9s}]
+        end: {at: 11s, from: 5s, when: settled}
+        """);
+    String run =
+        "run py/py.yaml --nodes 3 --rate 20 --time 18s --seed 1 --workload register --faults ./idle.yaml";
+    labrys(0, run);
+
+    Files.writeString(
+        folder.resolve("py/py.yaml"), "tolerates: [idle-periods]\n", StandardOpenOption.APPEND);
+    assertThat(labrys(1, run)).contains("Unanswered request");
   }
 
   @Test

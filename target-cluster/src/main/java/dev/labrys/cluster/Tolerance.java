@@ -10,7 +10,7 @@ public enum Tolerance {
           + " direction, however long that lasts. This requires PreVote and CheckQuorum."),
 
   MEMBERSHIP_CHANGES(
-      "Nodes can be removed and added again. A removed node keeps running, and must not"
+      "Nodes can be removed, and may be added again. A removed node keeps running, and must not"
           + " disrupt the others."),
 
   NEW_NODES(

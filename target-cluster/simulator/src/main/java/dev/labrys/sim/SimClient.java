@@ -29,6 +29,7 @@ public final class SimClient implements AsyncClient {
   private final SimTimer timer;
   private @Nullable Call call;
   private long deadlineNanos;
+  private boolean areReadsPinned;
 
   /// The node that is believed to be the leader.
   private int leader;
@@ -76,6 +77,12 @@ public final class SimClient implements AsyncClient {
     SimClock clock = new SimClock(simulation.queue(), simulation.nowNanos(), () -> {});
     this.timer = new SimTimer(simulation.queue(), clock, this::timerExpired);
     this.protocol = system.client(this::send).orElseGet(() -> new KeyValueProtocol(this::send));
+  }
+
+  /// Repeats an unanswered read at the node where all reads start, if there is one. The answer of
+  /// another node would hide that it is silent.
+  public void pinReads() {
+    areReadsPinned = readNode.isPresent();
   }
 
   @Override
@@ -130,7 +137,11 @@ public final class SimClient implements AsyncClient {
     if (current != null && current.isBackingOff) {
       attempt(current);
     } else if (current != null) {
-      retry(current, Output.Reply.unknown(0, "timed out"), nextInTurn(), 0);
+      int target =
+          areReadsPinned && current.kind == RequestKind.READ
+              ? readNode.orElseThrow()
+              : nextInTurn();
+      retry(current, Output.Reply.unknown(0, "timed out"), target, 0);
     }
   }
 

@@ -407,7 +407,7 @@ public enum Field {
       Scope.HUNTS,
       "[Conditions](#conditions) that hunts create only if they are listed. `CONDITION:"
           + " {SETTING: VALUE}` holds only with all of those values; repeat the condition for"
-          + " alternatives, or list several values. The setting `deploy` is the deployment."),
+          + " alternatives, or list several values. The setting `deploy` is the deployment, and a working tree counts as the default `library`."),
   KNOWN(
       "known",
       Type.ENTRIES,

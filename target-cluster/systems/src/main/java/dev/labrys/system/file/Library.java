@@ -68,6 +68,12 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
             .formatted(selected, String.join(".x or ", minorVersions), name));
   }
 
+  /// Like [#version], but without validation.
+  String releaseOrDefault(String selected) {
+    Matcher release = RELEASE.matcher(selected);
+    return release.matches() ? release.group(1) : defaultVersion;
+  }
+
   /// Returns a warning if the selected release is newer than those that the adapter was tested
   /// with.
   Optional<String> warning(Map<String, List<String>> values) {

@@ -224,13 +224,23 @@ public record SystemUnderTest(
 
   /// Returns what the system tolerates beyond what every Raft must.
   public Set<Tolerance> tolerances(Deployment deployment, Settings chosen) {
-    return HuntFields.Rule.holding(hunts.tolerated(), deployment, resolve(chosen));
+    return HuntFields.Rule.holding(hunts.tolerated(), deployment, conditions(chosen));
   }
 
   /// Returns the hazards that hunts and default faults avoid. Explicitly requested faults are still
   /// injected.
   public Set<Hazard> notTolerated(Deployment deployment, Settings chosen) {
-    return HuntFields.Rule.holding(hunts.notTolerated(), deployment, resolve(chosen));
+    return HuntFields.Rule.holding(hunts.notTolerated(), deployment, conditions(chosen));
+  }
+
+  /// A working tree is expected to tolerate what the default release does.
+  private Settings conditions(Settings chosen) {
+    Settings all = resolve(chosen);
+    return recipe
+        .library()
+        .map(library ->
+            all.with(Library.SETTING, library.releaseOrDefault(all.text(Library.SETTING))))
+        .orElse(all);
   }
 
   /// Returns sentences about what is not tested, for reports.

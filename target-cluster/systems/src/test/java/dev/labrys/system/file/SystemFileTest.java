@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -332,6 +333,16 @@ final class SystemFileTest {
     assertThat(system.isTrusted("reads", "local")).isTrue();
     assertThat(system.isTrusted("reads", "reboot")).isFalse();
     assertThat(system.isTrusted("other", "local")).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/, true", "v1.7.0, true", "1.6.1, false"})
+  void workingTreeToleratesWhatTheDefaultReleaseDoes(String library, boolean isTolerated) {
+    Set<Tolerance> tolerances =
+        Systems.named("hashicorp-raft")
+            .tolerances(Deployment.SIMULATION, Settings.of("library=" + library));
+
+    assertThat(tolerances.contains(Tolerance.PARTIAL_PARTITIONS)).isEqualTo(isTolerated);
   }
 
   @Test

@@ -211,7 +211,7 @@ final class Configurations {
           Invariant.MEMBERSHIP_OVERLAP
               .violated("%s appended %s %s".formatted(node, name(next), problem), node)
               .about(next.index(), previous.index()));
-    } else if (areKnown && mayHaveRivals(node)) {
+    } else if (areKnown && !isSame(members(previous), members(next)) && mayHaveRivals(node)) {
       requireOverlapWithRivals(node, stable, next);
     }
   }

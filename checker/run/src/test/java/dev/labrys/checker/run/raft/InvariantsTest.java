@@ -372,9 +372,11 @@ final class InvariantsTest {
             + "1: config 1 1 2; voters 1 2\n2: entry 1 1 7; durable 1 1; ack 1 1 1\n1: leader 1 1 1\n2: follower 1 1 1; apply 1 7\n"
             + "1: entry 2 1 8; durable 2 1\n2: entry 2 1 8; durable 2 1; ack 1 1 2\n1: leader 1 1 2\n";
     String apply = "2: follower 1 1 2; apply 2 8";
+    String inOneBatch = behind.replace("; apply 1 7", "") + "2: apply 1 7\n" + apply;
 
     assertThatCode(() -> new EventScript().play(behind + "2: voters 1 2\n" + apply))
         .doesNotThrowAnyException();
+    assertThatCode(() -> new EventScript().play(inOneBatch)).doesNotThrowAnyException();
     assertThatThrownBy(() -> new EventScript().play(behind + apply))
         .hasMessageContaining("n2 has applied entry 2 and continues with the voters [1, 2, 3]");
   }
@@ -417,6 +419,17 @@ final class InvariantsTest {
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> new EventScript(features).play(script.formatted(" 1 2")))
         .hasMessageContaining("need not overlap");
+  }
+
+  @Test
+  void aNewLeaderMayRestateAnInheritedConfiguration() {
+    EventScript script =
+        new EventScript(
+            Set.of(Feature.STATE, Feature.LOG, Feature.CONFIG_AT_APPEND), Waivers.NONE, 4, 4);
+    script.play("1: leader 1 1 0; entry 1 1 7; config 1 1 2 3\n2: entry 1 1 7; voters 1 2 3");
+
+    assertThatCode(() -> script.play("2: leader 2 2 0; entry 2 2 8; config 2 1 2 3"))
+        .doesNotThrowAnyException();
   }
 
   @Test
