@@ -53,7 +53,9 @@ func (n *node) recoverDisk(config *raft.Config) {
 		for _, voter := range n.Voters {
 			initial.Servers = append(initial.Servers, raft.Server{ID: serverID(voter), Address: address(voter)})
 		}
-		check(raft.BootstrapCluster(config, n, n, n, n, initial))
+		if err := raft.BootstrapCluster(config, n, n, n, n, initial); err != nil {
+			fatal(err)
+		}
 	}
 	n.Lock()
 	defer n.Unlock()
