@@ -235,7 +235,7 @@ final class Configurations {
             waivers.raise(
                 Invariant.MEMBERSHIP_OVERLAP
                     .violated(
-                        "%s appended %s with %s before it had committed an entry of its term, so it could not rule out an earlier leader's change from %s to %s, whose majorities need not overlap its own"
+                        "%s appended %s with %s before it had committed an entry of its term, so for all it knew, an earlier leader might have begun a change from %s to %s, whose majorities need not overlap its own"
                             .formatted(
                                 leader,
                                 name(next),
