@@ -20,6 +20,9 @@ import (
 
 const timeout, enqueueTimeout = 500 * time.Millisecond, time.Second
 
+// The size of the largest cluster that Labrys runs.
+const maxNodes = 15
+
 // node is the library's state machine, stores and transport. It is guarded by the lock of its
 // process, which it never holds during a call into the library that may be delayed.
 type node struct {
@@ -30,6 +33,8 @@ type node struct {
 
 	calls       chan raft.RPC
 	onHeartbeat func(raft.RPC)
+	// The consecutive failures to replicate to each peer.
+	failedCalls [maxNodes + 1]int
 
 	store   labrys.Store
 	applied uint64

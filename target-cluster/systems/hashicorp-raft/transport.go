@@ -19,9 +19,11 @@ const (
 	maxPipelined = 128
 	// Without this, a leader that keeps resending a snapshot makes a run take minutes.
 	snapshotTransferTime = 100 * time.Millisecond
+	// After more than this many failed calls in a row, the library backs off for over a second.
+	longBackoffFailures = 8
 )
 
-var errTimeout = errors.New("timeout")
+var errTimeout, errRemote = errors.New("timeout"), errors.New("the peer has returned an error")
 
 // request has one of the library's requests. Its response is empty if the library returns an error.
 type request struct {
@@ -41,15 +43,23 @@ type preVoter interface {
 }
 
 func (n *node) call(to raft.ServerID, r request, response interface{}, summary labrys.Summary) error {
-	data, ok := n.Call(parseNumber(string(to)), must(json.Marshal(r)), func() labrys.Summary {
+	peer := parseNumber(string(to))
+	data, ok := n.Call(peer, must(json.Marshal(r)), func() labrys.Summary {
 		n.report()
 		if r.Append != nil {
 			n.ReportFields(fmt.Sprintf("{Entries:%d LeaderCommitIndex:%d}", len(r.Append.Entries), r.Append.LeaderCommitIndex))
 		}
 		return summary
 	})
+	if r.Install != nil || r.Append != nil && !isHeartbeat(r.Append) {
+		if n.failedCalls[peer]++; len(data) > 0 {
+			n.failedCalls[peer] = 0
+		}
+	}
 	if !ok {
 		return errTimeout
+	} else if len(data) == 0 {
+		return errRemote
 	}
 	return json.Unmarshal(data, response)
 }
@@ -152,7 +162,14 @@ func (n *node) RequestVote(to raft.ServerID, _ raft.ServerAddress, r *raft.Reque
 func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, r *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, data io.Reader) error {
 	time.Sleep(snapshotTransferTime)
 	summary := labrys.Summary{Kind: "snapshot-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
-	return n.call(to, request{Install: r, Snapshot: must(io.ReadAll(data))}, response, summary)
+	install := request{Install: r, Snapshot: must(io.ReadAll(data))}
+	for retries := parseNumber(n.Settings["snapshot-errors"]); ; retries-- {
+		// The errors of that setting outlast the faults, and must not add long backoffs to the recovery.
+		err := n.call(to, install, response, summary)
+		if err != errRemote || retries == 0 || n.failedCalls[parseNumber(string(to))] <= longBackoffFailures {
+			return err
+		}
+	}
 }
 
 // TimeoutNow has no summary, because the request has no term.
