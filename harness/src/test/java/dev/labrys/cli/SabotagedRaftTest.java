@@ -148,7 +148,8 @@ final class SabotagedRaftTest {
     insertAfter("on_start(self):", "self.started, self.held = self.now, []");
     insertAfter(
         "request, command):",
-        "if 2e9 < self.now - self.started < 4e9: return self.held.append(request)\n        while self.held: self.unknown(self.held.pop(), 'late')");
+        "if 2e9 < self.now - self.started < 4e9: return self.held.append(request)\n"
+            + "        while self.held: self.unknown(self.held.pop(), 'late')");
     Files.writeString(
         folder.resolve("idle.yaml"),
         """
@@ -156,7 +157,8 @@ final class SabotagedRaftTest {
         end: {at: 11s, from: 5s, when: settled}
         """);
     String run =
-        "run py/py.yaml --nodes 3 --rate 20 --time 18s --seed 1 --workload register --faults ./idle.yaml";
+        "run py/py.yaml --nodes 3 --rate 20 --time 18s --seed 1 --workload register --faults"
+            + " ./idle.yaml";
     labrys(0, run);
 
     Files.writeString(

@@ -110,7 +110,8 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
     throw new InvalidInputException(
         "\"%s\" is not a condition; expected election, leaderless, settled, uncommitted=3,"
                 .formatted(text)
-            + " snapshot, operations=1000 or, in simulation, step or a situation such as split-vote");
+            + " snapshot, operations=1000 or, in simulation, step or a situation such as"
+            + " split-vote");
   }
 
   @Override

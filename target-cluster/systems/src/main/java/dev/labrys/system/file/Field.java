@@ -405,9 +405,10 @@ public enum Field {
       "tolerates",
       Type.LIST,
       Scope.HUNTS,
-      "[Conditions](#conditions) that hunts create only if they are listed. `CONDITION:"
-          + " {SETTING: VALUE}` holds only with all of those values; repeat the condition for"
-          + " alternatives, or list several values. The setting `deploy` is the deployment, and a working tree counts as the default `library`."),
+      "[Conditions](#conditions) that hunts create only if they are listed. `CONDITION: {SETTING:"
+          + " VALUE}` holds only with all of those values; repeat the condition for alternatives,"
+          + " or list several values. The setting `deploy` is the deployment, and a working tree"
+          + " counts as the default `library`."),
   KNOWN(
       "known",
       Type.ENTRIES,

@@ -30,7 +30,7 @@ final class UnansweredRequests {
   }
 
   /// Returns the end of the faults that began before `nanos`. A request must not depend on later
-  /// ones, so the absence of clients is no excuse.
+  /// requests, so the absence of clients is no excuse.
   private static long healedNanos(RunEvents events, long nanos) {
     return events.faults().stream()
         .filter(fault ->

@@ -227,7 +227,6 @@ final class Configurations {
 
   /// See Ongaro, "bug in single-server membership changes", raft-dev, 2015.
   private void requireOverlapWithRivals(NodeView leader, Position stable, Position next) {
-
     successors(members(stable))
         .filter(rival -> mayDisagree(rival, members(next)))
         .findFirst()

@@ -369,8 +369,15 @@ final class InvariantsTest {
   void aFollowerMayLagBehindItsConfigurationOnlyUntilItAppliesALaterEntry() {
     String behind =
         APPENDED
-            + "1: config 1 1 2; voters 1 2\n2: entry 1 1 7; durable 1 1; ack 1 1 1\n1: leader 1 1 1\n2: follower 1 1 1; apply 1 7\n"
-            + "1: entry 2 1 8; durable 2 1\n2: entry 2 1 8; durable 2 1; ack 1 1 2\n1: leader 1 1 2\n";
+            + """
+            1: config 1 1 2; voters 1 2
+            2: entry 1 1 7; durable 1 1; ack 1 1 1
+            1: leader 1 1 1
+            2: follower 1 1 1; apply 1 7
+            1: entry 2 1 8; durable 2 1
+            2: entry 2 1 8; durable 2 1; ack 1 1 2
+            1: leader 1 1 2
+            """;
     String apply = "2: follower 1 1 2; apply 2 8";
     String inOneBatch = behind.replace("; apply 1 7", "") + "2: apply 1 7\n" + apply;
 
@@ -397,7 +404,11 @@ final class InvariantsTest {
     EventScript script =
         new EventScript(Set.of(Feature.STATE, Feature.LOG, point), Waivers.NONE, voters, 5);
     script.play(
-        "2: leader 1 2 0\n1: leader 2 1 0; entry 1 2 7\n2: follower 2 1 0; entry 1 2 7\n3: follower 2 1 0; entry 1 2 7\n1: leader 2 1 "
+        "2: leader 1 2 0\n"
+            + "1: leader 2 1 0; entry 1 2 7\n"
+            + "2: follower 2 1 0; entry 1 2 7\n"
+            + "3: follower 2 1 0; entry 1 2 7\n"
+            + "1: leader 2 1 "
             + commitIndex);
     String change = "1: entry 2 2 8; config 2 " + next;
 
@@ -413,7 +424,11 @@ final class InvariantsTest {
   void comparesOnlyTheMajoritiesOfConfigurationsThatWereReportedInFull() {
     Set<Feature> features = Set.of(Feature.STATE, Feature.LOG, Feature.CONFIG_AT_APPEND);
     String script =
-        "1: leader 1 1 0; entry 1 1 7; config 1%s; voters 1 2\n2: entry 1 1 7\n1: leader 1 1 1\n1: leader 2 1 1\n1: entry 2 2 8; config 2 3";
+        "1: leader 1 1 0; entry 1 1 7; config 1%s; voters 1 2\n"
+            + "2: entry 1 1 7\n"
+            + "1: leader 1 1 1\n"
+            + "1: leader 2 1 1\n"
+            + "1: entry 2 2 8; config 2 3";
 
     assertThatCode(() -> new EventScript(features).play(script.formatted("")))
         .doesNotThrowAnyException();
