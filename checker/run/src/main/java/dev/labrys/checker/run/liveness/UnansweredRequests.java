@@ -5,6 +5,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
 import java.util.List;
@@ -32,12 +33,14 @@ final class UnansweredRequests {
   /// Returns the end of the faults that began before `nanos`. A request must not depend on later
   /// requests, so the absence of clients is no excuse.
   private static long healedNanos(RunEvents events, long nanos) {
+    // Until the audit, the cluster may still be recovering from the effects of a healed fault.
+    boolean isAudited = nanos > events.start(Entry.Phase.FINAL_READS).orElse(Long.MAX_VALUE);
     return events.faults().stream()
         .filter(fault ->
             fault.wasStarted()
                 && fault.startNanos() <= nanos
                 && !fault.has(FaultEffect.CUTS_OFF_CLIENTS))
-        .mapToLong(new Excuses(events)::endNanos)
+        .mapToLong(isAudited ? RecordedFault::healedNanos : new Excuses(events)::endNanos)
         .max()
         .orElse(0);
   }

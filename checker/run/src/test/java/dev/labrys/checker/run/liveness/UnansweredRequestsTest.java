@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,5 +48,20 @@ final class UnansweredRequestsTest {
     run.finish();
 
     assertThat(run.results("requests")).hasSize(violations);
+  }
+
+  @Test
+  void damagedFileDoesNotExcuseRequestThatOutlastsTheAudit() {
+    RunScript run = RunScript.simulated(true);
+    long fault = run.inject("n1", FaultEffect.CORRUPTS_DATA);
+    run.record(new Entry.Damaged("n1", FaultEffect.CORRUPTS_DATA));
+    run.at(2).heal(fault);
+    run.phase(Entry.Phase.QUIET);
+    run.serveUntil(10);
+    run.audit();
+    run.at(20).record(new Entry.Unanswered("n2", "get a", RunScript.SECOND));
+    run.finish();
+
+    assertThat(run.results("requests")).hasSize(1);
   }
 }
