@@ -156,7 +156,8 @@ final class RunningClusterTest {
           runner.destroyForcibly().onExit().join();
         }
 
-        await(() -> timers().isEmpty());
+        // A timer renames its folder when it fires, and a listing at that moment can miss it.
+        await(() -> timers().isEmpty() && timers().isEmpty());
 
         assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
       }

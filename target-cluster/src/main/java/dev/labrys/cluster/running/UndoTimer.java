@@ -16,7 +16,8 @@ final class UndoTimer {
   private static final String FOLDER_PREFIX = "/tmp/labrys-undo-";
 
   /// Waits until the file `alive` in the folder `$1` has not changed for `$2` seconds. Then renames
-  /// the folder, so that no new fault can be injected without its undo command being run.
+  /// the folder, so that no new fault can be injected without its undo command being run. An
+  /// injection that is still in progress may take effect later, so its undo command is repeated.
   private static final String WATCHER_SCRIPT =
       """
       left=$2 seen=
@@ -29,7 +30,9 @@ final class UndoTimer {
       mv "$1" "$1.over" || exit
       for attempt in $(seq 600); do
         for undo in "$1.over"/undo-*; do
-          if [ -f "$undo" ] && sh "$undo"; then rm -f "$undo"; fi
+          injector=$(cat "$1.over/injector-${undo##*undo-}")
+          kill -0 "$injector" || injector=
+          if [ -f "$undo" ] && sh "$undo" && [ -z "$injector" ]; then rm -f "$undo"; fi
         done
         if ! ls "$1.over" | grep -q undo-; then rm -rf "$1.over"; exit; fi
         sleep 1
@@ -97,9 +100,13 @@ final class UndoTimer {
   }
 
   /// Wraps `command` so that it fails once `fault` is no longer armed, in case it reaches the node
-  /// late.
+  /// late, and so that the timer does not finish before it.
   String whileArmed(String fault, String command) {
-    return "[ -f %s/undo-%s ] || { echo 'the fault is no longer armed'; exit 1; }\n%s"
+    return """
+    echo $$ >%1$s/injector-%2$s && [ -f %1$s/undo-%2$s ] ||
+      { echo 'the fault is no longer armed'; exit 1; }
+    %3$s\
+    """
         .formatted(folder, fault, command);
   }
 
