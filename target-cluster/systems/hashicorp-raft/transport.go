@@ -21,6 +21,8 @@ const (
 	snapshotTransferTime = 100 * time.Millisecond
 	// After more than this many failed calls in a row, the library backs off for over a second.
 	longBackoffFailures = 8
+	// The response to a request that failed because of the setting snapshot-errors.
+	injectedFailure = "!"
 )
 
 var errTimeout, errRemote = errors.New("timeout"), errors.New("the peer has returned an error")
@@ -51,13 +53,16 @@ func (n *node) call(to raft.ServerID, r request, response interface{}, summary l
 		}
 		return summary
 	})
+	isInjected := string(data) == injectedFailure
 	if r.Install != nil || r.Append != nil && !isHeartbeat(r.Append) {
-		if n.failedCalls[peer]++; len(data) > 0 {
+		if n.failedCalls[peer]++; len(data) > 0 && !isInjected {
 			n.failedCalls[peer] = 0
 		}
 	}
 	if !ok {
 		return errTimeout
+	} else if isInjected {
+		return errInjected
 	} else if len(data) == 0 {
 		return errRemote
 	}
@@ -69,6 +74,7 @@ func (n *node) OnCall(call goroutines.Call) {
 	check(json.Unmarshal(call.Data, &r))
 	responses := make(chan raft.RPCResponse, 1)
 	rpc := raft.RPC{RespChan: responses}
+	errorsLeft := n.snapshotErrorsLeft
 	switch {
 	case r.Append != nil:
 		rpc.Command = r.Append
@@ -99,7 +105,9 @@ func (n *node) OnCall(call goroutines.Call) {
 	if response, isAppend := result.Response.(*raft.AppendEntriesResponse); isAppend && !response.Success {
 		n.ReportFields(fmt.Sprintf("{LastLog:%d}", response.LastLog))
 	}
-	if result.Error != nil {
+	if result.Error != nil && r.Install != nil && n.snapshotErrorsLeft < errorsLeft {
+		n.Respond(call, []byte(injectedFailure), labrys.Summary{})
+	} else if result.Error != nil {
 		n.Respond(call, nil, labrys.Summary{})
 	} else if r.PreVote != nil {
 		n.Respond(call, must(json.Marshal(result.Response)), any(n).(preVoter).summarizePreVote(result.Response))
@@ -163,10 +171,10 @@ func (n *node) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, r *raft.I
 	time.Sleep(snapshotTransferTime)
 	summary := labrys.Summary{Kind: "snapshot-request", Term: r.Term, Index: r.LastLogIndex, LogTerm: r.LastLogTerm}
 	install := request{Install: r, Snapshot: must(io.ReadAll(data))}
-	for retries := parseNumber(n.Settings["snapshot-errors"]); ; retries-- {
-		// The errors of that setting outlast the faults, and must not add long backoffs to the recovery.
+	for {
+		// Injected errors are few but outlast the faults, and must not add long backoffs to the recovery.
 		err := n.call(to, install, response, summary)
-		if err != errRemote || retries == 0 || n.failedCalls[parseNumber(string(to))] <= longBackoffFailures {
+		if err != errInjected || n.failedCalls[parseNumber(string(to))] <= longBackoffFailures {
 			return err
 		}
 	}
