@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /// Formats the result of a run: the verdict, its reasons, and statistics.
 public final class RunText {
   private static final int MAX_FAULT_KINDS = 8;
+  private static final int MAX_SKIPPED_FAULTS = 3;
 
   private final RunReport report;
   private final List<String> lines = new ArrayList<>();
@@ -132,10 +133,10 @@ public final class RunText {
         kinds.merge(fault.text().split(":", 2)[0], 1, Integer::sum);
       }
     }
-    long skipped =
+    List<RunReport.Fault> skipped =
         report.faults().stream()
             .filter(recorded -> recorded.outcome() == RunReport.FaultOutcome.MISSED)
-            .count();
+            .toList();
     String injected =
         kinds.entrySet().stream()
             .limit(MAX_FAULT_KINDS)
@@ -145,7 +146,12 @@ public final class RunText {
         "  faults        %s%s"
             .formatted(
                 injected.isEmpty() ? "none" : injected,
-                skipped == 0 ? "" : ", %d skipped or unconfirmed".formatted(skipped)));
+                skipped.isEmpty() ? "" : ", %d skipped or unconfirmed".formatted(skipped.size())));
+    skipped.stream()
+        .map(fault -> "                %s: %s".formatted(fault.text(), fault.reason()))
+        .distinct()
+        .limit(MAX_SKIPPED_FAULTS)
+        .forEach(lines::add);
     report.setup().remarks().forEach(remark -> lines.add("  remark        " + remark));
   }
 

@@ -260,6 +260,20 @@ final class RunCommandTest {
   }
 
   @Test
+  void saysWhyAStepWasSkipped() throws IOException {
+    Files.writeString(
+        folder.resolve("plan.yaml"),
+        """
+        plan:
+          - {fault: "pause:target=n1", for: 500ms}
+          - {when: operations=100000, within: 1s, fault: "kill:target=n2", for: 1s}
+        """);
+
+    assertThat(run("--faults", "plan.yaml").out())
+        .containsPattern("1 skipped or unconfirmed\n +kill.*operations=100000 was not observed");
+  }
+
+  @Test
   void rejectsOrSkipsUnsupportedFaults() {
     CommandLineResult refused = run("--faults", "lose-packets");
     assertThat(refused.exitCode()).isEqualTo(69);
