@@ -7,10 +7,12 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
 import dev.labrys.sim.Trace;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -48,5 +50,15 @@ final class HashicorpRaftTest {
         .anyMatch(line -> line.toString().contains("snapshot complete"))
         .anyMatch(line -> line.toString().contains("prevote"))
         .isEqualTo(second);
+  }
+
+  /// In this run, a snapshot fails after the faults, while the leader's backoff is at its longest.
+  @Test
+  void injectedSnapshotErrorsDoNotDelayTheRecovery() throws IOException {
+    Path file = Path.of("src/test/resources/dev/labrys/campaign/snapshot-errors.json");
+
+    Trial trial = Trial.of(ExperimentFile.read(file).experiment(file), Samples.DRIVERS);
+
+    assertThat(trial.conclusion().status()).as("%s", trial.conclusion()).hasToString("VALID");
   }
 }
