@@ -8,7 +8,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// The child processes of one command. Each hosts one run at a time, and is then reused.
@@ -18,9 +22,14 @@ public final class ChildPool implements Adapter {
   /// A step normally takes microseconds, so that even an overloaded machine stays far below this.
   private static final Duration STEP_TIMEOUT = Duration.ofSeconds(30);
 
+  /// An idle child costs memory and processor time, which add up in a JVM that tests many programs.
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
+
   private final List<String> command;
   private final Map<String, String> environment;
   private final Duration stepTimeout;
+  private final Executor afterIdleTimeout;
+  private final AtomicLong releases = new AtomicLong();
   private final Deque<Child> idle = new ConcurrentLinkedDeque<>();
   private @Nullable Set<Feature> features;
 
@@ -30,9 +39,25 @@ public final class ChildPool implements Adapter {
   }
 
   public ChildPool(List<String> command, Map<String, String> environment, Duration stepTimeout) {
+    this(
+        command,
+        environment,
+        stepTimeout,
+        CompletableFuture.delayedExecutor(
+            IDLE_TIMEOUT.toSeconds(),
+            TimeUnit.SECONDS,
+            task -> Thread.ofPlatform().daemon().name("simulator-idle").start(task)));
+  }
+
+  ChildPool(
+      List<String> command,
+      Map<String, String> environment,
+      Duration stepTimeout,
+      Executor afterIdleTimeout) {
     this.command = List.copyOf(command);
     this.environment = Map.copyOf(environment);
     this.stepTimeout = stepTimeout;
+    this.afterIdleTimeout = afterIdleTimeout;
   }
 
   /// The first call starts a child.
@@ -41,7 +66,7 @@ public final class ChildPool implements Adapter {
     if (features == null) {
       Child child = acquire();
       features = child.features();
-      idle.push(child);
+      release(child);
     }
     return features;
   }
@@ -52,7 +77,13 @@ public final class ChildPool implements Adapter {
   }
 
   void release(Child child) {
+    long release = releases.incrementAndGet();
     idle.push(child);
+    afterIdleTimeout.execute(() -> {
+      if (releases.get() == release) {
+        disconnect();
+      }
+    });
   }
 
   private Child acquire() throws IOException {
@@ -71,8 +102,9 @@ public final class ChildPool implements Adapter {
     return Child.start(command, environment, stepTimeout);
   }
 
+  /// Also waits for children that are exiting because they were idle.
   @Override
-  public void disconnect() {
+  public synchronized void disconnect() {
     for (Child child = idle.poll(); child != null; child = idle.poll()) {
       child.disconnect();
     }

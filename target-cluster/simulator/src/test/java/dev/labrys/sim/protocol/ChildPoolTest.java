@@ -87,6 +87,32 @@ final class ChildPoolTest {
   }
 
   @Test
+  void childExitsOnlyOnceThePoolIsIdle() throws IOException {
+    List<Runnable> timeouts = new ArrayList<>();
+    try (ChildPool pool =
+        new ChildPool(child("labrys 1", PRINT_PID), Map.of(), GENEROUS_TIMEOUT, timeouts::add)) {
+      long first = pidOfNextRun(pool);
+      pidOfNextRun(pool);
+
+      timeouts.getFirst().run();
+      try (Nodes busy = pool.open()) {
+        timeouts.getLast().run();
+        assertThat(pid(busy)).isEqualTo(first);
+      }
+      timeouts.getLast().run();
+
+      assertThat(ProcessHandle.of(first)).isEmpty();
+      assertThat(pidOfNextRun(pool)).isNotEqualTo(first);
+    }
+  }
+
+  private static long pidOfNextRun(ChildPool pool) throws IOException {
+    try (Nodes nodes = pool.open()) {
+      return pid(nodes);
+    }
+  }
+
+  @Test
   void exitIsACrashWithTheLastOutput() throws IOException {
     try (ChildPool pool = pool("send('fsync'); print('x' * 10**7); sys.exit('out of range')")) {
       for (int run = 0; run < 2; run++) {
