@@ -13,6 +13,12 @@
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
+    <!-- Their hunts are long enough for the optimizing compiler, with the launcher's options. -->
+    <test.jvm>
+      -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6 -XX:TypeProfileLevel=0
+      -XX:Tier4InvocationThreshold=60000 -XX:Tier4MinInvocationThreshold=20000
+      -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
+    </test.jvm>
   </properties>
   <dependencies>
     <dependency>

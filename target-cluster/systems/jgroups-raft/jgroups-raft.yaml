@@ -4,6 +4,7 @@ maven:
   - org.jgroups:jgroups-raft:{version}
 build:
   - "{java-home}/bin/javac"
+  - -J-XX:TieredStopAtLevel=1
   - -g
   - -proc:none
   - -d

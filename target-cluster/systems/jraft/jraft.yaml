@@ -5,6 +5,7 @@ maven:
   - org.slf4j:slf4j-simple:1.7.36
 build:
   - "{java-home}/bin/javac"
+  - -J-XX:TieredStopAtLevel=1
   - -g
   - -d
   - "{build}"

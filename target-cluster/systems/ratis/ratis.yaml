@@ -8,6 +8,7 @@ maven:
   - org.slf4j:slf4j-simple:2.0.18
 build:
   - "{java-home}/bin/javac"
+  - -J-XX:TieredStopAtLevel=1
   - -g
   - -d
   - "{build}"

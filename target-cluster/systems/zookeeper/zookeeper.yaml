@@ -8,6 +8,7 @@ maven:
   - org.xerial.snappy:snappy-java:1.1.10.5
 build:
   - "{java-home}/bin/javac"
+  - -J-XX:TieredStopAtLevel=1
   - -g
   - -d
   - "{build}"

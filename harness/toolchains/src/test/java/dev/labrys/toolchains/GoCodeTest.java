@@ -83,8 +83,21 @@ final class GoCodeTest {
     Path hook = CLUSTER.resolve("simulator/sdk/go/hook");
     String overlay = "-overlay=" + folder.resolve("gopath/src/labrys/overlay.json");
     Path test = folder.resolve("test");
+    // With the options of the lab's build, Go reuses its standard library.
+    String experiment = "GOEXPERIMENT=norandomizedheapbase64";
     run(hook, "go", "vet", "-tags=faketime");
-    run(hook, "go", "test", "-c", "-o", test, "-vet=off", "-tags=faketime,labrysexact", overlay);
+    run(
+        hook,
+        "env",
+        experiment,
+        "go",
+        "test",
+        "-c",
+        "-o",
+        test,
+        "-vet=off",
+        "-tags=faketime,labrysexact",
+        overlay);
     assertThat(run(folder, "env", "GOMAXPROCS=1", test, "-test.v", "-test.timeout=0"))
         .contains("--- PASS");
   }
