@@ -1,6 +1,7 @@
 package dev.labrys.cli.output;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.report.Latencies;
 import dev.labrys.report.RunReport;
@@ -148,7 +149,8 @@ public final class RunText {
                 injected.isEmpty() ? "none" : injected,
                 skipped.isEmpty() ? "" : ", %d skipped or unconfirmed".formatted(skipped.size())));
     skipped.stream()
-        .map(fault -> "                %s: %s".formatted(fault.text(), fault.reason()))
+        .map(fault ->
+            "                %s: %s".formatted(fault.text(), Crashes.toSingleLine(fault.reason())))
         .distinct()
         .limit(MAX_SKIPPED_FAULTS)
         .forEach(lines::add);

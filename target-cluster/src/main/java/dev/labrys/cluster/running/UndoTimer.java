@@ -15,29 +15,47 @@ final class UndoTimer {
   /// The path prefix of the timer folders on each host.
   private static final String FOLDER_PREFIX = "/tmp/labrys-undo-";
 
+  /// Defines a test of whether the fault of the undo file `$1` is still being injected. It forgets
+  /// processes that have exited, before their PIDs are reused. Those of `sudo` can't be signaled.
+  private static final String IS_INJECTING =
+      """
+      is_injecting() {
+        for injector in $(ls "${1%/*}" | grep -F "injector-${1##*undo-}."); do
+          if kill -0 "${injector##*.}" 2>/dev/null || [ -d "/proc/${injector##*.}" ]; then return 0; fi
+          rm -f "${1%/*}/$injector"
+        done
+        return 1
+      }
+      """;
+
   /// Waits until the file `alive` in the folder `$1` has not changed for `$2` seconds. Then renames
   /// the folder, so that no new fault can be injected without its undo command being run. An
-  /// injection that is still in progress may take effect later, so its undo command is repeated.
+  /// injection that is still in progress may take effect later, so it is undone again when it ends.
   private static final String WATCHER_SCRIPT =
-      """
-      left=$2 seen=
-      while sleep 1 && [ -d "$1" ]; do
-        now=$(cat "$1/alive")
-        if [ "$now" != "$seen" ]; then seen=$now left=$2; continue; fi
-        left=$((left - 1))
-        [ "$left" -gt 0 ] || break
-      done
-      mv "$1" "$1.over" || exit
-      for attempt in $(seq 600); do
-        for undo in "$1.over"/undo-*; do
-          injector=$(cat "$1.over/injector-${undo##*undo-}")
-          kill -0 "$injector" || injector=
-          if [ -f "$undo" ] && sh "$undo" && [ -z "$injector" ]; then rm -f "$undo"; fi
-        done
-        if ! ls "$1.over" | grep -q undo-; then rm -rf "$1.over"; exit; fi
-        sleep 1
-      done
-      """;
+      IS_INJECTING
+          + """
+          left=$2 seen=
+          while sleep 1 && [ -d "$1" ]; do
+            for undo in "$1"/undo-*; do is_injecting "$undo"; done
+            now=$(cat "$1/alive")
+            if [ "$now" != "$seen" ]; then seen=$now left=$2; continue; fi
+            left=$((left - 1))
+            [ "$left" -gt 0 ] || break
+          done
+          over=$1.over$$
+          mv "$1" "$over" || exit
+          for attempt in $(seq 600); do
+            for undo in "$over"/undo-*; do
+              if is_injecting "$undo"; then
+                [ "$attempt" -gt 1 ] || sh "$undo"
+              elif [ -f "$undo" ] && sh "$undo"; then
+                rm -f "$undo"
+              fi
+            done
+            if ! ls "$over" | grep -q undo-; then rm -rf "$over"; exit; fi
+            sleep 1
+          done
+          """;
 
   private final Shell shell;
   private final String folder;
@@ -103,7 +121,7 @@ final class UndoTimer {
   /// late, and so that the timer does not finish before it.
   String whileArmed(String fault, String command) {
     return """
-    echo $$ >%1$s/injector-%2$s && [ -f %1$s/undo-%2$s ] ||
+    true >%1$s/injector-%2$s.$$ && [ -f %1$s/undo-%2$s ] ||
       { echo 'the fault is no longer armed'; exit 1; }
     %3$s\
     """
@@ -111,9 +129,18 @@ final class UndoTimer {
   }
 
   /// Cancels the undo command of `fault`, which has been healed.
+  ///
+  /// @throws IOException if an injection that has timed out may still take effect
   synchronized void disarm(String fault) throws IOException {
     if (armed.contains(fault)) {
-      shell.run("rm -f %s/undo-%s".formatted(folder, fault));
+      shell.run(
+          IS_INJECTING
+              + """
+              undo=%s/undo-%s
+              ! is_injecting "$undo" || { echo 'the fault is still being injected'; exit 1; }
+              rm -f "$undo"
+              """
+                  .formatted(folder, fault));
       armed.remove(fault);
     }
   }
@@ -151,23 +178,28 @@ final class UndoTimer {
   /// @return a line for each fault that was undone
   static String undoAll(Shell shell, String cluster) throws IOException {
     return shell.run(
-        """
-        status=0
-        for d in %s%s@*; do
-          [ -d "$d" ] && [ -O "$d" ] || continue
-          for undo in "$d"/undo-*; do
-            [ -f "$undo" ] || continue
-            if sh "$undo" >/dev/null 2>&1; then
-              echo "${undo##*undo-}"
-              rm -f "$undo"
-            else
-              status=1
-            fi
-          done
-          ls "$d" | grep -q undo- || rm -rf "$d"
-        done
-        exit $status
-        """
-            .formatted(FOLDER_PREFIX, cluster));
+        IS_INJECTING
+            + """
+            status=0
+            for d in %s%s@*; do
+              [ -d "$d" ] && [ -O "$d" ] || continue
+              for undo in "$d"/undo-*; do
+                [ -f "$undo" ] || continue
+                if is_injecting "$undo"; then
+                  sh "$undo" >/dev/null 2>&1
+                  echo 'a fault is still being injected; try again'
+                  status=1
+                elif sh "$undo" >/dev/null 2>&1; then
+                  echo "${undo##*undo-}"
+                  rm -f "$undo"
+                else
+                  status=1
+                fi
+              done
+              ls "$d" | grep -q undo- || rm -rf "$d"
+            done
+            exit $status
+            """
+                .formatted(FOLDER_PREFIX, cluster));
   }
 }
