@@ -28,8 +28,7 @@ final class Commits {
   /// takes effect with their sync, and is safe unless it acts on them earlier.
   private final Map<NodeView, Event.State> unsyncedCommits = new HashMap<>();
 
-  /// The last entry of its own term that was on a majority when a leader stepped down, until it
-  /// leads again.
+  /// The last entry of its own term that was on a majority when a leader stepped down.
   private final Map<NodeView, Position> committable = new HashMap<>();
 
   private boolean isCommitUnknown;
@@ -64,7 +63,6 @@ final class Commits {
     if (hasLog
         && node.isLeader()
         && (before.role() != Event.Role.LEADER || before.term() != node.state.term())) {
-      committable.remove(node);
       requireComplete(node, committed.lastIndexBy(node.state.term() - 1));
     }
     if (index < before.commitIndex()) {
@@ -126,10 +124,16 @@ final class Commits {
     }
   }
 
-  /// A leader may decide a commit just before it steps down, and act on it only afterward.
+  /// A leader may decide a commit just before it steps down, and act on it only afterward. If it
+  /// leads again by then, it must have received the acknowledgments in the earlier term.
   private boolean couldCommitAsLeader(NodeView node, long index) {
     Position last = committable.get(node);
-    return last != null && index <= last.index() && node.log.at(index).term() == last.term();
+    return last != null
+        && index <= last.index()
+        && node.log.at(index).term() == last.term()
+        && (!node.isLeader()
+            || node.isQuorum(voter ->
+                voter == node.number() || logs.matchIndex(node, last.term(), voter) >= index));
   }
 
   private IntPredicate storing(NodeView leader, Position entry) {

@@ -25,7 +25,7 @@ final class Logs {
 
   private final Map<NodeView, Obligations> obligations = new HashMap<>();
 
-  /// The highest index that each follower has acknowledged to a leader, without a global order.
+  /// The highest index that each follower has acknowledged to a leader.
   private final Map<Acknowledger, Long> matchIndexes = new HashMap<>();
 
   private record Acknowledger(int leader, long term, int follower) {}
@@ -249,7 +249,7 @@ final class Logs {
         && message.index() > of(node).offeredSnapshot.index()) {
       of(node).offeredSnapshot = new Position(message.index(), message.logTerm());
     }
-    if (!isOrdered
+    if ((!isOrdered || message.term() == node.state.term())
         && message.kind() == Summary.Kind.APPEND_RESPONSE
         && message.isOk()
         && message.index() > 0) {
@@ -265,9 +265,11 @@ final class Logs {
       return hasStored(node, entry);
     }
     return matchIndexes.isEmpty()
-        || matchIndexes.getOrDefault(
-                new Acknowledger(leader.number(), leader.state.term(), node.number()), 0L)
-            >= entry.index();
+        || matchIndex(leader, leader.state.term(), node.number()) >= entry.index();
+  }
+
+  long matchIndex(NodeView leader, long term, int follower) {
+    return matchIndexes.getOrDefault(new Acknowledger(leader.number(), term, follower), 0L);
   }
 
   /// Returns whether `node` has stored an entry, as far as it reports.

@@ -709,6 +709,18 @@ final class InvariantsTest {
   }
 
   @Test
+  void reelectedLeaderMayCompleteACommitOnlyIfItWasAcknowledgedInTime() {
+    String receipt = "1: receive 2\n";
+    String deposed = "1: follower 2 0 0\n";
+    String commit = "2: follower 3 1 0; grant 1 3\n1: leader 3 1 0\n1: leader 3 1 1";
+
+    assertThatCode(() -> new EventScript().play(REPLICATED + receipt + deposed + commit))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> new EventScript().play(REPLICATED + deposed + receipt + commit))
+        .hasMessageContaining("counting its replicas");
+  }
+
+  @Test
   void deposedLeaderMayOnlyCompleteACommitThatWasDue() {
     String deposed = "1: follower 2 0 0\n";
     String commit = "1: follower 2 0 1";
