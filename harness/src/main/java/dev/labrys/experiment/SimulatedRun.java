@@ -296,6 +296,11 @@ final class SimulatedRun {
     if (recorder.events().start(Entry.Phase.REPLICA_AUDIT).isPresent()) {
       client.pinReads();
     }
+    client.onLateSuccess(function -> {
+      if (recorder.events().start(Entry.Phase.QUIET).isPresent()) {
+        recorder.record(new Entry.SucceededLate(function));
+      }
+    });
     return client;
   }
 }

@@ -167,6 +167,24 @@ final class SabotagedRaftTest {
   }
 
   @Test
+  void backlogIsNoOutageUnlessItsRequestsFail() throws IOException {
+    // From a restart until the load ends, each request waits for two seconds.
+    insertAfter("on_start(self):", "self.started, self.queue = self.now, []");
+    insertAfter(
+        "request, command):",
+        """
+        if self.files and self.role == 'leader' and self.now - self.started < 7e9:
+                    self.queue.append((self.now, request, command))
+                    if self.now - self.queue[0][0] < 2e9: return
+                    _, request, command = self.queue.pop(0)
+        """);
+    assertThat(run(3, "register", "kill:target=all")).contains("after their clients had timed out");
+
+    replace("queue.pop(0)", "queue.pop(0); return self.unknown(request, 'late')");
+    assertThat(run(1, "register", "kill:target=all")).contains("No recovery");
+  }
+
+  @Test
   void compareAndSetThatNeverSucceedsIsNotTested() throws IOException {
     insertAfter("request, command):", "if command[0] == 'cas': return self.unknown(request, 'no')");
 

@@ -7,6 +7,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunHistory;
@@ -14,6 +15,7 @@ import dev.labrys.record.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Checks that, in the quiet period, the cluster resumes service within the recovery bound, and
@@ -30,6 +32,9 @@ record Recovery(
   /// the bound, still show it.
   private static final int MIN_REQUESTS_PER_BOUND = 20;
 
+  /// A cluster that is working off a backlog replies at least this often.
+  private static final int MIN_LATE_REPLIES_PER_BOUND = 4;
+
   CheckResult check() {
     long quietStart = events.start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
     if (quietStart == RecordedFault.NEVER) {
@@ -44,13 +49,15 @@ record Recovery(
           "no write succeeded at any time, so recovery was not tested");
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
+    Interval quiet = new Interval(quietStart, Math.max(quietStart, end));
     long maxGapNanos = boundNanos() / MIN_REQUESTS_PER_BOUND;
     Optional<CheckResult> outage =
         Stream.of(
-                service.forWrites(maxGapNanos),
-                service.forAllRequests(maxGapNanos),
-                service.forReads())
-            .flatMap(requests -> checkOutages(requests, quietStart, end).stream())
+                checkOutages(
+                    service.forWrites(maxGapNanos), Predicate.not(OperationEffects::isRead), quiet),
+                checkOutages(service.forAllRequests(maxGapNanos), _ -> true, quiet),
+                checkOutages(service.forReads(), OperationEffects::isRead, quiet))
+            .flatMap(Optional::stream)
             .min(
                 Comparator.comparingLong(
                     result -> result.violation().map(Violation::timeNanos).orElse(Long.MAX_VALUE)));
@@ -80,12 +87,42 @@ record Recovery(
                         Timed.seconds(elapsed), afterHealing(), Timed.seconds(boundNanos())));
   }
 
-  private Optional<CheckResult> checkOutages(Availability requests, long quietStart, long end) {
+  /// @param kind accepts the functions of `requests`
+  private Optional<CheckResult> checkOutages(
+      Availability requests, Predicate<String> kind, Interval quiet) {
     List<Interval> outages =
-        requests.outages(quietStart, Math.max(quietStart, end)).stream()
+        requests.outages(quiet.fromNanos(), quiet.toNanos()).stream()
             .filter(outage -> outage.nanos() > boundNanos())
             .toList();
-    return outages.isEmpty() ? Optional.empty() : Optional.of(judge(outages, requests, quietStart));
+    List<Interval> unexplained =
+        outages.stream().filter(outage -> !isBacklog(outage, kind)).toList();
+    if (!unexplained.isEmpty()) {
+      return Optional.of(judge(unexplained, requests, quiet.fromNanos()));
+    }
+    return outages.stream()
+        .findFirst()
+        .map(backlog ->
+            new CheckResult.StatusOnly(
+                CHECKER,
+                Status.VACUOUS,
+                "cluster overloaded",
+                "for %s, %ss succeeded only after their clients had timed out, so recovery was not tested: lower the rate"
+                    .formatted(Timed.seconds(backlog.nanos()), requests.noun())));
+  }
+
+  /// Returns whether the cluster was only slower than its clients: late replies began within the
+  /// bound, continued steadily until the end of `outage`, and included one of `kind` in every
+  /// bound.
+  private boolean isBacklog(Interval outage, Predicate<String> kind) {
+    return isExplainedBy(lateReplies(_ -> true), boundNanos() / MIN_LATE_REPLIES_PER_BOUND, outage)
+        && isExplainedBy(lateReplies(kind), boundNanos(), outage);
+  }
+
+  private List<Long> lateReplies(Predicate<String> kind) {
+    return events.all(Entry.SucceededLate.class).stream()
+        .filter(late -> kind.test(late.entry().function()))
+        .map(Timed::nanos)
+        .toList();
   }
 
   private CheckResult judge(List<Interval> outages, Availability requests, long quietStart) {
@@ -116,7 +153,11 @@ record Recovery(
                   unhealed.get().reason()),
           /* isAnomaly= */ confirmedOutage.isPresent());
     }
-    if (confirmedOutage.filter(this::isExplainedByReplies).isPresent()) {
+    List<Long> possibleSuccesses =
+        malformed.stream().map(RunHistory.MalformedReply::nanos).toList();
+    if (confirmedOutage
+        .filter(outage -> isExplainedBy(possibleSuccesses, boundNanos(), outage))
+        .isPresent()) {
       return inconclusive(
           "malformed replies",
           "no %s is known to have succeeded for %s, but some replies were malformed"
@@ -141,15 +182,16 @@ record Recovery(
                 stalls.explain(first.fromNanos(), first.toNanos())));
   }
 
-  /// Returns whether replies that may have meant success were frequent enough to explain an outage.
-  private boolean isExplainedByReplies(Interval outage) {
-    long lastNanos = outage.fromNanos();
-    for (RunHistory.MalformedReply reply : malformed) {
-      if (reply.nanos() > lastNanos && reply.nanos() <= lastNanos + boundNanos()) {
-        lastNanos = reply.nanos();
+  /// Returns whether replies arrived less than `gapNanos` apart, from the first bound of `outage`
+  /// until its end.
+  private boolean isExplainedBy(List<Long> replyTimes, long gapNanos, Interval outage) {
+    long firstNanos = outage.toNanos();
+    for (long nanos : replyTimes.reversed()) {
+      if (nanos < firstNanos && firstNanos - nanos < gapNanos) {
+        firstNanos = nanos;
       }
     }
-    return outage.toNanos() - lastNanos < boundNanos();
+    return firstNanos - outage.fromNanos() <= boundNanos();
   }
 
   /// Returns whether nodes reported their status, and none was the leader during an outage. A

@@ -51,6 +51,25 @@ final class RecoveryTest {
     assertThat(verdict(Status.INVALID)).contains("no write succeeded after 1.00 s");
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "steady writes, 5, 19, 1, write, VACUOUS",
+    "only reads, 5, 19, 1, read, INVALID",
+    "beginning after the bound, 7, 19, 1, write, INVALID",
+    "ending early, 2, 18, 1, write, INVALID",
+    "occasional, 3, 19, 2, write, INVALID"
+  })
+  void onlySteadyLateRepliesShowBacklog(
+      String name, int first, int last, int interval, String function, Status expected) {
+    startOutage();
+    for (int second = first; second <= last; second += interval) {
+      run.at(second).record(new Entry.SucceededLate(function));
+    }
+    run.at(20);
+
+    verdict(expected);
+  }
+
   @Test
   void reportsSlowRecovery() {
     startOutage();
