@@ -15,11 +15,11 @@ import (
 const maxFieldDepth = 3
 
 var (
-	logName         = regexp.MustCompile(`(?i)log|entr`)
+	logName         = regexp.MustCompile(`(?i)log|entr|^ents?$`)
 	entryTermName   = regexp.MustCompile(`(?i)^(log|entry|leader)?_?term(id|received)?$`)
 	entryIndexName  = regexp.MustCompile(`(?i)^(log|entry|command)?_?(index|idx)$`)
 	currentTermName = regexp.MustCompile(`(?i)^(cur|current)?_?term(id)?$`)
-	voteName        = regexp.MustCompile(`(?i)^voted?_?(for)?$`)
+	voteName        = regexp.MustCompile(`(?i)^voted?_?(for|to)?$`)
 	commitName      = regexp.MustCompile(`(?i)^commit(t?ed)?_?(index|idx)?$`)
 
 	logPath = findPath(logName, func(t reflect.Type) bool {

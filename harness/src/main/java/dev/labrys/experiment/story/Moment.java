@@ -111,6 +111,10 @@ final class Moment {
     if (isSnapshot && index == 0) {
       return;
     }
+    // Both the application and the library may restore the snapshot at startup.
+    if (isSnapshot && isStart()) {
+      delivered.removeIf(each -> each.isSnapshot() && each.last() == index);
+    }
     boolean continues =
         !isSnapshot
             && !delivered.isEmpty()
@@ -168,6 +172,15 @@ final class Moment {
         && changesLog()
         && Math.max(before.log().commonPrefix(after.log()), after.log().snapshotIndex())
             < before.log().lastIndex();
+  }
+
+  /// Returns whether it removed an entry, or restored an earlier snapshot and is not known to have
+  /// kept the entry.
+  boolean mayDiscard(long index) {
+    boolean restoresEarlier =
+        !isStart() && delivered.stream().anyMatch(each -> each.isSnapshot() && each.last() < index);
+    return (truncates() && index <= before.log().lastIndex() && changes(index))
+        || (restoresEarlier && after.log().lastIndex() < index);
   }
 
   boolean isCrash() {

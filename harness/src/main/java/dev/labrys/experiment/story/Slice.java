@@ -390,7 +390,8 @@ final class Slice {
     }
   }
 
-  /// Adds the first commit of an entry, and how the replicas that were counted got it.
+  /// Adds the first commit of an entry, and how the replicas that were counted got it and may have
+  /// lost it.
   private void commit(Moment commit, long index, Moment end, int rank) {
     add(commit, rank);
     origin(index, commit.after.log().termAt(index), commit, rank + 1);
@@ -406,6 +407,13 @@ final class Slice {
           moment -> moment.changes(index),
           1,
           rank + 2);
+      first(
+              end,
+              moment ->
+                  moment.node == acknowledgment.from()
+                      && moment.order > acknowledgment.sender.order
+                      && moment.mayDiscard(index))
+          .ifPresent(moment -> add(moment, rank));
     }
   }
 

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the facts, causes and wording of single steps, from scripted events.
 final class ExecutionStoryTest {
@@ -98,6 +100,25 @@ final class ExecutionStoryTest {
         .contains(Action.Change.SNAPSHOT_INSTALLED)
         .doesNotContain(Action.Change.SNAPSHOT_TAKEN);
     assertThat(causes(installation)).containsExactly(request);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, true", "5, false"})
+  void commitDependsOnSnapshotThatMayHaveDiscardedAnAcknowledgedEntry(
+      long snapshot, boolean isShown) {
+    step(1, new Input.Timer(0), state(1, Event.Role.LEADER));
+    Output.Send ack =
+        new Output.Send(1, new byte[0], new Summary(Summary.Kind.APPEND_RESPONSE, 1, 5, 1, true));
+    step(2, new Input.Timer(0), ack);
+    execution.received(nanos, new Envelope(++messages, 2, ack));
+    step(1, new Input.Message(2, new byte[0]), new Event.State(1, 0, Event.Role.LEADER, 5));
+    Moment installation = step(2, new Input.Timer(0), new Event.Restore(snapshot));
+    Moment end = step(1, new Input.Timer(0), state(2, Event.Role.FOLLOWER));
+    Slice slice = new Slice(execution);
+
+    slice.explain(end, List.of(), List.of(5L), Line.PROOF);
+
+    assertThat(slice.ranks().containsKey(installation)).isEqualTo(isShown);
   }
 
   @Test
