@@ -210,16 +210,16 @@ final class RunningNode {
   private void inject(NodeCommand command, NodeCommand undo) throws IOException {
     ShellCommand fault = required(command);
     Optional<ShellCommand> undoCommand = command(undo);
-    String text = fault.text();
     if (undoCommand.isPresent()) {
       UndoTimer timer = timer(undoCommand.get().shell());
       timer.arm(undo.toString(), undoCommand.get().text());
       timer.check(undo.toString());
       if (undoCommand.get().shell().equals(fault.shell())) {
-        text = timer.whileArmed(undo.toString(), text);
+        timer.inject(undo.toString(), fault.text());
+        return;
       }
     }
-    fault.shell().run(text);
+    fault.run();
   }
 
   private void disarm(NodeCommand undo) throws IOException {
@@ -273,7 +273,7 @@ final class RunningNode {
     } else {
       timer.arm(NETWORK, healLinksCommand.text());
       timer.check(NETWORK);
-      healLinksCommand.shell().run(timer.whileArmed(NETWORK, desired));
+      timer.inject(NETWORK, desired);
     }
     linkRules = desired;
   }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// A dead man's switch that undoes faults on a host if the runner is killed or becomes unreachable.
 ///
@@ -61,6 +62,11 @@ final class UndoTimer {
   private final String folder;
   private final String start;
   private final Set<String> armed = new HashSet<>();
+
+  /// The faults whose injection failed or timed out, and so may have taken effect at any time
+  /// since.
+  private final Set<String> unconfirmed = ConcurrentHashMap.newKeySet();
+
   private boolean exists;
   private long heartbeats;
 
@@ -117,6 +123,16 @@ final class UndoTimer {
             .formatted(folder, fault));
   }
 
+  /// Runs the command of an armed fault. It does not block heartbeats.
+  void inject(String fault, String command) throws IOException {
+    try {
+      shell.run(whileArmed(fault, command));
+    } catch (IOException e) {
+      unconfirmed.add(fault);
+      throw e;
+    }
+  }
+
   /// Wraps `command` so that it fails once `fault` is no longer armed, in case it reaches the node
   /// late, and so that the timer does not finish before it.
   String whileArmed(String fault, String command) {
@@ -128,7 +144,8 @@ final class UndoTimer {
         .formatted(folder, fault, command);
   }
 
-  /// Cancels the undo command of `fault`, which has been healed.
+  /// Cancels the undo command of `fault`, which has been healed. After an unconfirmed injection, it
+  /// runs once more first.
   ///
   /// @throws IOException if an injection that has timed out may still take effect
   synchronized void disarm(String fault) throws IOException {
@@ -138,10 +155,12 @@ final class UndoTimer {
               + """
               undo=%s/undo-%s
               ! is_injecting "$undo" || { echo 'the fault is still being injected'; exit 1; }
+              if %b && [ -f "$undo" ]; then sh "$undo" || exit; fi
               rm -f "$undo"
               """
-                  .formatted(folder, fault));
+                  .formatted(folder, fault, unconfirmed.contains(fault)));
       armed.remove(fault);
+      unconfirmed.remove(fault);
     }
   }
 

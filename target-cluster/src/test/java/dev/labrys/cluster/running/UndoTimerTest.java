@@ -51,6 +51,26 @@ final class UndoTimerTest {
   }
 
   @Test
+  void undoesAgainOnlyAfterUnconfirmedInjection() throws Exception {
+    UndoTimer patient =
+        new UndoTimer(Shell.LOCAL, cluster, new NodeId("n1"), RunTag.next(), TIMEOUT);
+    String undo = "touch %s/undone".formatted(folder);
+    try {
+      patient.arm("fault", undo);
+      patient.inject("fault", "true");
+      patient.disarm("fault");
+      assertThat(exists("undone")).isFalse();
+
+      patient.arm("fault", undo);
+      assertThatIOException().isThrownBy(() -> patient.inject("fault", "false"));
+      patient.disarm("fault");
+      assertThat(exists("undone")).isTrue();
+    } finally {
+      patient.close();
+    }
+  }
+
+  @Test
   void refusesFaultThatArrivesAfterTimerHasFired() throws Exception {
     timer.arm("late", "touch %s/undone".formatted(folder));
     await(() -> exists("undone"));
