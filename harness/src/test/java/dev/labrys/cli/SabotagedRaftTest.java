@@ -168,20 +168,23 @@ final class SabotagedRaftTest {
 
   @Test
   void backlogIsNoOutageUnlessItsRequestsFail() throws IOException {
-    // From a restart until the load ends, each request waits for two seconds.
-    insertAfter("on_start(self):", "self.started, self.queue = self.now, []");
+    // After a restart, each request waits for three seconds.
+    insertAfter("on_start(self):", "self.queue = []");
+    replace("request, command):", "request, command, is_due=False):");
     insertAfter(
-        "request, command):",
-        """
-        if self.files and self.role == 'leader' and self.now - self.started < 7e9:
-                    self.queue.append((self.now, request, command))
-                    if self.now - self.queue[0][0] < 2e9: return
-                    _, request, command = self.queue.pop(0)
-        """);
-    assertThat(run(3, "register", "kill:target=all")).contains("after their clients had timed out");
+        "is_due=False):",
+        "if self.files and self.role == 'leader' and not is_due: return self.queue.append((self.now, request, command))");
+    String serve = "self.on_request(*self.queue.pop(0)[1:], True)";
+    insertAfter(
+        "on_timer(self, timer):",
+        "while self.queue and self.now - self.queue[0][0] > 3e9: " + serve);
+    Files.writeString(folder.resolve("faults"), "1s..2s kill:target=all\n");
+    String run = RUN + "register --recovery 20s";
+    assertThat(labrys(3, run))
+        .contains("after their clients had timed out", "the cluster was overloaded");
 
-    replace("queue.pop(0)", "queue.pop(0); return self.unknown(request, 'late')");
-    assertThat(run(1, "register", "kill:target=all")).contains("No recovery");
+    replace(serve, "self.unknown(self.queue.pop(0)[1], 'late')");
+    assertThat(labrys(1, run)).contains("No recovery");
   }
 
   @Test

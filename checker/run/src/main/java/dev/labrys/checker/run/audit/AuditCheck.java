@@ -101,6 +101,9 @@ public final class AuditCheck {
             ? "none of the final reads succeeded"
             : "%,d of %,d final reads did not succeed"
                 .formatted(reads.failed(), reads.failed() + reads.succeeded());
+    if (replicas.isBacklogged(step)) {
+      return result(Status.VACUOUS, problem + " in time, because the cluster was overloaded");
+    }
     if (!replicas.hadEnoughTime(step)) {
       return result(Status.INCONCLUSIVE, "%s (%s)".formatted(problem, reads.error()));
     }

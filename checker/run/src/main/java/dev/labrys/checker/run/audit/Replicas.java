@@ -6,10 +6,13 @@ import dev.labrys.checker.run.consistency.LostWrite;
 import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.liveness.HostStalls;
+import dev.labrys.checker.run.liveness.UnusableReplies;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
 import dev.labrys.record.NodePeriod;
+import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.ReplicaHash;
 import dev.labrys.record.RunEvents;
@@ -373,12 +376,19 @@ public final class Replicas {
   }
 
   /// Returns whether a step made no progress for a recovery bound, and neither a fault, a host
-  /// stall nor a malformed reply explains that.
+  /// stall, a backlog nor a malformed reply explains that.
   boolean hadEnoughTime(Timed<Entry.Audited> step) {
     long fromNanos = step.entry().progressNanos();
     return events.faults().stream().noneMatch(fault -> fault.overlaps(fromNanos + 1, step.nanos()))
         && record.history().malformed().stream().noneMatch(reply -> reply.nanos() > fromNanos)
+        && !isBacklogged(step)
         && new HostStalls(events).hadEnoughTime(fromNanos, step.nanos());
+  }
+
+  boolean isBacklogged(Timed<Entry.Audited> step) {
+    return new UnusableReplies(record)
+        .showBacklog(
+            new Interval(step.entry().progressNanos(), step.nanos()), OperationEffects::isRead);
   }
 
   Optional<Timed<Entry.Audited>> last(String node, AuditStep step) {

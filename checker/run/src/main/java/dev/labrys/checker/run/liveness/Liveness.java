@@ -33,7 +33,7 @@ public final class Liveness {
     List<CheckResult> results =
         new ArrayList<>(new AdminFailures(events, availability, stalls).checkResults());
     results.add(
-        new Recovery(availability, events, stalls, replication, record.history().malformed())
+        new Recovery(availability, events, stalls, replication, new UnusableReplies(record))
             .check());
     replication.check(stalls).ifPresent(results::add);
     // In a cluster that is stuck, a pending request is no further finding.

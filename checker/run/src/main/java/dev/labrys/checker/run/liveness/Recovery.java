@@ -10,7 +10,6 @@ import dev.labrys.record.NodePeriod;
 import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
-import dev.labrys.record.RunHistory;
 import dev.labrys.record.Timed;
 import java.util.Comparator;
 import java.util.List;
@@ -25,15 +24,12 @@ record Recovery(
     RunEvents events,
     HostStalls stalls,
     Replication replication,
-    List<RunHistory.MalformedReply> malformed) {
+    UnusableReplies replies) {
   private static final String CHECKER = "recovery";
 
   /// If requests fail at once, none is outstanding for most of an outage. This many, spread over
   /// the bound, still show it.
   private static final int MIN_REQUESTS_PER_BOUND = 20;
-
-  /// A cluster that is working off a backlog replies at least this often.
-  private static final int MIN_LATE_REPLIES_PER_BOUND = 4;
 
   CheckResult check() {
     long quietStart = events.start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
@@ -95,7 +91,7 @@ record Recovery(
             .filter(outage -> outage.nanos() > boundNanos())
             .toList();
     List<Interval> unexplained =
-        outages.stream().filter(outage -> !isBacklog(outage, kind)).toList();
+        outages.stream().filter(outage -> !replies.showBacklog(outage, kind)).toList();
     if (!unexplained.isEmpty()) {
       return Optional.of(judge(unexplained, requests, quiet.fromNanos()));
     }
@@ -108,21 +104,6 @@ record Recovery(
                 "cluster overloaded",
                 "for %s, %ss succeeded only after their clients had timed out, so recovery was not tested: lower the rate"
                     .formatted(Timed.seconds(backlog.nanos()), requests.noun())));
-  }
-
-  /// Returns whether the cluster was only slower than its clients: late replies began within the
-  /// bound, continued steadily until the end of `outage`, and included one of `kind` in every
-  /// bound.
-  private boolean isBacklog(Interval outage, Predicate<String> kind) {
-    return isExplainedBy(lateReplies(_ -> true), boundNanos() / MIN_LATE_REPLIES_PER_BOUND, outage)
-        && isExplainedBy(lateReplies(kind), boundNanos(), outage);
-  }
-
-  private List<Long> lateReplies(Predicate<String> kind) {
-    return events.all(Entry.SucceededLate.class).stream()
-        .filter(late -> kind.test(late.entry().function()))
-        .map(Timed::nanos)
-        .toList();
   }
 
   private CheckResult judge(List<Interval> outages, Availability requests, long quietStart) {
@@ -153,11 +134,7 @@ record Recovery(
                   unhealed.get().reason()),
           /* isAnomaly= */ confirmedOutage.isPresent());
     }
-    List<Long> possibleSuccesses =
-        malformed.stream().map(RunHistory.MalformedReply::nanos).toList();
-    if (confirmedOutage
-        .filter(outage -> isExplainedBy(possibleSuccesses, boundNanos(), outage))
-        .isPresent()) {
+    if (confirmedOutage.filter(replies::mayHideSuccess).isPresent()) {
       return inconclusive(
           "malformed replies",
           "no %s is known to have succeeded for %s, but some replies were malformed"
@@ -180,18 +157,6 @@ record Recovery(
             .formatted(
                 describe(first, requests, quietStart),
                 stalls.explain(first.fromNanos(), first.toNanos())));
-  }
-
-  /// Returns whether replies arrived less than `gapNanos` apart, from the first bound of `outage`
-  /// until its end.
-  private boolean isExplainedBy(List<Long> replyTimes, long gapNanos, Interval outage) {
-    long firstNanos = outage.toNanos();
-    for (long nanos : replyTimes.reversed()) {
-      if (nanos < firstNanos && firstNanos - nanos < gapNanos) {
-        firstNanos = nanos;
-      }
-    }
-    return firstNanos - outage.fromNanos() <= boundNanos();
   }
 
   /// Returns whether nodes reported their status, and none was the leader during an outage. A
