@@ -69,7 +69,7 @@ vary:
   pipeline: ["true", "false"]
   # A known bug shows in most runs with verify-leader, and a pass needs half of all runs to be valid.
   reads: [log, log, log, log, verify-leader]
-  # With 1 and long delays, replication is slower than the clients, and the backlog makes runs vacuous.
+  # With 1 and long delays, replication is slower than the clients, and the backlog makes runs inconclusive.
   max-append-entries: [8, 64]
   snapshot-threshold: [4, 12, 12, 8192, 4/8192/12]
   trailing-logs: [0, 0, 4, 10240, 0/10240/4]

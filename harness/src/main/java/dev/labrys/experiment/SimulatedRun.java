@@ -296,9 +296,9 @@ final class SimulatedRun {
     if (recorder.events().start(Entry.Phase.REPLICA_AUDIT).isPresent()) {
       client.pinReads();
     }
-    client.onLateSuccess(function -> {
+    client.onLateSuccess(() -> {
       if (recorder.events().start(Entry.Phase.QUIET).isPresent()) {
-        recorder.record(new Entry.SucceededLate(function));
+        recorder.record(new Entry.SucceededLate());
       }
     });
     return client;

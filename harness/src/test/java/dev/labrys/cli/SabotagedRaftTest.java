@@ -167,21 +167,22 @@ final class SabotagedRaftTest {
   }
 
   @Test
-  void backlogIsNoOutageUnlessItsRequestsFail() throws IOException {
+  void backlogIsInconclusiveUnlessItsRequestsFail() throws IOException {
     // After a restart, each request waits for three seconds.
     insertAfter("on_start(self):", "self.queue = []");
     replace("request, command):", "request, command, is_due=False):");
     insertAfter(
         "is_due=False):",
-        "if self.files and self.role == 'leader' and not is_due: return self.queue.append((self.now, request, command))");
+        "if self.files and self.role == 'leader' and not is_due: return"
+            + " self.queue.append((self.now, request, command))");
     String serve = "self.on_request(*self.queue.pop(0)[1:], True)";
     insertAfter(
         "on_timer(self, timer):",
         "while self.queue and self.now - self.queue[0][0] > 3e9: " + serve);
     Files.writeString(folder.resolve("faults"), "1s..2s kill:target=all\n");
     String run = RUN + "register --recovery 20s";
-    assertThat(labrys(3, run))
-        .contains("after their clients had timed out", "the cluster was overloaded");
+    assertThat(labrys(4, run))
+        .contains("no write succeeded in time", "final reads succeeded in time");
 
     replace(serve, "self.unknown(self.queue.pop(0)[1], 'late')");
     assertThat(labrys(1, run)).contains("No recovery");

@@ -139,10 +139,9 @@ public sealed interface Entry {
   /// @param fromNanos the time at which it arrived
   record Unanswered(String node, String request, long fromNanos) implements Entry {}
 
-  /// After the faults, a simulated client has received a successful reply to an abandoned request.
-  ///
-  /// @param function that of the operation to which the request belonged
-  record SucceededLate(String function) implements Entry {}
+  /// After the faults, a simulated client has received a successful reply that it no longer
+  /// awaited.
+  record SucceededLate() implements Entry {}
 
   /// A real node has exited without being asked to.
   record Exited(String node, UnexpectedExit exit) implements Entry {}

@@ -65,8 +65,8 @@ final class LoadOptions {
       names = "--client-timeout",
       paramLabel = "TIME",
       description =
-          "Maximum time to wait for a response. The outcome of an operation that times"
-              + " out is recorded as unknown. Default: "
+          "Maximum time to wait for a response. The outcome of an operation that times out is"
+              + " recorded as unknown. In simulation, each attempt also ends after 1s. Default: "
               + ExperimentBuilder.DEFAULT_TIMEOUT_SECONDS
               + "s.")
   private @Nullable Duration timeout;

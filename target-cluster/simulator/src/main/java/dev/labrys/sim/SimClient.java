@@ -30,8 +30,7 @@ public final class SimClient implements AsyncClient {
   private @Nullable Call call;
   private long deadlineNanos;
   private boolean areReadsPinned;
-  private String function = "";
-  private Consumer<String> onLateSuccess = _ -> {};
+  private Runnable onLateSuccess = () -> {};
 
   /// The node that is believed to be the leader.
   private int leader;
@@ -43,7 +42,6 @@ public final class SimClient implements AsyncClient {
 
   /// A request and its attempts.
   private static final class Call {
-    private final String function;
     private final RequestKind kind;
     private final byte[] request;
     private final Consumer<Response> done;
@@ -52,11 +50,8 @@ public final class SimClient implements AsyncClient {
     private final List<Attempt> arrived = new ArrayList<>(1);
     private boolean mayHaveTakenEffect;
     private boolean isBackingOff;
-    private boolean hasSucceeded;
 
-    private Call(
-        String function, RequestKind kind, byte[] request, Consumer<Response> done, int target) {
-      this.function = function;
+    private Call(RequestKind kind, byte[] request, Consumer<Response> done, int target) {
       this.kind = kind;
       this.request = request;
       this.done = done;
@@ -91,16 +86,14 @@ public final class SimClient implements AsyncClient {
     areReadsPinned = readNode.isPresent();
   }
 
-  /// Sets the listener for requests that succeed after this client has given up on them. It
-  /// receives the function of their operation.
-  public void onLateSuccess(Consumer<String> listener) {
+  /// Sets the listener for successful replies that arrive after their call has ended.
+  public void onLateSuccess(Runnable listener) {
     onLateSuccess = listener;
   }
 
   @Override
   public void invoke(Action action, Consumer<Reply> then) {
     deadlineNanos = simulation.nowNanos() + timeoutNanos;
-    function = action.function();
     protocol.invoke(action, then);
   }
 
@@ -113,12 +106,7 @@ public final class SimClient implements AsyncClient {
       return;
     }
     call =
-        new Call(
-            function,
-            kind,
-            request,
-            done,
-            kind == RequestKind.READ ? readNode.orElse(leader) : leader);
+        new Call(kind, request, done, kind == RequestKind.READ ? readNode.orElse(leader) : leader);
     attempt(call);
   }
 
@@ -164,14 +152,15 @@ public final class SimClient implements AsyncClient {
   }
 
   private void replied(Call current, int attempt, int node, Output.Reply reply) {
-    boolean isFirstSuccess = reply.result() == Output.Result.OK && !current.hasSucceeded;
-    current.hasSucceeded |= isFirstSuccess;
     if (!current.equals(call)) {
-      if (isFirstSuccess) {
-        onLateSuccess.accept(current.function);
+      if (reply.result() == Output.Result.OK) {
+        onLateSuccess.run();
       }
-    } else if (isFirstSuccess) {
+      return;
+    }
+    if (reply.result() == Output.Result.OK) {
       current.target = node;
+
       finish(current, reply);
     } else if (attempt == current.attempts && !current.isBackingOff) {
       int hint = reply.leader();

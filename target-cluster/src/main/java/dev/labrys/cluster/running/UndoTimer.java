@@ -180,6 +180,7 @@ final class UndoTimer {
     boolean isUndone = !exists && !armed.isEmpty();
     if (isUndone) {
       armed.clear();
+      unconfirmed.clear();
     }
     return !isUndone;
   }

@@ -3,6 +3,7 @@ package dev.labrys.checker.run.audit;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.liveness.UnusableReplies;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunEvents;
@@ -81,7 +82,11 @@ public final class AuditCheck {
     if (!CheckResult.violations(results).isEmpty()) {
       text.add("see 'replicas' for what it found");
     }
-    // In simulation, only a failure of Labrys or an adapter is inconclusive.
+    if (record.setup().nodes().stream().anyMatch(replicas::isBacklogged)) {
+      results.add(UnusableReplies.backlog(CHECKER, text.toString()));
+      return results;
+    }
+    // A single inconclusive run fails a simulated hunt.
     Status incomplete = record.setup().isSimulated() ? Status.VACUOUS : Status.INCONCLUSIVE;
     results.add(
         result(
@@ -102,7 +107,7 @@ public final class AuditCheck {
             : "%,d of %,d final reads did not succeed"
                 .formatted(reads.failed(), reads.failed() + reads.succeeded());
     if (replicas.isBacklogged(step)) {
-      return result(Status.VACUOUS, problem + " in time, because the cluster was overloaded");
+      return UnusableReplies.backlog(CHECKER, problem + " in time");
     }
     if (!replicas.hadEnoughTime(step)) {
       return result(Status.INCONCLUSIVE, "%s (%s)".formatted(problem, reads.error()));

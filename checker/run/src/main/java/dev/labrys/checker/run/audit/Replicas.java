@@ -12,7 +12,6 @@ import dev.labrys.history.Operation;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
 import dev.labrys.record.NodePeriod;
-import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.ReplicaHash;
 import dev.labrys.record.RunEvents;
@@ -385,10 +384,14 @@ public final class Replicas {
         && new HostStalls(events).hadEnoughTime(fromNanos, step.nanos());
   }
 
+  /// Returns whether a backlog may have kept `node` from being audited.
+  boolean isBacklogged(String node) {
+    return failure(node).filter(this::isBacklogged).isPresent();
+  }
+
   boolean isBacklogged(Timed<Entry.Audited> step) {
     return new UnusableReplies(record)
-        .showBacklog(
-            new Interval(step.entry().progressNanos(), step.nanos()), OperationEffects::isRead);
+        .suggestBacklog(new Interval(step.entry().progressNanos(), step.nanos()));
   }
 
   Optional<Timed<Entry.Audited>> last(String node, AuditStep step) {

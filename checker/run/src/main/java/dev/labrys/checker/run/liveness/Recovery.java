@@ -7,14 +7,12 @@ import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
-import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Checks that, in the quiet period, the cluster resumes service within the recovery bound, and
@@ -45,15 +43,13 @@ record Recovery(
           "no write succeeded at any time, so recovery was not tested");
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
-    Interval quiet = new Interval(quietStart, Math.max(quietStart, end));
     long maxGapNanos = boundNanos() / MIN_REQUESTS_PER_BOUND;
     Optional<CheckResult> outage =
         Stream.of(
-                checkOutages(
-                    service.forWrites(maxGapNanos), Predicate.not(OperationEffects::isRead), quiet),
-                checkOutages(service.forAllRequests(maxGapNanos), _ -> true, quiet),
-                checkOutages(service.forReads(), OperationEffects::isRead, quiet))
-            .flatMap(Optional::stream)
+                service.forWrites(maxGapNanos),
+                service.forAllRequests(maxGapNanos),
+                service.forReads())
+            .flatMap(requests -> checkOutages(requests, quietStart, end).stream())
             .min(
                 Comparator.comparingLong(
                     result -> result.violation().map(Violation::timeNanos).orElse(Long.MAX_VALUE)));
@@ -83,27 +79,12 @@ record Recovery(
                         Timed.seconds(elapsed), afterHealing(), Timed.seconds(boundNanos())));
   }
 
-  /// @param kind accepts the functions of `requests`
-  private Optional<CheckResult> checkOutages(
-      Availability requests, Predicate<String> kind, Interval quiet) {
+  private Optional<CheckResult> checkOutages(Availability requests, long quietStart, long end) {
     List<Interval> outages =
-        requests.outages(quiet.fromNanos(), quiet.toNanos()).stream()
+        requests.outages(quietStart, Math.max(quietStart, end)).stream()
             .filter(outage -> outage.nanos() > boundNanos())
             .toList();
-    List<Interval> unexplained =
-        outages.stream().filter(outage -> !replies.showBacklog(outage, kind)).toList();
-    if (!unexplained.isEmpty()) {
-      return Optional.of(judge(unexplained, requests, quiet.fromNanos()));
-    }
-    return outages.stream()
-        .findFirst()
-        .map(backlog ->
-            new CheckResult.StatusOnly(
-                CHECKER,
-                Status.VACUOUS,
-                "cluster overloaded",
-                "for %s, %ss succeeded only after their clients had timed out, so recovery was not tested: lower the rate"
-                    .formatted(Timed.seconds(backlog.nanos()), requests.noun())));
+    return outages.isEmpty() ? Optional.empty() : Optional.of(judge(outages, requests, quietStart));
   }
 
   private CheckResult judge(List<Interval> outages, Availability requests, long quietStart) {
@@ -119,7 +100,7 @@ record Recovery(
     Optional<Interval> confirmedOutage =
         outages.stream()
             .filter(outage -> stalls.hadEnoughTime(outage.fromNanos(), outage.toNanos()))
-            .findFirst();
+            .min(Comparator.comparing(replies::suggestBacklog));
     if (unhealed.isPresent()) {
       // The outage may be why healing failed, so other runs must not make up for this one.
       return new CheckResult.StatusOnly(
@@ -138,6 +119,12 @@ record Recovery(
       return inconclusive(
           "malformed replies",
           "no %s is known to have succeeded for %s, but some replies were malformed"
+              .formatted(requests.noun(), Timed.seconds(confirmedOutage.get().nanos())));
+    }
+    if (confirmedOutage.filter(replies::suggestBacklog).isPresent()) {
+      return UnusableReplies.backlog(
+          CHECKER,
+          "no %s succeeded in time for %s"
               .formatted(requests.noun(), Timed.seconds(confirmedOutage.get().nanos())));
     }
     if (confirmedOutage.isPresent()) {

@@ -1,19 +1,17 @@
 package dev.labrys.checker.run.liveness;
 
+import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.RunHistory;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.Timed;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// The replies that clients could not use, because they were late or malformed. A cluster that
 /// keeps sending them may not be down, although the history has no success.
 public final class UnusableReplies {
-  /// A cluster that is working off a backlog replies at least this often.
-  private static final int MIN_LATE_REPLIES_PER_BOUND = 4;
-
   private final RunRecord record;
   private final long boundNanos;
 
@@ -22,14 +20,26 @@ public final class UnusableReplies {
     this.boundNanos = record.setup().recoveryNanos();
   }
 
-  /// Returns whether the cluster was only slower than its clients: late successes began within the
-  /// bound, continued steadily until the end of `outage`, and included one of the failing kind in
-  /// every bound.
-  ///
-  /// @param kind accepts the functions of the operations that failed
-  public boolean showBacklog(Interval outage, Predicate<String> kind) {
-    return span(lateSuccesses(_ -> true), boundNanos / MIN_LATE_REPLIES_PER_BOUND, outage)
-        && span(lateSuccesses(kind), boundNanos, outage);
+  /// Returns whether late successes began within the bound, and continued until the end of `outage`
+  /// without pausing for half a bound.
+  public boolean suggestBacklog(Interval outage) {
+    return span(
+        record.events().all(Entry.SucceededLate.class).stream().map(Timed::nanos).toList(),
+        boundNanos / 2,
+        outage);
+  }
+
+  /// Returns the result for a problem that a backlog may explain. A node that withholds its replies
+  /// looks the same, so other runs must not make up for this one.
+  public static CheckResult backlog(String checker, String problem) {
+    return new CheckResult.StatusOnly(
+        checker,
+        Status.INCONCLUSIVE,
+        "late replies",
+        problem
+            + ", but successful replies kept arriving late: the cluster is overloaded or delays its"
+            + " replies",
+        /* isAnomaly= */ true);
   }
 
   /// Returns whether malformed replies, which may have meant success, were frequent enough to
@@ -39,13 +49,6 @@ public final class UnusableReplies {
         record.history().malformed().stream().map(RunHistory.MalformedReply::nanos).toList(),
         boundNanos,
         outage);
-  }
-
-  private List<Long> lateSuccesses(Predicate<String> kind) {
-    return record.events().all(Entry.SucceededLate.class).stream()
-        .filter(late -> kind.test(late.entry().function()))
-        .map(Timed::nanos)
-        .toList();
   }
 
   /// Returns whether replies arrived less than `gapNanos` apart, from the first bound of `outage`

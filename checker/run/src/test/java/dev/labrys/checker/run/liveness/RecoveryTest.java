@@ -53,17 +53,16 @@ final class RecoveryTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "steady writes, 5, 19, 1, write, VACUOUS",
-    "only reads, 5, 19, 1, read, INVALID",
-    "beginning after the bound, 7, 19, 1, write, INVALID",
-    "ending early, 2, 18, 1, write, INVALID",
-    "occasional, 3, 19, 2, write, INVALID"
+    "steady, 5, 19, 2, INCONCLUSIVE",
+    "beginning after the bound, 7, 19, 1, INVALID",
+    "ending early, 2, 17, 1, INVALID",
+    "occasional, 4, 19, 3, INVALID"
   })
-  void onlySteadyLateRepliesShowBacklog(
-      String name, int first, int last, int interval, String function, Status expected) {
+  void onlySteadyLateRepliesSuggestBacklog(
+      String name, int first, int last, int interval, Status expected) {
     startOutage();
     for (int second = first; second <= last; second += interval) {
-      run.at(second).record(new Entry.SucceededLate(function));
+      run.at(second).record(new Entry.SucceededLate());
     }
     run.at(20);
 
