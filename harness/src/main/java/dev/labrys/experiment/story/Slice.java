@@ -407,13 +407,16 @@ final class Slice {
           moment -> moment.changes(index),
           1,
           rank + 2);
-      first(
-              end,
-              moment ->
-                  moment.node == acknowledgment.from()
-                      && moment.order > acknowledgment.sender.order
-                      && moment.mayDiscard(index))
-          .ifPresent(moment -> add(moment, rank));
+      // Some acknowledgments name no entry.
+      if (acknowledgment.summary.index() <= 0 || acknowledgment.summary.index() >= index) {
+        first(
+                end,
+                moment ->
+                    moment.node == acknowledgment.from()
+                        && moment.order > acknowledgment.sender.order
+                        && moment.mayDiscard(index))
+            .ifPresent(moment -> add(moment, rank));
+      }
     }
   }
 
