@@ -121,6 +121,26 @@ final class ExecutionStoryTest {
     assertThat(slice.ranks().containsKey(installation)).isEqualTo(isShown);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true", "3, false"})
+  void truncationDiscardsOnlyTheEntriesThatItRemoves(long index, boolean isDiscarded) {
+    step(2, new Input.Timer(0), new Event.Entry(1, 1, 0), new Event.Entry(2, 1, 0));
+
+    Moment replacement =
+        step(2, new Input.Timer(0), new Event.Entry(2, 2, 0), new Event.Entry(3, 2, 0));
+
+    assertThat(replacement.mayDiscard(index)).isEqualTo(isDiscarded);
+  }
+
+  @Test
+  void repeatedRestoreIsMergedOnlyAtStartup() {
+    Input start = new Input.Start(2, 0, List.of(1, 2), Map.of(), new TreeMap<>());
+    Event restore = new Event.Restore(5);
+
+    assertThat(step(2, start, restore, restore).delivered).hasSize(1);
+    assertThat(step(2, new Input.Timer(0), restore, restore).delivered).hasSize(2);
+  }
+
   @Test
   void newVotersAreCausedByTheAdminRequest() {
     Event.Members members = new Event.Members(List.of(1), List.of());
