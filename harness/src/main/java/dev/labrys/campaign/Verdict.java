@@ -121,6 +121,11 @@ public record Verdict(Status status, List<String> reasons) {
         goal.symptoms().isEmpty()
             ? "violation of consistency or of an invariant"
             : goal.symptoms().stream().map(Symptom::name).collect(Collectors.joining(" or "));
+    if (tally.runs() == 0) {
+      return new Verdict(
+          Status.INCONCLUSIVE,
+          List.of("no run has finished that could show the expected " + expected));
+    }
     String instead =
         Stream.concat(
                 tally.findings().stream()

@@ -162,6 +162,14 @@ final class VerdictTest {
   }
 
   @Test
+  void expectedViolationIsNotCalledMissingWithoutRuns() {
+    Verdict verdict = Verdict.of(new Goal(Goal.Kind.VIOLATION, List.of()), Tally.EMPTY);
+
+    assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(verdict.reasons()).singleElement().asString().startsWith("no run has finished");
+  }
+
+  @Test
   void shardsAddUpToTheWhole() {
     for (Case each : cases()) {
       Results merged = new Merge(shards(each, Deadline.none())).sum();
