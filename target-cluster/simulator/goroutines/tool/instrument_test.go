@@ -81,7 +81,7 @@ func TestEditsEachPartOfALabTree(t *testing.T) {
 		{"/tree/labrpc", "func (e *ClientEnd) Call(name string, a, r any) bool {}",
 			"func (e *ClientEnd) Call(name string, a, r any) bool {if Call != nil { return Call(e, name, a, r) };}"},
 		{"/tree/tester1", read + "func (p *Persister) SaveRaftState() {}",
-			read + "func (p *Persister) SaveRaftState() {defer OnSave();}"},
+			read + "func (p *Persister) SaveRaftState() {Yield(0);defer OnSave();}"},
 	} {
 		l := &lab{workspace: new(workspace), root: "/tree"}
 		if got := rewrite(t, test.text, func(file *source) { l.editFile(test.dir, file) }); got != test.want {

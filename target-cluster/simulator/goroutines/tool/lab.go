@@ -55,7 +55,8 @@ func (l *lab) editFile(dir string, file *source) {
 		}
 	case len(methods(file, "Persister", "ReadRaftState")) > 0:
 		for _, method := range methods(file, "Persister", "Save") {
-			file.insert(method.Body.Lbrace+1, "defer labryshook.OnSave();")
+			// Goroutines that the caller has already woken may run before the state is saved.
+			file.insert(method.Body.Lbrace+1, "labryshook.Yield(%d);defer labryshook.OnSave();", l.site(file, method))
 		}
 	default:
 		l.instrument(file)

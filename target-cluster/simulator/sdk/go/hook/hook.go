@@ -52,7 +52,7 @@ type site struct {
 func Reseed() { rand.Seed(int64(random.next())) }
 
 // Yield may delay the calling goroutine, as a loaded machine would. It precedes each lock, channel
-// send and select, and the body of each goroutine.
+// send and select, the body of each goroutine, and each save of a lab's persister.
 func Yield(index int) {
 	if s := &sites[index]; MaxLongDelay > 0 {
 		if now := time.Since(start); now >= s.nextLongDelay && now >= delayDebt {

@@ -209,9 +209,24 @@ func (r *Raft) tryCommit(index int) {
 	}
 }
 
-func (r *Raft) AppendEntries(args AppendArgs, reply *Reply) { // late-save
+func (r *Raft) AppendEntries(args AppendArgs, reply *Reply) { // late-save // early-reply
 	r.mu.Lock()
-	defer r.mu.Unlock()
+	if bug != "early-reply" {
+		defer r.mu.Unlock()
+		r.appendEntries(args, reply, r.persist)
+		return
+	}
+	done := make(chan struct{})
+	go func() {
+		defer r.mu.Unlock()
+		r.appendEntries(args, reply, func() {})
+		close(done)
+		r.persist()
+	}()
+	<-done
+}
+
+func (r *Raft) appendEntries(args AppendArgs, reply *Reply, persist func()) {
 	r.seeTerm(args.Term)
 	if reply.Term = r.Term; args.Term < r.Term {
 		return
@@ -221,9 +236,9 @@ func (r *Raft) AppendEntries(args AppendArgs, reply *Reply) { // late-save
 		return
 	}
 	if bug == "late-save" {
-		r.persist()
+		persist()
 	} else {
-		defer r.persist()
+		defer persist()
 	}
 	for i, entry := range args.Entries {
 		if index := args.PrevLogIndex + 1 + i; index == len(r.Log) || r.Log[index].Term != entry.Term {

@@ -91,6 +91,7 @@ final class LabTest {
   @ParameterizedTest
   @CsvSource({
     "late-save, Log Durability",
+    "early-reply, Log Durability",
     "deadlock, No Deadlock",
     "panic, No Crash",
     "busy-loop, No Busy Loop"
@@ -101,7 +102,7 @@ final class LabTest {
     long line =
         1
             + Files.readAllLines(tree.resolve("raft/raft.go")).stream()
-                .takeWhile(text -> !text.endsWith("// " + bug))
+                .takeWhile(text -> !text.contains("// " + bug))
                 .count();
 
     List<Violation> violations = List.of();
