@@ -296,9 +296,9 @@ final class SimulatedRun {
     if (recorder.events().start(Entry.Phase.REPLICA_AUDIT).isPresent()) {
       client.pinReads();
     }
-    client.onLateSuccess(() -> {
+    client.onLateSuccess(sender -> {
       if (recorder.events().start(Entry.Phase.QUIET).isPresent()) {
-        recorder.record(new Entry.SucceededLate());
+        recorder.record(new Entry.SucceededLate(NodeId.numbered(sender).name()));
       }
     });
     return client;

@@ -139,9 +139,9 @@ public sealed interface Entry {
   /// @param fromNanos the time at which it arrived
   record Unanswered(String node, String request, long fromNanos) implements Entry {}
 
-  /// After the faults, a simulated client has received a successful reply that it no longer
-  /// awaited.
-  record SucceededLate() implements Entry {}
+  /// After the faults, a simulated client has received a successful reply from `node` that it no
+  /// longer awaited.
+  record SucceededLate(String node) implements Entry {}
 
   /// A real node has exited without being asked to.
   record Exited(String node, UnexpectedExit exit) implements Entry {}

@@ -80,7 +80,7 @@ final class RunRecordTest {
           new Entry.Reached(new TreeMap<>(Map.of("split-vote", 2L))),
           new Entry.Continued("No Crash"),
           new Entry.Unanswered("n1", "get k", 1),
-          new Entry.SucceededLate(),
+          new Entry.SucceededLate("n1"),
           new Entry.AdminRequest(
               Entry.AdminOperation.MEMBERSHIP_CHANGE, List.of("n1"), 1, Optional.of("refused")),
           new Entry.ConditionMet("election"),

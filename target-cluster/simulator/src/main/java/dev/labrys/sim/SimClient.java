@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// A client that performs one operation at a time over the simulated network. It follows redirects,
@@ -30,7 +31,7 @@ public final class SimClient implements AsyncClient {
   private @Nullable Call call;
   private long deadlineNanos;
   private boolean areReadsPinned;
-  private Runnable onLateSuccess = () -> {};
+  private IntConsumer onLateSuccess = _ -> {};
 
   /// The node that is believed to be the leader.
   private int leader;
@@ -86,8 +87,9 @@ public final class SimClient implements AsyncClient {
     areReadsPinned = readNode.isPresent();
   }
 
-  /// Sets the listener for successful replies that arrive after their call has ended.
-  public void onLateSuccess(Runnable listener) {
+  /// Sets the listener for the senders of successful replies that arrive after their call has
+  /// ended.
+  public void onLateSuccess(IntConsumer listener) {
     onLateSuccess = listener;
   }
 
@@ -154,7 +156,7 @@ public final class SimClient implements AsyncClient {
   private void replied(Call current, int attempt, int node, Output.Reply reply) {
     if (!current.equals(call)) {
       if (reply.result() == Output.Result.OK) {
-        onLateSuccess.run();
+        onLateSuccess.accept(node);
       }
       return;
     }

@@ -36,6 +36,7 @@ public final class Replicas {
   private final RunRecord record;
   private final RunEvents events;
   private final Excuses excuses;
+  private final UnusableReplies replies;
   private final List<Entry.Hashed> hashes;
 
   /// How far a replica was audited.
@@ -47,6 +48,7 @@ public final class Replicas {
     this.record = record;
     this.events = record.events();
     this.excuses = new Excuses(events);
+    this.replies = new UnusableReplies(record);
     this.hashes = events.entries(Entry.Hashed.class);
   }
 
@@ -375,11 +377,11 @@ public final class Replicas {
   }
 
   /// Returns whether a step made no progress for a recovery bound, and neither a fault, a host
-  /// stall, a backlog nor a malformed reply explains that.
+  /// stall, a backlog nor malformed replies explain that.
   boolean hadEnoughTime(Timed<Entry.Audited> step) {
     long fromNanos = step.entry().progressNanos();
     return events.faults().stream().noneMatch(fault -> fault.overlaps(fromNanos + 1, step.nanos()))
-        && record.history().malformed().stream().noneMatch(reply -> reply.nanos() > fromNanos)
+        && !replies.mayHideSuccess(new Interval(fromNanos, step.nanos()))
         && !isBacklogged(step)
         && new HostStalls(events).hadEnoughTime(fromNanos, step.nanos());
   }
@@ -390,8 +392,23 @@ public final class Replicas {
   }
 
   boolean isBacklogged(Timed<Entry.Audited> step) {
-    return new UnusableReplies(record)
-        .suggestBacklog(new Interval(step.entry().progressNanos(), step.nanos()));
+    return replies.suggestBacklog(
+        new Interval(step.entry().progressNanos(), step.nanos()), node -> mayWaitFor(step, node));
+  }
+
+  /// A replica waits only for its leader, but a leader may wait for any node.
+  private boolean mayWaitFor(Timed<Entry.Audited> step, String node) {
+    return switch (step.entry().step()) {
+      case CLUSTER, LEADER, TRANSFER -> true;
+      case PROBE, LOCAL, HASH ->
+          node.equals(step.entry().node()) || mayLeadAfter(node, step.entry().progressNanos());
+    };
+  }
+
+  private boolean mayLeadAfter(String node, long nanos) {
+    return !events.hasReportedStatus(node)
+        || events.leaderships().stream()
+            .anyMatch(period -> period.node().equals(node) && period.interval().toNanos() > nanos);
   }
 
   Optional<Timed<Entry.Audited>> last(String node, AuditStep step) {

@@ -8,6 +8,7 @@ import dev.labrys.record.RunHistory;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.Timed;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The replies that clients could not use, because they were late or malformed. A cluster that
 /// keeps sending them may not be down, although the history has no success.
@@ -23,8 +24,16 @@ public final class UnusableReplies {
   /// Returns whether late successes began within the bound, and continued until the end of `outage`
   /// without pausing for half a bound.
   public boolean suggestBacklog(Interval outage) {
+    return suggestBacklog(outage, _ -> true);
+  }
+
+  /// Like [#suggestBacklog(Interval)], but counts only the replies of some nodes.
+  public boolean suggestBacklog(Interval outage, Predicate<String> senders) {
     return span(
-        record.events().all(Entry.SucceededLate.class).stream().map(Timed::nanos).toList(),
+        record.events().all(Entry.SucceededLate.class).stream()
+            .filter(late -> senders.test(late.entry().node()))
+            .map(Timed::nanos)
+            .toList(),
         boundNanos / 2,
         outage);
   }
@@ -44,7 +53,7 @@ public final class UnusableReplies {
 
   /// Returns whether malformed replies, which may have meant success, were frequent enough to
   /// explain `outage`.
-  boolean mayHideSuccess(Interval outage) {
+  public boolean mayHideSuccess(Interval outage) {
     return span(
         record.history().malformed().stream().map(RunHistory.MalformedReply::nanos).toList(),
         boundNanos,

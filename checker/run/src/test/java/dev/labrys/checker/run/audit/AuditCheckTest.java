@@ -74,6 +74,36 @@ final class AuditCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"n1, INCONCLUSIVE", "n2, INCONCLUSIVE", "n3, INVALID", "n4, INCONCLUSIVE"})
+  void backlogOfAnotherFollowerDoesNotExcuseStuckReplica(String slow, Status status) {
+    RunScript script = RunScript.simulated(true);
+    script.follower("n1", 1);
+    script.leader("n2", 1);
+    script.follower("n3", 1);
+    script.audit();
+    for (int second = 1; second < 10; second++) {
+      script.after(1).record(new Entry.SucceededLate(slow));
+    }
+    script.after(1).audited(AuditStep.PROBE, "n1", 10, 0, 1);
+    script.finish();
+
+    assertThat(Conclusion.of(AuditCheck.check(script.recorder().toRecord())).status())
+        .isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, INVALID", "19, INCONCLUSIVE"})
+  void malformedRepliesExcuseStuckReplicaOnlyWhileTheyLast(int seconds, Status status) {
+    run.audit();
+    for (int second = 1; second <= seconds; second++) {
+      run.at(second).writeWithMalformedReply(second, false);
+    }
+    run.at(20).audited(AuditStep.PROBE, "n1", 20, 0, 1);
+
+    assertThat(verdict()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "true, 9, 10, true",
     "false, 9, 10, false",

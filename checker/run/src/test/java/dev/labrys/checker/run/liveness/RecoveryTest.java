@@ -62,7 +62,7 @@ final class RecoveryTest {
       String name, int first, int last, int interval, Status expected) {
     startOutage();
     for (int second = first; second <= last; second += interval) {
-      run.at(second).record(new Entry.SucceededLate());
+      run.at(second).record(new Entry.SucceededLate("n1"));
     }
     run.at(20);
 
