@@ -47,7 +47,7 @@ type node struct {
 }
 
 func main() {
-	goroutines.Serve("state log apply messages members learners config-at-append transfer snapshot read-index always-replies", start)
+	goroutines.Serve("state log apply durable messages members learners config-at-append transfer snapshot read-index always-replies", start)
 }
 
 func start(p *goroutines.Process) goroutines.Service {

@@ -14,7 +14,7 @@ import (
 	"labrys.invalid/labrys/labrys-go"
 )
 
-const journalFile = "journal"
+const journalFile, voteTermKey = "journal", "LastVoteTerm"
 
 var errInjected = errors.New("injected write error")
 
@@ -29,6 +29,8 @@ type disk struct {
 	errorsLeft, snapshotErrorsLeft uint64
 	// Whether the last write removed entries.
 	hasDeleted bool
+	// The term of the last vote that was synced.
+	syncedVoteTerm uint64
 }
 
 // write is a record in the journal.
@@ -64,7 +66,7 @@ func (n *node) recoverDisk(config *raft.Config) {
 		check(json.Unmarshal(record, &w))
 		n.perform(w)
 	}
-	n.isRecovered = true
+	n.isRecovered, n.syncedVoteTerm = true, must(n.GetUint64([]byte(voteTermKey)))
 	if len(n.snapshots) > 0 {
 		n.ReportSnapshot(n.snapshotIndex(), n.snapshots[0].Meta.Term)
 		// After an interrupted installation, the library may still discard a conflicting log as it starts.
@@ -77,18 +79,22 @@ func (n *node) recoverDisk(config *raft.Config) {
 	n.ReportState(n.currentTerm(), -1, "follower", 0)
 }
 
-// reportLog reports all entries that follow the latest snapshot.
-func (n *node) reportLog() {
+// reportLog reports all entries that follow the latest snapshot, and returns the last one, if any.
+func (n *node) reportLog() (last *raft.Log) {
 	for index := n.snapshotIndex() + 1; n.entries[index] != nil; index++ {
-		n.reportEntry(n.entries[index])
+		last = n.entries[index]
+		n.reportEntry(last)
 	}
+	return last
 }
 
 // reportKeptEntries reports what the library has kept of a log that did not match its snapshot.
 func (n *node) reportKeptEntries() {
 	if n.hasUnreportedEntries {
 		n.hasUnreportedEntries = false
-		n.reportLog()
+		if last := n.reportLog(); last != nil {
+			n.ReportDurable(last.Index, last.Term)
+		}
 	}
 }
 
@@ -123,16 +129,41 @@ func (n *node) save(w write) error {
 		n.Append(journalFile, labrys.AppendRecord(nil, must(json.Marshal(w))))
 	}
 	n.perform(w)
+	if n.isRecovered {
+		n.syncWrite(w)
+	}
+	return nil
+}
+
+// syncWrite waits until a write is durable, and records that it is.
+func (n *node) syncWrite(w write) {
 	blocks := n.Settings["append-blocks"]
 	if len(w.Entries) == 0 {
 		blocks = n.Settings["other-writes-block"]
 	}
-	if n.isRecovered && blocks == "goroutine" {
+	if blocks == "goroutine" {
 		n.AwaitSync()
-	} else if n.isRecovered {
+	} else {
 		n.Fsync()
 	}
-	return nil
+	switch {
+	case len(w.Entries) > 0:
+		last := w.Entries[len(w.Entries)-1]
+		n.ReportDurable(last.Index, last.Term)
+	case w.Snapshot != nil:
+		n.ReportDurable(w.Snapshot.Meta.Index, w.Snapshot.Meta.Term)
+	case w.Key == voteTermKey:
+		n.syncedVoteTerm = parseNumber(string(w.Value))
+	}
+}
+
+// requireSyncedVote checks a granted vote, once the library is known to store votes under the usual key.
+// The state has no vote to check, because a candidate may send its requests before it stores its own.
+func (n *node) requireSyncedVote(candidate, term uint64) {
+	if n.values[voteTermKey] != nil && n.syncedVoteTerm < term {
+		n.ReportViolation("Vote Durability", fmt.Sprintf(
+			"n%d voted for n%d in term %d, but has not synced that vote", n.ID, candidate, term))
+	}
 }
 
 // fails draws whether a write fails, without any effect. Rare writes fail more often. The library

@@ -73,6 +73,39 @@ func TestVoteIsSyncedAndRecovered(t *testing.T) {
 	}
 }
 
+func TestWritesAreDurableOnlyAfterTheirSync(t *testing.T) {
+	for _, w := range []write{entries(2, 1, 3), snapshotAt("installed", 3, 2)} {
+		n, recorder := recoverNode(nil)
+		check(n.save(w))
+		if outputs := recorder.Outputs(); !strings.HasSuffix(outputs, "\nfsync\ndurable 3 2") {
+			t.Errorf("got:\n%s", outputs)
+		}
+	}
+}
+
+func TestGrantedVoteMustBeSynced(t *testing.T) {
+	vote := write{Key: voteTermKey, Value: []byte("7")}
+	for name, test := range map[string]struct {
+		journal    []byte
+		store      func(*node)
+		term       uint64
+		isViolated bool
+	}{
+		"synced":      {nil, func(n *node) { check(n.save(vote)) }, 7, false},
+		"recovered":   {journalOf(vote), func(*node) {}, 7, false},
+		"unknown key": {nil, func(*node) {}, 7, false},
+		"unsynced":    {nil, func(n *node) { n.perform(vote) }, 7, true},
+		"unwritten":   {journalOf(vote), func(*node) {}, 8, true},
+	} {
+		n, recorder := recoverNode(test.journal)
+		test.store(n)
+		n.requireSyncedVote(1, test.term)
+		if outputs := recorder.Outputs(); strings.Contains(outputs, "violation") != test.isViolated {
+			t.Errorf("%s:\n%s", name, outputs)
+		}
+	}
+}
+
 func TestDetectsASnapshotThatDoesNotMatchTheLog(t *testing.T) {
 	for position, want := range map[[2]uint64]bool{{3, 1}: false, {3, 2}: true, {9, 1}: true} {
 		n, _ := recoverNode(journalOf(entries(1, 1, 5)))

@@ -105,6 +105,9 @@ func (n *node) OnCall(call goroutines.Call) {
 	if response, isAppend := result.Response.(*raft.AppendEntriesResponse); isAppend && !response.Success {
 		n.ReportFields(fmt.Sprintf("{LastLog:%d}", response.LastLog))
 	}
+	if response, isVote := result.Response.(*raft.RequestVoteResponse); isVote && response.Granted && result.Error == nil {
+		n.requireSyncedVote(call.From, r.Vote.Term)
+	}
 	if result.Error != nil && r.Install != nil && n.snapshotErrorsLeft < errorsLeft {
 		n.Respond(call, []byte(injectedFailure), labrys.Summary{})
 	} else if result.Error != nil {
