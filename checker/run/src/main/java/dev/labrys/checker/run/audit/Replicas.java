@@ -396,12 +396,14 @@ public final class Replicas {
         new Interval(step.entry().progressNanos(), step.nanos()), node -> mayWaitFor(step, node));
   }
 
-  /// A replica waits only for its leader, but a leader may wait for any node.
+  /// A follower waits only for its leader, but a leader may wait for any node.
   private boolean mayWaitFor(Timed<Entry.Audited> step, String node) {
     return switch (step.entry().step()) {
       case CLUSTER, LEADER, TRANSFER -> true;
       case PROBE, LOCAL, HASH ->
-          node.equals(step.entry().node()) || mayLeadAfter(node, step.entry().progressNanos());
+          node.equals(step.entry().node())
+              || mayLeadAfter(node, step.entry().progressNanos())
+              || mayLeadAfter(step.entry().node(), step.entry().progressNanos());
     };
   }
 

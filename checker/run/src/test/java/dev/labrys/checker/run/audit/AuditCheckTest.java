@@ -74,8 +74,14 @@ final class AuditCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1, INCONCLUSIVE", "n2, INCONCLUSIVE", "n3, INVALID", "n4, INCONCLUSIVE"})
-  void backlogOfAnotherFollowerDoesNotExcuseStuckReplica(String slow, Status status) {
+  @CsvSource({
+    "n1, n1, INCONCLUSIVE",
+    "n1, n2, INCONCLUSIVE",
+    "n1, n3, INVALID",
+    "n1, n4, INCONCLUSIVE",
+    "n2, n3, INCONCLUSIVE"
+  })
+  void backlogOfOneFollowerDoesNotExcuseAnother(String stuck, String slow, Status status) {
     RunScript script = RunScript.simulated(true);
     script.follower("n1", 1);
     script.leader("n2", 1);
@@ -84,7 +90,7 @@ final class AuditCheckTest {
     for (int second = 1; second < 10; second++) {
       script.after(1).record(new Entry.SucceededLate(slow));
     }
-    script.after(1).audited(AuditStep.PROBE, "n1", 10, 0, 1);
+    script.after(1).audited(AuditStep.PROBE, stuck, 10, 0, 1);
     script.finish();
 
     assertThat(Conclusion.of(AuditCheck.check(script.recorder().toRecord())).status())
