@@ -14,7 +14,10 @@ import (
 	"labrys.invalid/labrys/labrys-go"
 )
 
-const journalFile, voteTermKey = "journal", "LastVoteTerm"
+const journalFile = "journal"
+
+// The keys under which the library stores its vote.
+const voteTermKey, voteCandidateKey = "LastVoteTerm", "LastVoteCand"
 
 var errInjected = errors.New("injected write error")
 
@@ -29,9 +32,12 @@ type disk struct {
 	errorsLeft, snapshotErrorsLeft uint64
 	// Whether the last write removed entries.
 	hasDeleted bool
-	// The term of the last vote that was synced.
-	syncedVoteTerm uint64
+	// The vote that a power loss would leave, and all values that it has had.
+	syncedVote  vote
+	syncedVotes map[vote]bool
 }
+
+type vote struct{ term, candidate string }
 
 // write is a record in the journal.
 type write struct {
@@ -66,7 +72,9 @@ func (n *node) recoverDisk(config *raft.Config) {
 		check(json.Unmarshal(record, &w))
 		n.perform(w)
 	}
-	n.isRecovered, n.syncedVoteTerm = true, must(n.GetUint64([]byte(voteTermKey)))
+	n.isRecovered = true
+	n.syncedVote = vote{string(n.values[voteTermKey]), string(n.values[voteCandidateKey])}
+	n.syncedVotes = map[vote]bool{n.syncedVote: true}
 	if len(n.snapshots) > 0 {
 		n.ReportSnapshot(n.snapshotIndex(), n.snapshots[0].Meta.Term)
 		// After an interrupted installation, the library may still discard a conflicting log as it starts.
@@ -153,14 +161,18 @@ func (n *node) syncWrite(w write) {
 	case w.Snapshot != nil:
 		n.ReportDurable(w.Snapshot.Meta.Index, w.Snapshot.Meta.Term)
 	case w.Key == voteTermKey:
-		n.syncedVoteTerm = parseNumber(string(w.Value))
+		n.syncedVote.term = string(w.Value)
+	case w.Key == voteCandidateKey:
+		n.syncedVote.candidate = string(w.Value)
 	}
+	n.syncedVotes[n.syncedVote] = true
 }
 
-// requireSyncedVote checks a granted vote, once the library is known to store votes under the usual key.
+// requireSyncedVote checks a granted vote, once the library is known to store votes under the usual keys.
 // The state has no vote to check, because a candidate may send its requests before it stores its own.
 func (n *node) requireSyncedVote(candidate, term uint64) {
-	if n.values[voteTermKey] != nil && n.syncedVoteTerm < term {
+	hasKeys := n.values[voteTermKey] != nil && n.values[voteCandidateKey] != nil
+	if hasKeys && !n.syncedVotes[vote{fmt.Sprint(term), string(address(candidate))}] {
 		n.ReportViolation("Vote Durability", fmt.Sprintf(
 			"n%d voted for n%d in term %d, but has not synced that vote", n.ID, candidate, term))
 	}

@@ -84,22 +84,33 @@ func TestWritesAreDurableOnlyAfterTheirSync(t *testing.T) {
 }
 
 func TestGrantedVoteMustBeSynced(t *testing.T) {
-	vote := write{Key: voteTermKey, Value: []byte("7")}
+	term, candidate := write{Key: voteTermKey, Value: []byte("7")}, write{Key: voteCandidateKey, Value: []byte("1")}
+	other := write{Key: voteCandidateKey, Value: []byte("2")}
 	for name, test := range map[string]struct {
-		journal    []byte
-		store      func(*node)
-		term       uint64
-		isViolated bool
+		recovered, synced, unsynced []write
+		isViolated                  bool
 	}{
-		"synced":      {nil, func(n *node) { check(n.save(vote)) }, 7, false},
-		"recovered":   {journalOf(vote), func(*node) {}, 7, false},
-		"unknown key": {nil, func(*node) {}, 7, false},
-		"unsynced":    {nil, func(n *node) { n.perform(vote) }, 7, true},
-		"unwritten":   {journalOf(vote), func(*node) {}, 8, true},
+		"synced":             {synced: []write{term, candidate}},
+		"recovered":          {recovered: []write{term, candidate}},
+		"being replaced":     {synced: []write{candidate, term, other}},
+		"unknown keys":       {},
+		"unsynced term":      {synced: []write{candidate}, unsynced: []write{term}, isViolated: true},
+		"unsynced candidate": {synced: []write{term}, unsynced: []write{candidate}, isViolated: true},
+		"other candidate":    {recovered: []write{term, other}, isViolated: true},
 	} {
-		n, recorder := recoverNode(test.journal)
-		test.store(n)
-		n.requireSyncedVote(1, test.term)
+		n, recorder := recoverNode(journalOf(test.recovered...))
+		for _, w := range test.synced {
+			check(n.save(w))
+		}
+		for _, w := range test.unsynced {
+			n.perform(w)
+		}
+		n.calls = make(chan raft.RPC)
+		go func() {
+			rpc := <-n.calls
+			rpc.Respond(&raft.RequestVoteResponse{Granted: true}, nil)
+		}()
+		n.OnCall(goroutines.Call{From: 1, Data: must(json.Marshal(request{Vote: &raft.RequestVoteRequest{Term: 7}}))})
 		if outputs := recorder.Outputs(); strings.Contains(outputs, "violation") != test.isViolated {
 			t.Errorf("%s:\n%s", name, outputs)
 		}
