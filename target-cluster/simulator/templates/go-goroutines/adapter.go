@@ -70,7 +70,7 @@ func (n *node) OnRequest(id uint64, command string) {
 		return
 	}
 	if !labrys.IsRead(command) {
-		// Storage: implement that of your Raft with these calls.
+		// Storage: implement that of your Raft with these calls, but prefer AwaitSync; see its comment.
 		n.Append("log", labrys.AppendRecord(nil, []byte(command)))
 		n.Fsync() // Without this line, a hunt finds lost writes.
 	}

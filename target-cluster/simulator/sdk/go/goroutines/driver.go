@@ -239,7 +239,8 @@ func (p *Process) Notify(to uint64, message []byte, summary labrys.Summary) {
 }
 
 // AwaitSync syncs all earlier writes. Unlike Fsync, it blocks only the calling goroutine, which must
-// hold the lock. The lock is released meanwhile.
+// hold the lock. The lock is released meanwhile, so a reply that the library sends too early can
+// overtake the write. Let the library read the new data only afterward.
 func (p *Process) AwaitSync() {
 	id, done := uint64(p.Rand.Int63()), make(chan Call)
 	p.pending[id] = done
