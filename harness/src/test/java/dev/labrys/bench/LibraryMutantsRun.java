@@ -115,7 +115,9 @@ final class LibraryMutantsRun implements Callable<Integer> {
         Swarm.Slot slot = slots.next();
         Optional<Trial> trial = runs.perform(slot, swarm.draw(slot), probe);
         double spent = BugHunt.cpuSeconds() - start;
-        reached = probe.hasFired ? Math.min(reached, spent) : reached;
+        // A node that hangs never delivers its probe.
+        boolean isReached = probe.hasFired || trial.flatMap(Trial::adapterFailure).isPresent();
+        reached = isReached ? Math.min(reached, spent) : reached;
         Optional<String> violation =
             trial.flatMap(each -> each.violations().stream().findFirst()).map(Violation::describe);
         violation
