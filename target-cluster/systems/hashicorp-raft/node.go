@@ -320,9 +320,9 @@ func firstMissing(nodes, others []uint64) uint64 {
 
 func equal(a, b []uint64) bool { return len(a) == len(b) && firstMissing(a, b) == 0 }
 
-func contains(nodes []uint64, node uint64) bool {
-	for _, other := range nodes {
-		if other == node {
+func contains[T comparable](values []T, value T) bool {
+	for _, other := range values {
+		if other == value {
 			return true
 		}
 	}

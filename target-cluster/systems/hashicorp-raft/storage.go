@@ -32,9 +32,8 @@ type disk struct {
 	errorsLeft, snapshotErrorsLeft uint64
 	// Whether the last write removed entries.
 	hasDeleted bool
-	// The vote that a power loss would leave, and all values that it has had.
-	syncedVote  vote
-	syncedVotes map[vote]bool
+	// The recovered vote, and its value after each sync of one of its keys.
+	syncedVotes []vote
 }
 
 type vote struct{ term, candidate string }
@@ -73,8 +72,7 @@ func (n *node) recoverDisk(config *raft.Config) {
 		n.perform(w)
 	}
 	n.isRecovered = true
-	n.syncedVote = vote{string(n.values[voteTermKey]), string(n.values[voteCandidateKey])}
-	n.syncedVotes = map[vote]bool{n.syncedVote: true}
+	n.syncedVotes = []vote{{string(n.values[voteTermKey]), string(n.values[voteCandidateKey])}}
 	if len(n.snapshots) > 0 {
 		n.ReportSnapshot(n.snapshotIndex(), n.snapshots[0].Meta.Term)
 		// After an interrupted installation, the library may still discard a conflicting log as it starts.
@@ -87,22 +85,23 @@ func (n *node) recoverDisk(config *raft.Config) {
 	n.ReportState(n.currentTerm(), -1, "follower", 0)
 }
 
-// reportLog reports all entries that follow the latest snapshot, and returns the last one, if any.
-func (n *node) reportLog() (last *raft.Log) {
+// reportLog reports all entries that follow the latest snapshot. They must have been synced.
+func (n *node) reportLog() {
+	var last *raft.Log
 	for index := n.snapshotIndex() + 1; n.entries[index] != nil; index++ {
 		last = n.entries[index]
 		n.reportEntry(last)
 	}
-	return last
+	if last != nil {
+		n.ReportDurable(last.Index, last.Term)
+	}
 }
 
 // reportKeptEntries reports what the library has kept of a log that did not match its snapshot.
 func (n *node) reportKeptEntries() {
 	if n.hasUnreportedEntries {
 		n.hasUnreportedEntries = false
-		if last := n.reportLog(); last != nil {
-			n.ReportDurable(last.Index, last.Term)
-		}
+		n.reportLog()
 	}
 }
 
@@ -154,25 +153,24 @@ func (n *node) syncWrite(w write) {
 	} else {
 		n.Fsync()
 	}
-	switch {
+	switch previous := n.syncedVotes[len(n.syncedVotes)-1]; {
 	case len(w.Entries) > 0:
 		last := w.Entries[len(w.Entries)-1]
 		n.ReportDurable(last.Index, last.Term)
 	case w.Snapshot != nil:
 		n.ReportDurable(w.Snapshot.Meta.Index, w.Snapshot.Meta.Term)
 	case w.Key == voteTermKey:
-		n.syncedVote.term = string(w.Value)
+		n.syncedVotes = append(n.syncedVotes, vote{string(w.Value), previous.candidate})
 	case w.Key == voteCandidateKey:
-		n.syncedVote.candidate = string(w.Value)
+		n.syncedVotes = append(n.syncedVotes, vote{previous.term, string(w.Value)})
 	}
-	n.syncedVotes[n.syncedVote] = true
 }
 
 // requireSyncedVote checks a granted vote, once the library is known to store votes under the usual keys.
 // The state has no vote to check, because a candidate may send its requests before it stores its own.
 func (n *node) requireSyncedVote(candidate, term uint64) {
 	hasKeys := n.values[voteTermKey] != nil && n.values[voteCandidateKey] != nil
-	if hasKeys && !n.syncedVotes[vote{fmt.Sprint(term), string(address(candidate))}] {
+	if hasKeys && !contains(n.syncedVotes, vote{strconv.FormatUint(term, 10), string(address(candidate))}) {
 		n.ReportViolation("Vote Durability", fmt.Sprintf(
 			"n%d voted for n%d in term %d, but has not synced that vote", n.ID, candidate, term))
 	}
@@ -213,6 +211,10 @@ func (n *node) reportWrite(w write) {
 			first = w.DeleteFrom
 		}
 		n.ReportTruncate(first)
+	}
+	if len(w.Entries) > 0 {
+		// An append may overtake the response to an installation, and must not count as kept and synced.
+		n.reportKeptEntries()
 	}
 	for _, entry := range w.Entries {
 		if entry.Index >= first {

@@ -52,7 +52,7 @@ func TestRecoveryReportsTheLogAfterTheHighestSnapshot(t *testing.T) {
 		write{DeleteFrom: 1, DeleteTo: 1},
 	))
 	hash := hashOf(new(raft.Log))
-	want := fmt.Sprintf("snapshot 3 1\nentry 4 1 %d\nentry 5 2 %[1]d\nstate 2 -1 follower 0", hash)
+	want := fmt.Sprintf("snapshot 3 1\nentry 4 1 %d\nentry 5 2 %[1]d\ndurable 5 2\nstate 2 -1 follower 0", hash)
 	if got := recorder.Outputs(); got != want {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)
 	}
@@ -80,6 +80,17 @@ func TestWritesAreDurableOnlyAfterTheirSync(t *testing.T) {
 		if outputs := recorder.Outputs(); !strings.HasSuffix(outputs, "\nfsync\ndurable 3 2") {
 			t.Errorf("got:\n%s", outputs)
 		}
+	}
+}
+
+func TestUnsyncedAppendIsNotAmongTheKeptEntries(t *testing.T) {
+	n, recorder := recoverNode(nil)
+	check(n.save(snapshotAt("installed", 3, 2)))
+	n.reportWrite(entries(2, 4, 4))
+	n.perform(entries(2, 4, 4))
+	n.reportKeptEntries()
+	if outputs := recorder.Outputs(); strings.Contains(outputs, "durable 4") {
+		t.Errorf("got:\n%s", outputs)
 	}
 }
 

@@ -132,6 +132,17 @@ final class ExecutionStoryTest {
     assertThat(replacement.mayDiscard(index)).isEqualTo(isDiscarded);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 2", "2, 1"})
+  void snapshotLowersDurableIndexOnlyIfItReplacesTheLog(long term, long durable) {
+    Input timer = new Input.Timer(0);
+    step(2, timer, new Event.Entry(1, 1, 0), new Event.Entry(2, 1, 0), new Event.Durable(2, 1));
+
+    Moment snapshot = step(2, timer, new Event.Snapshot(1, term), new Event.Durable(1, term));
+
+    assertThat(snapshot.after.durable()).isEqualTo(durable);
+  }
+
   @Test
   void repeatedRestoreIsMergedOnlyAtStartup() {
     Input start = new Input.Start(2, 0, List.of(1, 2), Map.of(), new TreeMap<>());

@@ -92,9 +92,14 @@ public record ReplicaState(
       case Event.Members next -> new ReplicaState(state, next, log, applied, durable);
       case Event.Entry(long index, long term, _) -> with(log.append(index, term), index - 1);
       case Event.Truncate(long index) -> with(log.truncate(index), index - 1);
-      case Event.Snapshot(long index, long term) -> with(log.compact(index, term), durable);
+      case Event.Snapshot(long index, long term) -> {
+        Log compacted = log.compact(index, term);
+        yield with(compacted, compacted.lastIndex());
+      }
       case Event.Durable(long index, long term) ->
-          log.termAt(index) == term ? new ReplicaState(state, members, log, applied, index) : this;
+          log.termAt(index) == term && index > durable
+              ? new ReplicaState(state, members, log, applied, index)
+              : this;
       case Event.Apply(long index, _) -> new ReplicaState(state, members, log, index, durable);
       case Event.Restore(long index) -> new ReplicaState(state, members, log, index, durable);
       case Event.Config _, Event.Digest _, Event.Read _, Event.Execute _, Event.Violation _ -> this;
