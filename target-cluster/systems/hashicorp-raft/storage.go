@@ -142,7 +142,7 @@ func (n *node) save(w write) error {
 	return nil
 }
 
-// syncWrite waits until a write is durable, and records that it is.
+// syncWrite syncs w, then updates the durable index or the vote history.
 func (n *node) syncWrite(w write) {
 	blocks := n.Settings["append-blocks"]
 	if len(w.Entries) == 0 {
@@ -166,8 +166,9 @@ func (n *node) syncWrite(w write) {
 	}
 }
 
-// requireSyncedVote checks a granted vote, once the library is known to store votes under the usual keys.
-// The state has no vote to check, because a candidate may send its requests before it stores its own.
+// requireSyncedVote reports a violation if the given vote has not been synced to the stable store.
+// It does nothing unless both LastVoteTerm and LastVoteCand are set, since a fork may use other keys.
+// State events omit the vote because a candidate may request votes before persisting its own.
 func (n *node) requireSyncedVote(candidate, term uint64) {
 	hasKeys := n.values[voteTermKey] != nil && n.values[voteCandidateKey] != nil
 	if hasKeys && !contains(n.syncedVotes, vote{strconv.FormatUint(term, 10), string(address(candidate))}) {
@@ -213,7 +214,7 @@ func (n *node) reportWrite(w write) {
 		n.ReportTruncate(first)
 	}
 	if len(w.Entries) > 0 {
-		// An append may overtake the response to an installation, and must not count as kept and synced.
+		// Report the retained entries first; otherwise the new ones would be marked durable with them.
 		n.reportKeptEntries()
 	}
 	for _, entry := range w.Entries {
