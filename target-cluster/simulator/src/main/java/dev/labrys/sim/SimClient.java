@@ -87,8 +87,7 @@ public final class SimClient implements AsyncClient {
     areReadsPinned = readNode.isPresent();
   }
 
-  /// Sets the listener for the senders of successful replies that arrive after their call has
-  /// ended.
+  /// Sets the listener for late successful replies. It receives the number of the sender.
   public void onLateSuccess(IntConsumer listener) {
     onLateSuccess = listener;
   }
