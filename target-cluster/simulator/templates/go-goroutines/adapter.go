@@ -6,6 +6,7 @@
 package main
 
 import (
+	"sync"
 	"time"
 
 	"labrys.invalid/labrys/labrys-go"
@@ -19,6 +20,9 @@ type node struct {
 	*goroutines.Process
 	store  labrys.Store
 	leader uint64
+
+	// requests keeps commands in log order while AwaitSync releases the process lock. Acquire it first.
+	requests sync.Mutex
 }
 
 func main() {
@@ -63,6 +67,8 @@ func (n *node) OnCall(call goroutines.Call) {
 // OnRequest should propose the command, wait until it is applied, and reply. If the command may
 // still be applied after an error, reply with Unknown.
 func (n *node) OnRequest(id uint64, command string) {
+	n.requests.Lock()
+	defer n.requests.Unlock()
 	n.Lock()
 	defer n.Unlock()
 	if n.ID != primary {
@@ -70,9 +76,9 @@ func (n *node) OnRequest(id uint64, command string) {
 		return
 	}
 	if !labrys.IsRead(command) {
-		// Storage: implement that of your Raft with these calls, but prefer AwaitSync; see its comment.
+		// Storage: implement that of your Raft with these calls.
 		n.Append("log", labrys.AppendRecord(nil, []byte(command)))
-		n.Fsync() // Without this line, a hunt finds lost writes.
+		n.AwaitSync() // Without this line, a hunt finds lost writes.
 	}
 	// Events: call ReportEntry in your storage, and ReportApply in your state machine.
 	n.OK(id, n.store.Apply(command))
