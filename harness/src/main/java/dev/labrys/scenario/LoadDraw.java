@@ -34,6 +34,8 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   private static final double READS_PER_ELECTION = 200;
   private static final int MAX_READ_RATE = 100;
 
+  private static final double SPARSE_REQUESTS_PER_ELECTION = 1.5;
+
   private static final Choice READS = new Choice("register:reads=85", true);
   private static final Choice REGISTER = new Choice("register");
   private static final Choice MANY_KEYS = new Choice("register:keys=50,skew=0");
@@ -95,6 +97,26 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
         .load(
             new Experiment.Load(
                 READS.workload(), 20, rate, load.time(), timeout, Client.Routing.OWN_NODE))
+        .build();
+  }
+
+  /// Returns a run whose requests are too infrequent to substitute for heartbeats.
+  static Experiment withSparseRequests(Experiment run) {
+    Experiment.Load load = run.load();
+    double rate =
+        Math.ceil(
+            SPARSE_REQUESTS_PER_ELECTION
+                * Profile.SECOND
+                / run.cluster().electionTimeout().toNanos());
+    return run.toBuilder()
+        .load(
+            new Experiment.Load(
+                REGISTER.workload(),
+                load.clients(),
+                rate,
+                load.time(),
+                load.timeout(),
+                load.routing()))
         .build();
   }
 

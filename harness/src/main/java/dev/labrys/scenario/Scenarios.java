@@ -45,6 +45,7 @@ public final class Scenarios {
           LostQuorum.SCENARIO,
           StaggeredReturn.SCENARIO,
           Replacement.SCENARIO,
+          SteadyState.SCENARIO,
           CrashPointScenarios.FIRST_START,
           CrashPointScenarios.SOLE_FIRST_START,
           CrashPointScenarios.MAINTENANCE);

@@ -167,6 +167,15 @@ final class SabotagedRaftTest {
   }
 
   @Test
+  void infrequentHeartbeatsCauseUnstableLeadership() throws IOException {
+    String hunt = HUNT + " --scenario steady-state --fail-fast";
+    labrys(0, hunt);
+
+    replace("HEARTBEAT, 40 *", "HEARTBEAT, 400 *");
+    assertThat(labrys(1, hunt)).contains("Unstable leadership");
+  }
+
+  @Test
   void backlogIsInconclusiveUnlessItsRequestsFail() throws IOException {
     // After a restart, each request waits for three seconds.
     insertAfter("on_start(self):", "self.queue = []");

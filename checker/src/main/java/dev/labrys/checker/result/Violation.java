@@ -90,6 +90,8 @@ public record Violation(
     NO_RECOVERY("no recovery"),
     /// Entries were not committed, or not applied by all nodes, within the recovery bound.
     STUCK_REPLICA("stuck replica"),
+    /// A healthy cluster kept replacing its leader.
+    UNSTABLE_LEADERSHIP("unstable leadership"),
     /// An admin operation kept failing on a healthy cluster for longer than the recovery bound.
     FAILED_ADMIN_OPERATION("failed admin operation"),
     /// A running node that promises to answer every request did not, on a healthy cluster.
@@ -115,7 +117,7 @@ public record Violation(
     public boolean affectsClients() {
       return isSafety()
           ? this != INVARIANT && this != DIVERGED_REPLICA
-          : isLiveness() && this != STUCK_REPLICA;
+          : isLiveness() && this != STUCK_REPLICA && this != UNSTABLE_LEADERSHIP;
     }
 
     /// Returns whether the cluster only failed to make progress.

@@ -218,6 +218,7 @@ record Wording(int nodes, boolean knowsRoles) {
       case NO_RECOVERY, FAILED_ADMIN_OPERATION ->
           "A cluster is available whenever a majority is running and connected (Raft paper, §2).";
       case UNANSWERED_REQUEST -> "This system declares that a running node answers every request.";
+      case UNSTABLE_LEADERSHIP -> "A leader's heartbeats prevent new elections (Raft paper, §5.2).";
       case STUCK_REPLICA ->
           "A leader retries until all followers have stored and applied all entries (Raft paper,"
               + " §5.3).";

@@ -20,7 +20,7 @@ final class SymptomTest {
         .contains(
             """
             lost-write aborted-read stale-read inconsistent-history failed-restart crash no-recovery
-            stuck-replica failed-admin-operation election-safety leader-append-only log-matching
+            stuck-replica unstable-leadership failed-admin-operation election-safety leader-append-only log-matching
             leader-completeness state-machine-safety commitment own-term-commitment
             monotone-commit-index monotone-term vote-durability vote-granting log-durability
             apply-order linearizable-reads current-voters membership-overlap exactly-once

@@ -13,6 +13,7 @@ import java.util.List;
 ///
 /// - to serve writes and reads again ([Recovery]);
 /// - to bring all running nodes up to date ([Replication]);
+/// - to settle on a leader ([LeaderStability]);
 /// - to complete an admin operation ([AdminFailures]);
 /// - to answer each request, if it promises to ([UnansweredRequests]).
 ///
@@ -36,9 +37,10 @@ public final class Liveness {
         new Recovery(availability, events, stalls, replication, new UnusableReplies(record))
             .check());
     replication.check(stalls).ifPresent(results::add);
-    // In a cluster that is stuck, a pending request is no further finding.
+    // In a cluster that is stuck, pending requests and elections are only symptoms.
     if (results.stream().allMatch(result -> result.status() == Status.VALID)) {
       UnansweredRequests.check(events).ifPresent(results::add);
+      new LeaderStability(events).check().ifPresent(results::add);
     }
     return results;
   }
