@@ -3,6 +3,9 @@
 // It starts as a placeholder, which is not Raft: node 1 keeps the only copy of the data, and sends
 // heartbeats so that the other nodes can redirect clients to it. The comments say where your library
 // goes. For the API, run "go doc -all" on the two packages of Labrys below.
+//
+// Hunts report "no recovery" for the placeholder when node 1 stays down; pass --ignore no-recovery
+// until you have replaced it.
 package main
 
 import (
@@ -22,6 +25,7 @@ type node struct {
 	leader uint64
 
 	// requests keeps commands in log order while AwaitSync releases the process lock. Acquire it first.
+	// Once your library orders the commands, hold it only around storage writes, never around a proposal.
 	requests sync.Mutex
 }
 
