@@ -152,6 +152,16 @@ public final class Availability {
     return next == calls.length ? RecordedFault.NEVER : calls[next];
   }
 
+  /// Returns the time of the last success up to `time`, or 0 if there is none.
+  long lastSuccessTime(long time) {
+    int count = countUpTo(successes, time);
+    return count == 0 ? 0 : successes[count - 1];
+  }
+
+  boolean hasCallBetween(long from, long to) {
+    return countUpTo(calls, to) > countUpTo(calls, from);
+  }
+
   /// Returns how many of `times` are not after `time`.
   private static int countUpTo(long[] times, long time) {
     int low = 0;

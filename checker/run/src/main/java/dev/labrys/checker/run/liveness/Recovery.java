@@ -69,14 +69,33 @@ record Recovery(
             "load ended before recovery",
             "no write succeeded within %s %s, when the load ended"
                 .formatted(Timed.seconds(end - firstRequest), afterHealing()))
-        : new CheckResult.StatusOnly(
+        : checkLastWrite(quietStart, end).orElseGet(() -> recovered(elapsed));
+  }
+
+  /// Sporadic failed writes don't prove an outage, but a run that ends with them must not pass.
+  private Optional<CheckResult> checkLastWrite(long quietStart, long end) {
+    long since = Math.max(quietStart, service.lastSuccessTime(end));
+    if (end - since <= boundNanos() || !service.hasCallBetween(since + boundNanos() / 2, end)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CheckResult.StatusOnly(
             CHECKER,
-            Status.VALID,
-            events.faults().isEmpty()
-                ? "there was no fault to recover from"
-                : "service resumed %s %s; the bound is %s"
-                    .formatted(
-                        Timed.seconds(elapsed), afterHealing(), Timed.seconds(boundNanos())));
+            Status.VACUOUS,
+            "too few writes",
+            "no write succeeded between %s and %s, but writes were too infrequent to prove an outage: raise their rate"
+                .formatted(Timed.seconds(since), Timed.seconds(end))));
+  }
+
+  private CheckResult recovered(long elapsedNanos) {
+    return new CheckResult.StatusOnly(
+        CHECKER,
+        Status.VALID,
+        events.faults().isEmpty()
+            ? "there was no fault to recover from"
+            : "service resumed %s %s; the bound is %s"
+                .formatted(
+                    Timed.seconds(elapsedNanos), afterHealing(), Timed.seconds(boundNanos())));
   }
 
   private Optional<CheckResult> checkOutages(Availability requests, long quietStart, long end) {

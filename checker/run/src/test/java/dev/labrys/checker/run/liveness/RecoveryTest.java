@@ -144,6 +144,20 @@ final class RecoveryTest {
     verdict(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, VALID", "4, VACUOUS"})
+  void runThatEndsWithSporadicFailedWritesDoesNotPass(int failures, Status expected) {
+    startQuietPeriod();
+    run.write();
+    for (int write = 0; write < failures; write++) {
+      run.after(2).beginWrite(2);
+      run.clients().fail(2);
+    }
+    run.at(10);
+
+    verdict(expected);
+  }
+
   /// This was seen with a correct Raft on a starved machine.
   @Test
   void manyShortStallsExcuseSlowRecovery() {
