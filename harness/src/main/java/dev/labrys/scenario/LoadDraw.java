@@ -104,10 +104,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   static Experiment withSparseRequests(Experiment run) {
     Experiment.Load load = run.load();
     double rate =
-        Math.ceil(
-            SPARSE_REQUESTS_PER_ELECTION
-                * Profile.SECOND
-                / run.cluster().electionTimeout().toNanos());
+        SPARSE_REQUESTS_PER_ELECTION * Profile.SECOND / run.cluster().electionTimeout().toNanos();
     return run.toBuilder()
         .load(
             new Experiment.Load(

@@ -13,11 +13,11 @@ import java.util.List;
 ///
 /// - to serve writes and reads again ([Recovery]);
 /// - to bring all running nodes up to date ([Replication]);
-/// - to settle on a leader ([LeaderStability]);
 /// - to complete an admin operation ([AdminFailures]);
 /// - to answer each request, if it promises to ([UnansweredRequests]).
 ///
-/// [QuietPeriod] keeps a run going until its record decides this.
+/// [QuietPeriod] keeps a run going until its record decides this. A healthy cluster must also keep
+/// its leader ([LeaderStability]).
 public final class Liveness {
   private Liveness() {}
 
@@ -37,7 +37,7 @@ public final class Liveness {
         new Recovery(availability, events, stalls, replication, new UnusableReplies(record))
             .check());
     replication.check(stalls).ifPresent(results::add);
-    // In a cluster that is stuck, pending requests and elections are only symptoms.
+    // Unless the cluster has recovered, pending requests and elections may be mere symptoms.
     if (results.stream().allMatch(result -> result.status() == Status.VALID)) {
       UnansweredRequests.check(events).ifPresent(results::add);
       new LeaderStability(events).check().ifPresent(results::add);

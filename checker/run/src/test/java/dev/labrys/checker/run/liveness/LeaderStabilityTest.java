@@ -7,12 +7,14 @@ import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.FaultPhase;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// The election timeout is one second.
 final class LeaderStabilityTest {
   private RunScript run = RunScript.simulated(true);
   private long term;
@@ -28,34 +30,35 @@ final class LeaderStabilityTest {
   }
 
   private List<CheckResult> check() {
-    run.after(0.01).phase(Entry.Phase.FINAL_READS);
+    run.after(0.01).finish();
     return new LeaderStability(run.events()).check().stream().toList();
   }
 
   @Test
-  void reportsSustainedChurn() {
-    lead(20, 0.5);
+  void laterFaultOrStableLeaderDoesNotExcuseChurn() {
+    lead(20, 1);
+    run.heal(run.inject("n1", FaultEffect.STOPS_PROCESS));
+    lead(1, 10);
 
     assertThat(check().getFirst().reason())
-        .contains("lost 10 times between 5.01 s and 10.01 s", "longest tenure was 0.50 s");
+        .contains("lost 10 times between 0.00 s and 10.00 s", "longest tenure was 1.00 s");
   }
 
   @ParameterizedTest
-  @CsvSource({"4, 0", "5, 1"})
-  void toleratesOccasionalElections(int count, int violations) {
-    run.at(5);
-    lead(count, 1);
+  @CsvSource({"5, 3, 0", "6, 3, 1", "6, 4, 0", "19, 0.5, 0", "20, 0.5, 1"})
+  void requiresManyShortTenuresOverLongTime(int count, double seconds, int violations) {
+    lead(count, seconds);
 
     assertThat(check()).hasSize(violations);
   }
 
-  @ParameterizedTest
-  @CsvSource({"1.2, 1", "1.3, 0"})
-  void toleratesChurnThatEndsWithStableLeader(double seconds, int violations) {
-    lead(20, 0.5);
-    lead(1, seconds);
+  @Test
+  void stableLeaderResetsTheCount() {
+    lead(5, 3);
+    lead(1, 4);
+    lead(5, 3);
 
-    assertThat(check()).hasSize(violations);
+    assertThat(check()).isEmpty();
   }
 
   @ParameterizedTest
@@ -65,7 +68,7 @@ final class LeaderStabilityTest {
     "DELAYS_WRITES, 1, 10, 0",
     "CUTS_OFF_CLIENTS, 0, 0, 1"
   })
-  void requiresWholeBoundAfterTheLastEffectOfFault(
+  void faultExcusesChurnUntilItsLastEffect(
       FaultEffect effect, int delaySeconds, int laterTenures, int violations) {
     long fault =
         run.inject(
@@ -76,26 +79,36 @@ final class LeaderStabilityTest {
                 List.of(),
                 Set.of(effect),
                 delaySeconds * RunScript.SECOND));
-    lead(20, 0.5);
+    lead(20, 1);
     run.heal(fault);
-    lead(laterTenures, 0.5);
+    lead(laterTenures, 1);
+
+    assertThat(check()).hasSize(violations);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FAILED, 0", "HEALING, 1"})
+  void faultThatFailedMayStillBeActive(FaultPhase phase, int violations) {
+    long fault = run.inject("n1", FaultEffect.CHANGES_MEMBERSHIP);
+    run.change(fault, phase, "");
+    run.change(fault, FaultPhase.HEALED, "");
+    lead(20, 1);
 
     assertThat(check()).hasSize(violations);
   }
 
   @Test
-  void laterFaultDoesNotExcuseChurn() {
-    lead(20, 0.5);
-    run.heal(run.inject("n1", FaultEffect.STOPS_PROCESS));
-    lead(1, 10);
+  void ignoresTransfersDuringTheAudit() {
+    run.phase(Entry.Phase.FINAL_READS);
+    lead(20, 1);
 
-    assertThat(check()).hasSize(1);
+    assertThat(check()).isEmpty();
   }
 
   @Test
   void countsEachTermOnce() {
     termIncrement = 0;
-    lead(20, 0.5);
+    lead(20, 1);
 
     assertThat(check()).isEmpty();
   }
@@ -103,7 +116,7 @@ final class LeaderStabilityTest {
   @Test
   void skipsRealClusters() {
     run = new RunScript();
-    lead(20, 0.5);
+    lead(20, 1);
 
     assertThat(check()).isEmpty();
   }
