@@ -37,8 +37,13 @@ public final class Liveness {
         new Recovery(availability, events, stalls, replication, new UnusableReplies(record))
             .check());
     replication.check(stalls).ifPresent(results::add);
+    boolean hasRecovered =
+        !availability.isReadOnly(events.endNanos())
+            && results.stream()
+                .map(CheckResult::status)
+                .allMatch(status -> status == Status.VALID || status == Status.VACUOUS);
     // Unless the cluster has recovered, pending requests and elections may be mere symptoms.
-    if (results.stream().allMatch(result -> result.status() == Status.VALID)) {
+    if (hasRecovered) {
       UnansweredRequests.check(events).ifPresent(results::add);
       new LeaderStability(events).check().ifPresent(results::add);
     }

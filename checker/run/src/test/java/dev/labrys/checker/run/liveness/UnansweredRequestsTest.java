@@ -2,6 +2,7 @@ package dev.labrys.checker.run.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
@@ -48,6 +49,21 @@ final class UnansweredRequestsTest {
     run.finish();
 
     assertThat(run.results("requests")).hasSize(violations);
+  }
+
+  @Test
+  void sporadicFailedWritesDoNotExcusePendingRequest() {
+    RunScript run = RunScript.simulated(true);
+    run.phase(Entry.Phase.QUIET);
+    run.serveUntil(2);
+    run.at(9).beginWrite(2);
+    run.clients().fail(2);
+    run.at(10).audit();
+    run.record(new Entry.Unanswered("n2", "get a", RunScript.SECOND));
+    run.finish();
+
+    assertThat(run.result("recovery").status()).isEqualTo(Status.VACUOUS);
+    assertThat(run.results("requests")).hasSize(1);
   }
 
   @Test
