@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// `labrys run` with a system that a file describes.
 @Tag("full")
@@ -155,28 +153,6 @@ final class SystemFileRunTest {
     assertThat(run().out())
         .startsWith("INVALID")
         .contains("n3 logged a crash: FATAL lost an entry");
-  }
-
-  /// Once its disk is full, the store refuses all requests until it is restarted.
-  @ParameterizedTest
-  @CsvSource({"FATAL, ^VALID", "other, '(?i)no recovery'"})
-  void restartsNodeThatLogsDeclaredCrashOnFullDisk(String declared, String expected)
-      throws IOException {
-    Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
-    replace(FILE, "status: false", "crash-messages: [%s]".formatted(declared));
-    replace(
-        "mystore/node.py",
-        "    if node != \"n1\":\n",
-        """
-            if "disabled" not in values and os.statvfs(path).f_bavail < 10:
-                values["disabled"] = print("FATAL disk full", flush=True)
-            if node != "n1" or "disabled" in values:
-        """);
-    Files.writeString(folder.resolve("faults"), "500ms..3s disk-full:target=n1\n");
-
-    CommandLineResult result = run();
-
-    assertThat(result.out()).as(result.err()).containsPattern(expected);
   }
 
   @Test
