@@ -94,27 +94,19 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
             Math.ceil(
                 READS_PER_ELECTION * Profile.SECOND / run.cluster().electionTimeout().toNanos()));
     return run.toBuilder()
-        .load(
-            new Experiment.Load(
-                READS.workload(), 20, rate, load.time(), timeout, Client.Routing.OWN_NODE))
+        .workload(READS.workload())
+        .clients(20)
+        .rate(rate)
+        .timeout(timeout)
+        .routing(Client.Routing.OWN_NODE)
         .build();
   }
 
   /// Returns a run whose requests are too infrequent to substitute for heartbeats.
   static Experiment withSparseRequests(Experiment run) {
-    Experiment.Load load = run.load();
     double rate =
         SPARSE_REQUESTS_PER_ELECTION * Profile.SECOND / run.cluster().electionTimeout().toNanos();
-    return run.toBuilder()
-        .load(
-            new Experiment.Load(
-                REGISTER.workload(),
-                load.clients(),
-                rate,
-                load.time(),
-                load.timeout(),
-                load.routing()))
-        .build();
+    return run.toBuilder().workload(REGISTER.workload()).rate(rate).build();
   }
 
   /// Draws the operations per second for a real cluster with a long election timeout. The longer it

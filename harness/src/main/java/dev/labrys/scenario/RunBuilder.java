@@ -79,13 +79,8 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   /// time is better spent on elections.
   Experiment intense(List<Step> steps, double start, double end) {
     Experiment run = withRandomEnding(List.of(batch(steps).at(draw.nanos(start))), end);
-    Experiment.Load load = run.load();
-    int clients = Math.min(load.clients(), (int) draw.any(2, 3, 3, 10));
-    return run.toBuilder()
-        .load(
-            new Experiment.Load(
-                load.workload(), clients, load.rate(), load.time(), load.timeout(), load.routing()))
-        .build();
+    int clients = Math.min(run.load().clients(), (int) draw.any(2, 3, 3, 10));
+    return run.toBuilder().clients(clients).build();
   }
 
   /// Returns a run whose faults are all healed at `end`.
