@@ -9,6 +9,7 @@ import dev.labrys.report.Summary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,7 @@ public record Nights(List<Stored> all) {
   public static void prune(Path out, String suite, long maxBytes) throws IOException {
     List<RunFolder> runs = new ArrayList<>();
     for (ResultsFolder folder : folders(out, suite)) {
+      RunStore.deleteUnstarted(folder.runs(), Instant.now());
       runs.addAll(RunStore.list(folder.runs()));
     }
     RunStore.prune(runs, maxBytes);

@@ -9,6 +9,8 @@ import java.nio.file.StandardOpenOption;
 
 /// Replaces a file atomically, even if other processes write it at the same time.
 public final class AtomicFile {
+  private static final String SUFFIX = ".half";
+
   private AtomicFile() {}
 
   /// Writes the content of a file.
@@ -17,10 +19,15 @@ public final class AtomicFile {
     void writeTo(OutputStream out) throws IOException;
   }
 
+  /// Returns whether `name` is that of a file whose write has not completed.
+  public static boolean isTemporary(String name) {
+    return name.endsWith(SUFFIX);
+  }
+
   /// Writes `file`, replacing it if it exists.
   public static void write(Path file, Content content) throws IOException {
     String writer =
-        ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId() + ".half";
+        ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId() + SUFFIX;
     Path temporary = file.resolveSibling(file.getFileName() + "." + writer);
     // Never write to an existing file, which may be a symbolic link.
     Files.deleteIfExists(temporary);

@@ -4,13 +4,18 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.machine.DiskLeftovers;
+import dev.labrys.experiment.spec.AtomicFile;
 import dev.labrys.experiment.spec.JsonFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +26,9 @@ import java.util.stream.Stream;
 public final class RunStore {
   private static final Comparator<RunFolder> OLDEST_FIRST =
       Comparator.comparingLong(RunStore::startMillis).thenComparing(RunFolder::name);
+
+  /// The time that a runner has between creating a folder and writing its marker.
+  public static final Duration STARTUP_GRACE = Duration.ofMinutes(1);
 
   private RunStore() {}
 
@@ -49,6 +57,31 @@ public final class RunStore {
         delete(run);
       }
     }
+  }
+
+  /// Deletes the folders in `parent` whose runner was killed before it had written its marker. They
+  /// are not [listed][#list], because nothing identifies them as runs.
+  public static void deleteUnstarted(Path parent, Instant now) throws IOException {
+    if (!Files.isDirectory(parent)) {
+      return;
+    }
+    for (String name : FileTrees.names(parent)) {
+      RunFolder folder = new RunFolder(parent.resolve(name));
+      try {
+        if (isUnstarted(folder, now)) {
+          FileTrees.delete(folder.path());
+        }
+      } catch (NoSuchFileException e) {
+        // Deleted concurrently by its runner.
+      }
+    }
+  }
+
+  private static boolean isUnstarted(RunFolder folder, Instant now) throws IOException {
+    Path path = folder.path();
+    return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+        && !Files.getLastModifiedTime(path).toInstant().plus(STARTUP_GRACE).isAfter(now)
+        && FileTrees.names(path).stream().allMatch(AtomicFile::isTemporary);
   }
 
   private static long startMillis(RunFolder run) {

@@ -12,6 +12,7 @@ import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,7 @@ public final class Soak {
     inspection.recordNetworks();
     requireSuccess("clean");
     inspection.requireNone();
+    RunStore.deleteUnstarted(machine.resolve("runs"), Instant.now().plus(RunStore.STARTUP_GRACE));
     RunStore.prune(RunStore.list(machine.resolve("runs")), 0);
     inspection.requireNoFiles();
     counts.merge(end, 1, Integer::sum);

@@ -57,6 +57,22 @@ final class RunStoreTest {
   }
 
   @Test
+  void deletesFoldersWithoutMarkerOnlyAfterGracePeriod() throws IOException {
+    Instant start = Instant.now();
+    Path empty = RunFolder.create(folder, "empty", start).path();
+    Path partial = RunFolder.create(folder, "partial", start).path();
+    Files.createFile(partial.resolve("running.json.1-1.half"));
+    Path unrelated = Files.createFile(Files.createDirectory(folder.resolve("notes")).resolve("a"));
+
+    RunStore.deleteUnstarted(folder, start);
+    assertThat(List.of(empty, partial)).allMatch(Files::exists);
+
+    RunStore.deleteUnstarted(folder, Instant.now().plus(RunStore.STARTUP_GRACE));
+    assertThat(List.of(empty, partial)).noneMatch(Files::exists);
+    assertThat(unrelated).exists();
+  }
+
+  @Test
   void keepsRemoteRunWhileItsHistoryGrows() throws IOException {
     RunFolder run = run("remote", 1, "valid");
     Files.writeString(run.mark(), "{\"place\":\"elsewhere\",\"pid\":1,\"started\":\"1\"}");
