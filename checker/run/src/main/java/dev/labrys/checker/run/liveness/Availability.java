@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /// The availability of a system: its outages, and its recovery after each fault.
@@ -23,6 +24,7 @@ public final class Availability {
   /// The start times of the requests that the system could have served.
   private final long[] calls;
 
+  private final long[] unsuccessfulCalls;
   private final long[] returns;
 
   /// The intervals with outstanding requests, ignoring gaps shorter than [#OUTAGE_NANOS].
@@ -38,6 +40,12 @@ public final class Availability {
     this.all = all;
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
+    this.unsuccessfulCalls =
+        requests.stream()
+            .filter(request -> !request.isOk())
+            .mapToLong(Operation::callTime)
+            .sorted()
+            .toArray();
     this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
     List<Interval> busy =
         merge(all.stream().filter(each -> !isPromptRejection(each)).toList(), (_, _) -> false);
@@ -152,14 +160,21 @@ public final class Availability {
     return next == calls.length ? RecordedFault.NEVER : calls[next];
   }
 
-  /// Returns the time of the last success up to `time`, or 0 if there is none.
-  long lastSuccessTime(long time) {
-    int count = countUpTo(successes, time);
-    return count == 0 ? 0 : successes[count - 1];
-  }
-
-  boolean hasCallBetween(long from, long to) {
-    return countUpTo(calls, to) > countUpTo(calls, from);
+  /// Returns the first interval of more than `boundNanos` between `from` and `to` without a
+  /// success, in which requests were still failing after half that time. Unlike an
+  /// [outage][#outages], it may contain very few requests.
+  Optional<Interval> suspectedOutage(long from, long to, long boundNanos) {
+    long last = from;
+    for (int i = countUpTo(successes, from); last < to; i++) {
+      long next = i < successes.length ? Math.min(successes[i], to) : to;
+      if (next - last > boundNanos
+          && countUpTo(unsuccessfulCalls, next)
+              > countUpTo(unsuccessfulCalls, last + boundNanos / 2)) {
+        return Optional.of(new Interval(last, next));
+      }
+      last = next;
+    }
+    return Optional.empty();
   }
 
   /// Returns how many of `times` are not after `time`.

@@ -7,6 +7,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
 import java.util.ArrayList;
@@ -75,7 +76,20 @@ record LeaderStability(RunEvents events) {
     return events.faults().stream()
         .filter(fault -> fault.wasStarted() && !fault.has(FaultEffect.CUTS_OFF_CLIENTS))
         .filter(fault -> fault.startNanos() <= toNanos)
-        .anyMatch(fault -> fault.isFailed() || excuses.endNanos(fault) > fromNanos);
+        .filter(fault -> !keepsNodesDown(fault, fromNanos, toNanos))
+        .anyMatch(fault -> leavesMembershipInDoubt(fault) || excuses.endNanos(fault) > fromNanos);
+  }
+
+  /// A node that is down for the whole interval can't depose a leader.
+  private static boolean keepsNodesDown(RecordedFault fault, long fromNanos, long toNanos) {
+    return fault.has(FaultEffect.STOPS_PROCESS)
+        && fault.activeNanos() < fromNanos
+        && fault.healingNanos() > toNanos;
+  }
+
+  /// A change that failed may still take effect, and a removed node may disrupt the others.
+  private static boolean leavesMembershipInDoubt(RecordedFault fault) {
+    return fault.isFailed() && fault.has(FaultEffect.CHANGES_MEMBERSHIP);
   }
 
   private static Violation violation(List<Interval> streak) {
@@ -85,7 +99,7 @@ record LeaderStability(RunEvents events) {
         Violation.Kind.UNSTABLE_LEADERSHIP,
         List.of(),
         endNanos,
-        "leadership was lost %d times between %s and %s, with no node or network faults; the longest tenure was %s"
+        "leadership was lost %d times between %s and %s, with no fault affecting the running nodes; the longest tenure was %s"
             .formatted(
                 streak.size(),
                 Timed.seconds(streak.getFirst().fromNanos()),

@@ -44,11 +44,9 @@ record Recovery(
     }
     long end = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
     long maxGapNanos = boundNanos() / MIN_REQUESTS_PER_BOUND;
+    Availability reads = service.forReads();
     Optional<CheckResult> outage =
-        Stream.of(
-                service.forWrites(maxGapNanos),
-                service.forAllRequests(maxGapNanos),
-                service.forReads())
+        Stream.of(service.forWrites(maxGapNanos), service.forAllRequests(maxGapNanos), reads)
             .flatMap(requests -> checkOutages(requests, quietStart, end).stream())
             .min(
                 Comparator.comparingLong(
@@ -69,22 +67,26 @@ record Recovery(
             "load ended before recovery",
             "no write succeeded within %s %s, when the load ended"
                 .formatted(Timed.seconds(end - firstRequest), afterHealing()))
-        : checkLastWrite(quietStart, end).orElseGet(() -> recovered(elapsed));
+        : checkSporadicFailures(service, quietStart, end)
+            .or(() -> checkSporadicFailures(reads, quietStart, end))
+            .orElseGet(() -> recovered(elapsed));
   }
 
-  /// Sporadic failed writes don't prove an outage, but a run that ends with them must not pass.
-  private Optional<CheckResult> checkLastWrite(long quietStart, long end) {
-    long since = Math.max(quietStart, service.lastSuccessTime(end));
-    if (end - since <= boundNanos() || !service.hasCallBetween(since + boundNanos() / 2, end)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new CheckResult.StatusOnly(
-            CHECKER,
-            Status.VACUOUS,
-            "too few writes",
-            "no write succeeded between %s and %s, but writes were too infrequent to prove an outage: raise their rate"
-                .formatted(Timed.seconds(since), Timed.seconds(end))));
+  /// Sporadic failures don't prove an outage, but the run must not pass either.
+  private Optional<CheckResult> checkSporadicFailures(
+      Availability requests, long quietStart, long end) {
+    return requests
+        .suspectedOutage(quietStart, end, boundNanos())
+        .map(outage ->
+            new CheckResult.StatusOnly(
+                CHECKER,
+                Status.VACUOUS,
+                "too few %ss".formatted(requests.noun()),
+                "no %s succeeded between %s and %s, but there were too few attempts to prove an outage: raise the rate"
+                    .formatted(
+                        requests.noun(),
+                        Timed.seconds(outage.fromNanos()),
+                        Timed.seconds(outage.toNanos()))));
   }
 
   private CheckResult recovered(long elapsedNanos) {

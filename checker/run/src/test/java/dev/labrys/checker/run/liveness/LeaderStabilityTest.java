@@ -66,6 +66,7 @@ final class LeaderStabilityTest {
     "PAUSES_PROCESS, 0, 9, 0",
     "PAUSES_PROCESS, 0, 10, 1",
     "DELAYS_WRITES, 1, 10, 0",
+    "STOPS_PROCESS, 0, 0, 1",
     "CUTS_OFF_CLIENTS, 0, 0, 1"
   })
   void faultExcusesChurnUntilItsLastEffect(
@@ -87,14 +88,30 @@ final class LeaderStabilityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FAILED, 0", "HEALING, 1"})
-  void faultThatFailedMayStillBeActive(FaultPhase phase, int violations) {
-    long fault = run.inject("n1", FaultEffect.CHANGES_MEMBERSHIP);
+  @CsvSource({
+    "CHANGES_MEMBERSHIP, FAILED, 0",
+    "CHANGES_MEMBERSHIP, HEALING, 1",
+    "PAUSES_PROCESS, FAILED, 1"
+  })
+  void onlyFailedMembershipChangeOutlastsItsHealing(
+      FaultEffect effect, FaultPhase phase, int violations) {
+    long fault = run.inject("n1", effect);
     run.change(fault, phase, "");
     run.change(fault, FaultPhase.HEALED, "");
     lead(20, 1);
 
     assertThat(check()).hasSize(violations);
+  }
+
+  @Test
+  void killAndRestartEachResetTheCount() {
+    lead(5, 3);
+    long fault = run.inject("n2", FaultEffect.STOPS_PROCESS);
+    lead(5, 3);
+    run.heal(fault);
+    lead(5, 3);
+
+    assertThat(check()).isEmpty();
   }
 
   @Test

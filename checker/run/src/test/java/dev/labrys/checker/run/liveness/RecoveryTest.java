@@ -127,7 +127,7 @@ final class RecoveryTest {
 
   /// A single client alternates between writes and reads, each of which takes a second.
   @ParameterizedTest
-  @CsvSource({"false,INVALID", "true,VALID"})
+  @CsvSource({"false,INVALID", "true,VACUOUS"})
   void onlySuccessfulReadsInterruptOutageOfWrites(boolean doReadsSucceed, Status expected) {
     startQuietPeriod();
     run.write();
@@ -154,6 +154,21 @@ final class RecoveryTest {
       run.clients().fail(2);
     }
     run.at(10);
+
+    verdict(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, VALID", "4, VACUOUS"})
+  void runWithSporadicFailedReadsDoesNotPass(int failures, Status expected) {
+    run.serveUntil(1);
+    startQuietPeriod();
+    for (int read = 0; read < failures; read++) {
+      run.write();
+      run.after(2).clients().invoke(2, "read", Value.nil(), Value.nil());
+      run.clients().fail(2);
+    }
+    run.at(12).write();
 
     verdict(expected);
   }
