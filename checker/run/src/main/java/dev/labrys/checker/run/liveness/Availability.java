@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /// The availability of a system: its outages, and its recovery after each fault.
 public final class Availability {
@@ -19,12 +20,12 @@ public final class Availability {
 
   private final String noun;
   private final List<Operation> all;
+  private final List<Operation> requests;
   private final long[] successes;
 
   /// The start times of the requests that the system could have served.
   private final long[] calls;
 
-  private final long[] unsuccessfulCalls;
   private final long[] returns;
 
   /// The intervals with outstanding requests, ignoring gaps shorter than [#OUTAGE_NANOS].
@@ -38,14 +39,9 @@ public final class Availability {
       long maxGapNanos) {
     this.noun = noun;
     this.all = all;
+    this.requests = requests;
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
-    this.unsuccessfulCalls =
-        requests.stream()
-            .filter(request -> !request.isOk())
-            .mapToLong(Operation::callTime)
-            .sorted()
-            .toArray();
     this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
     List<Interval> busy =
         merge(all.stream().filter(each -> !isPromptRejection(each)).toList(), (_, _) -> false);
@@ -163,13 +159,21 @@ public final class Availability {
   /// Returns the first interval of more than `boundNanos` between `from` and `to` without a
   /// success, in which requests were still failing after half that time. Unlike an
   /// [outage][#outages], it may contain very few requests.
-  Optional<Interval> suspectedOutage(long from, long to, long boundNanos) {
+  ///
+  /// @param isExcused selects the requests that a correct system need not serve
+  Optional<Interval> suspectedOutage(
+      long from, long to, long boundNanos, Predicate<Operation> isExcused) {
+    long[] failedCalls =
+        requests.stream()
+            .filter(request -> !request.isOk() && !isExcused.test(request))
+            .mapToLong(Operation::callTime)
+            .sorted()
+            .toArray();
     long last = from;
     for (int i = countUpTo(successes, from); last < to; i++) {
       long next = i < successes.length ? Math.min(successes[i], to) : to;
       if (next - last > boundNanos
-          && countUpTo(unsuccessfulCalls, next)
-              > countUpTo(unsuccessfulCalls, last + boundNanos / 2)) {
+          && countUpTo(failedCalls, next) > countUpTo(failedCalls, last + boundNanos / 2)) {
         return Optional.of(new Interval(last, next));
       }
       last = next;

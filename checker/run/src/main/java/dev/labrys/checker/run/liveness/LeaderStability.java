@@ -99,7 +99,7 @@ record LeaderStability(RunEvents events) {
         Violation.Kind.UNSTABLE_LEADERSHIP,
         List.of(),
         endNanos,
-        "leadership was lost %d times between %s and %s, with no fault affecting the running nodes; the longest tenure was %s"
+        "leadership was lost %d times between %s and %s, with no fault in the running nodes or the links between them; the longest tenure was %s"
             .formatted(
                 streak.size(),
                 Timed.seconds(streak.getFirst().fromNanos()),

@@ -34,7 +34,13 @@ public final class Liveness {
     List<CheckResult> results =
         new ArrayList<>(new AdminFailures(events, availability, stalls).checkResults());
     results.add(
-        new Recovery(availability, events, stalls, replication, new UnusableReplies(record))
+        new Recovery(
+                availability,
+                events,
+                stalls,
+                replication,
+                new UnusableReplies(record),
+                record.history().contactedNodes())
             .check());
     replication.check(stalls).ifPresent(results::add);
     boolean hasRecovered =

@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Interval;
+import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodePeriod;
@@ -13,6 +14,7 @@ import dev.labrys.record.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Checks that, in the quiet period, the cluster resumes service within the recovery bound, and
@@ -22,7 +24,8 @@ record Recovery(
     RunEvents events,
     HostStalls stalls,
     Replication replication,
-    UnusableReplies replies) {
+    UnusableReplies replies,
+    List<String> contactedNodes) {
   private static final String CHECKER = "recovery";
 
   /// If requests fail at once, none is outstanding for most of an outage. This many, spread over
@@ -75,8 +78,11 @@ record Recovery(
   /// Sporadic failures don't prove an outage, but the run must not pass either.
   private Optional<CheckResult> checkSporadicFailures(
       Availability requests, long quietStart, long end) {
+    List<String> faulty = remainingFaulty();
+    Predicate<Operation> wasSentToFaultyNode =
+        request -> faulty.contains(contactedNodes.get(request.index()));
     return requests
-        .suspectedOutage(quietStart, end, boundNanos())
+        .suspectedOutage(quietStart, end, boundNanos(), wasSentToFaultyNode)
         .map(outage ->
             new CheckResult.StatusOnly(
                 CHECKER,

@@ -11,7 +11,9 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
 import dev.labrys.record.NodeStatus;
+import dev.labrys.record.RunHistory;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -169,6 +171,20 @@ final class RecoveryTest {
       run.clients().fail(2);
     }
     run.at(12).write();
+
+    verdict(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n3, VALID", "n2, VACUOUS"})
+  void sporadicFailureIsExcusedOnlyAtNodeThatStaysDown(String node, Status expected) {
+    run.inject("n3", FaultEffect.STOPS_PROCESS);
+    startQuietPeriod();
+    run.write();
+    Value.MapOf extras = new Value.MapOf(Map.of(RunHistory.NODE, Value.of(node)));
+    run.at(6).clients().invoke(2, "write", Value.nil(), Value.of(-1), extras);
+    run.clients().fail(2);
+    run.at(10).write();
 
     verdict(expected);
   }
