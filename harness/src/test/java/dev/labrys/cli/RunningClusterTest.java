@@ -22,11 +22,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests runs on existing clusters, whose hosts are reached over SSH. Requires root. `-Dkills=100`
 /// kills 100 runners instead of two.
 @Tag("full")
 @Timeout(1800)
+@Isolated("Under CPU contention, faults over SSH take so long that a run is inconclusive.")
 final class RunningClusterTest {
   private static final int KILLS = Integer.getInteger("kills", 2);
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
