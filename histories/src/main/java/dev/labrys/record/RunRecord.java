@@ -44,8 +44,11 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
   }
 
   private static RunRecord read(HistoryReader reader, RunFiles files) throws IOException {
-    if (!(reader.advance()
-        && reader.event() instanceof Event.Note first
+    if (!reader.advance()) {
+      throw new IllegalArgumentException(
+          "it has no events; its runner may have been killed during startup");
+    }
+    if (!(reader.event() instanceof Event.Note first
         && EntryCodec.decode(first) instanceof Entry.Started started)) {
       throw new IllegalArgumentException("it does not begin with the setup of a run");
     }

@@ -91,6 +91,11 @@ public record RunFolder(Path path) {
         || Files.isRegularFile(folder.resolve(MARK));
   }
 
+  /// Returns whether the name begins with a time, like those that [#create] chooses.
+  boolean hasGeneratedName() {
+    return name().matches("\\d{8}T\\d{6}-.*");
+  }
+
   /// The settings of the run, and the versions used.
   public Path experiment() {
     return path.resolve(EXPERIMENT);

@@ -79,7 +79,8 @@ public final class RunStore {
 
   private static boolean isUnstarted(RunFolder folder, Instant now) throws IOException {
     Path path = folder.path();
-    return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+    return folder.hasGeneratedName()
+        && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
         && !Files.getLastModifiedTime(path).toInstant().plus(STARTUP_GRACE).isAfter(now)
         && FileTrees.names(path).stream().allMatch(AtomicFile::isTemporary);
   }

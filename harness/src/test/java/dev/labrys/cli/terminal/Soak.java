@@ -10,6 +10,7 @@ import dev.labrys.nemesis.FaultKind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -157,12 +158,22 @@ public final class Soak {
   private boolean hasInjectedFault() throws IOException {
     try (Stream<Path> runs = Files.list(Files.createDirectories(machine.resolve("runs")))) {
       for (Path run : runs.toList()) {
-        if (Files.exists(new RunFolder(run).history())) {
+        if (hasSetup(new RunFolder(run).history())) {
           return !new RunFolder(run).injectedFaults().timedFaults().isEmpty();
         }
       }
     }
     return false;
+  }
+
+  /// Whether the first two lines, the header and the setup, were written before the run ended.
+  private static boolean hasSetup(Path history) throws IOException {
+    return Files.exists(history)
+        && Files.readString(history, StandardCharsets.ISO_8859_1)
+                .chars()
+                .filter(each -> each == '\n')
+                .count()
+            >= 2;
   }
 
   private void requireSuccess(String... arguments) throws IOException {

@@ -62,14 +62,15 @@ final class RunStoreTest {
     Path empty = RunFolder.create(folder, "empty", start).path();
     Path partial = RunFolder.create(folder, "partial", start).path();
     Files.createFile(partial.resolve("running.json.1-1.half"));
-    Path unrelated = Files.createFile(Files.createDirectory(folder.resolve("notes")).resolve("a"));
+    Path unrelated = Files.createDirectory(folder.resolve("notes"));
+    Path marker = Files.createFile(RunFolder.create(folder, "started", start).mark());
 
     RunStore.deleteUnstarted(folder, start);
     assertThat(List.of(empty, partial)).allMatch(Files::exists);
 
     RunStore.deleteUnstarted(folder, Instant.now().plus(RunStore.STARTUP_GRACE));
     assertThat(List.of(empty, partial)).noneMatch(Files::exists);
-    assertThat(unrelated).exists();
+    assertThat(List.of(unrelated, marker)).allMatch(Files::exists);
   }
 
   @Test
