@@ -8,3 +8,4 @@ upstream:
   searched: 2026-12-29
 symptoms:
   - {finding: crash, at: become_leader, within: 1ms}
+  - {finding: crash, at: "RawNode::ready", set: {request-snapshots: "true"}, within: 1ms}

@@ -37,3 +37,31 @@ fn bug() {
 fn control() {
     run(true);
 }
+
+fn run_with_requested_snapshot(is_written_in_time: bool) {
+    let mut c = Cluster::led_by_1(&[1, 2], Config::default());
+    c.node(1).propose_conf_change(vec![], change(AddLearnerNode, 1)).unwrap();
+    c.settle(&[1, 2]);
+    c.node(2).request_snapshot().unwrap();
+    c.deliver(2, 1, MsgAppendResponse);
+    let snapshot = c.take(1, 2, MsgSnapshot);
+
+    // Node 1 stops. The snapshot ends at the last entry of node 2, which is already durable.
+    c.node(2).step(snapshot).unwrap();
+    let number = c.begin_write(2);
+    if is_written_in_time {
+        c.node(2).on_persist_ready(number);
+    }
+    c.expire_timer(2);
+    c.write(2, &[2]);
+}
+
+#[test]
+fn bug_with_requested_snapshot() {
+    run_with_requested_snapshot(false);
+}
+
+#[test]
+fn control_with_requested_snapshot() {
+    run_with_requested_snapshot(true);
+}
