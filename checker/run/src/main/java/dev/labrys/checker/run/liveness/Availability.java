@@ -160,7 +160,8 @@ public final class Availability {
   /// success, in which requests were still failing after half that time. Unlike an
   /// [outage][#outages], it may contain very few requests.
   ///
-  /// @param isExcused selects the requests that a correct system need not serve
+  /// @param isExcused selects the requests that a correct system need not serve. They are ignored
+  ///   only if a later success shows that it still served others.
   Optional<Interval> suspectedOutage(
       long from, long to, long boundNanos, Predicate<Operation> isExcused) {
     long[] failedCalls =
@@ -172,8 +173,9 @@ public final class Availability {
     long last = from;
     for (int i = countUpTo(successes, from); last < to; i++) {
       long next = i < successes.length ? Math.min(successes[i], to) : to;
+      long[] attempts = i < countUpTo(successes, to) ? failedCalls : calls;
       if (next - last > boundNanos
-          && countUpTo(failedCalls, next) > countUpTo(failedCalls, last + boundNanos / 2)) {
+          && countUpTo(attempts, next) > countUpTo(attempts, last + boundNanos / 2)) {
         return Optional.of(new Interval(last, next));
       }
       last = next;

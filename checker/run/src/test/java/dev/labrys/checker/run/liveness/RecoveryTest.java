@@ -176,15 +176,19 @@ final class RecoveryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n3, VALID", "n2, VACUOUS"})
-  void sporadicFailureIsExcusedOnlyAtNodeThatStaysDown(String node, Status expected) {
+  @CsvSource({"n3, true, VALID", "n3, false, VACUOUS", "n2, true, VACUOUS"})
+  void sporadicFailureIsExcusedOnlyAtNodeThatStaysDown(
+      String node, boolean doWritesResume, Status expected) {
     run.inject("n3", FaultEffect.STOPS_PROCESS);
     startQuietPeriod();
     run.write();
     Value.MapOf extras = new Value.MapOf(Map.of(RunHistory.NODE, Value.of(node)));
     run.at(6).clients().invoke(2, "write", Value.nil(), Value.of(-1), extras);
     run.clients().fail(2);
-    run.at(10).write();
+    run.at(10);
+    if (doWritesResume) {
+      run.write();
+    }
 
     verdict(expected);
   }
