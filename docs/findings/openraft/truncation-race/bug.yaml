@@ -9,3 +9,4 @@ upstream:
     "#1077": https://github.com/databendlabs/openraft/issues/1077
 symptoms:
   - {finding: log-matching, within: 2s, node: any}
+  - {finding: log-durability, within: 2s, node: any}
