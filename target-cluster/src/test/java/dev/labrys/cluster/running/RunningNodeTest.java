@@ -67,7 +67,8 @@ final class RunningNodeTest {
     Map<DirectedLink, LinkState> cut =
         Map.of(
             new DirectedLink(new Party.Member(N2), new Party.Member(N1)), LinkState.Blocked.HELD);
-    node.setLinks(PacketRules.of(file.nodes(), Map.of(), cut).get(N1).script());
+    String rules = PacketRules.of(file.nodes(), Map.of(), cut).get(N1).script();
+    node.setLinks(RunningNode.asRoot(file, rules));
     node.act(NodeAction.KILL);
 
     try (ServerSocket started = new ServerSocket(port, 10, loopback)) {
