@@ -22,7 +22,6 @@ import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.Isolation;
 /// KRaft's log, as one file of record batches and one snapshot. The record at offset N is the
-/// simulator's entry N + 1, so an end offset is also the index of the last entry.
 import org.apache.kafka.raft.LogAppendInfo;
 import org.apache.kafka.raft.LogFetchInfo;
 import org.apache.kafka.raft.LogOffsetMetadata;
@@ -32,6 +31,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
+/// simulator's entry N + 1, so an end offset is also the index of the last entry.
 final class Journal implements RaftLog {
   private static final String LOG_FILE = "log";
   private static final String SNAPSHOT_FILE = "snapshot";

@@ -26,7 +26,6 @@ import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftUtil;
 /// Runs a `KafkaRaftClient` in the simulator. KRaft has no linearizable reads, so reads go through
-/// the log.
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
@@ -36,6 +35,7 @@ import org.apache.kafka.snapshot.RecordsSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
 import sun.misc.Unsafe;
 
+/// the log.
 final class KRaftNode implements Node {
   private final Reporter out = new Reporter();
   private final EventLoop loop = new EventLoop();

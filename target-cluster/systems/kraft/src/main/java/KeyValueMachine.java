@@ -1,5 +1,4 @@
 import dev.labrys.sdk.node.Event;
-/// A key/value store. A record in the log is the text of a client request.
 import dev.labrys.sdk.node.Output.Reply;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.SnapshotReader;
 import org.apache.kafka.snapshot.SnapshotWriter;
 
+/// A key/value store. A record in the log is the text of a client request.
 final class KeyValueMachine implements RaftClient.Listener<String> {
   /// A command without an effect, which also stands for KRaft's control records in events.
   static final String NO_OP = "no-op";

@@ -1,5 +1,4 @@
 import java.nio.ByteBuffer;
-/// A request or response in Kafka's wire format, after a header that identifies its call.
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -8,6 +7,7 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
 
+/// A request or response in Kafka's wire format, after a header that identifies its call.
 record Packet(long callId, boolean isRequest, ApiMessage body) {
   private static final int HEADER_BYTES = Long.BYTES + Byte.BYTES + Short.BYTES;
 

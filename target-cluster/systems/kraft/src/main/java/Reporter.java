@@ -1,7 +1,6 @@
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Output;
 /// Passes outputs to the simulator. KRaft has no listener for most changes of its state, so the
-/// state is polled before each output, and the changes are reported first.
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.raft.Clients;
@@ -11,6 +10,7 @@ import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 
+/// state is polled before each output, and the changes are reported first.
 final class Reporter implements Consumer<Output> {
   /// The outputs of the current step.
   Consumer<Output> outputs;

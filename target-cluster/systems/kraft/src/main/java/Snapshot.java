@@ -1,5 +1,4 @@
 import java.io.ByteArrayOutputStream;
-/// A snapshot in memory. Its file has the end offset and the epoch, followed by the records.
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -11,6 +10,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
+/// A snapshot in memory. Its file has the end offset and the epoch, followed by the records.
 record Snapshot(OffsetAndEpoch snapshotId, byte[] bytes) implements RawSnapshotReader {
   static Snapshot decode(byte[] file) {
     ByteBuffer in = ByteBuffer.wrap(file);

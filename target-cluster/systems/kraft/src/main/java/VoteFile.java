@@ -1,6 +1,5 @@
 import dev.labrys.sdk.node.Output;
 import java.nio.ByteBuffer;
-/// Stores a node's epoch, vote and leader.
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.generated.QuorumStateData;
 import org.apache.kafka.server.common.KRaftVersion;
 
+/// Stores a node's epoch, vote and leader.
 final class VoteFile implements QuorumStateStore {
   private static final String FILE = "vote";
 

@@ -1,7 +1,6 @@
 package dev.labrys.campaign;
 
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The program of a [Worker]. Any failure ends it.
 final class WorkerMain implements Observer {
   private final Map<String, String> builds = new HashMap<>();
-  private final Drivers drivers = new Drivers(Registry.ofUser(), Workspace.loading(builds));
+  private final Drivers drivers = new Drivers(Workspace.loading(builds));
   private final Map<String, Experiment.ClusterPlan> clusters = new HashMap<>();
   private final Set<String> probes = new HashSet<>();
   private @Nullable Trials trials;

@@ -31,7 +31,6 @@ import dev.labrys.cli.terminal.Printable;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ShutdownCleanup;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Watchdog;
 import dev.labrys.experiment.store.RunFolder;
@@ -111,7 +110,7 @@ public final class Labrys {
   private boolean version;
 
   private final Terminal terminal;
-  private final Drivers drivers = new Drivers(Registry.ofUser());
+  private final Drivers drivers = new Drivers();
 
   Labrys(Terminal terminal) {
     this.terminal = terminal;

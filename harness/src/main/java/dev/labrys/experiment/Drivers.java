@@ -3,28 +3,24 @@ package dev.labrys.experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.system.file.BuildMode;
 import dev.labrys.system.file.Workspace;
-import java.nio.file.Path;
 import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
 /// share. A command opens one, and closes it after its last run. Thread-safe.
 public final class Drivers implements AutoCloseable {
   private final Workspace workspace;
-  private final Path registry;
 
-  /// @param registry the directory in which processes are registered for cleanup
-  public Drivers(Path registry) {
-    this(registry, new Workspace());
+  public Drivers() {
+    this(new Workspace());
   }
 
-  public Drivers(Path registry, Workspace workspace) {
-    this.registry = registry;
+  public Drivers(Workspace workspace) {
     this.workspace = workspace;
   }
 
   /// Returns separate drivers with other builds, which the caller must close.
   public Drivers with(BuildMode mode) {
-    return new Drivers(registry, new Workspace(mode));
+    return new Drivers(new Workspace(mode));
   }
 
   /// See [Workspace#builds].
@@ -39,7 +35,7 @@ public final class Drivers implements AutoCloseable {
     plan.requireSupportedDeployment();
     return switch (plan.deployment()) {
       case SIMULATION -> new SimulationDriver(plan, workspace);
-      case PROCESSES -> new ProcessDriver(plan, workspace, registry);
+      case PROCESSES -> new ProcessDriver(plan, workspace);
       case CONTAINERS ->
           plan.tested()
               .compose()

@@ -13,12 +13,11 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.system.file.Workspace;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
 /// Runs nodes as local processes.
-record ProcessDriver(ClusterPlan plan, Workspace workspace, Path registry) implements RealDriver {
+record ProcessDriver(ClusterPlan plan, Workspace workspace) implements RealDriver {
   @Override
   public void check() {
     Program _ = program();
@@ -45,7 +44,7 @@ record ProcessDriver(ClusterPlan plan, Workspace workspace, Path registry) imple
             ? ProcessOptions.Network.NAMESPACES
             : ProcessOptions.Network.LOOPBACK;
     ProcessOptions options =
-        ProcessOptions.of(folder.nodes(), plan.nodes(), registry)
+        ProcessOptions.of(folder.nodes(), plan.nodes())
             .in(network)
             .providing(NodeProvision.forAll(needs));
     return StartedCluster.start(

@@ -10,7 +10,6 @@ import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.store.RunFolder;
@@ -110,7 +109,7 @@ public record Trial(
   ///
   /// @throws IOException if the adapter could not be started
   public static Trial of(Experiment experiment) throws IOException {
-    try (Drivers drivers = new Drivers(Registry.ofUser())) {
+    try (Drivers drivers = new Drivers()) {
       return of(experiment, drivers);
     }
   }

@@ -1,6 +1,5 @@
 package dev.labrys.bench;
 
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -122,7 +121,7 @@ final class BugsRun implements Callable<Integer> {
     PrintWriter progress = spec.commandLine().getErr();
     progress.printf(
         "seed %d: %s%n", seed, pending.stream().map(BugCase::id).collect(Collectors.joining(", ")));
-    try (Drivers drivers = new Drivers(Registry.ofUser())) {
+    try (Drivers drivers = new Drivers()) {
       for (BugResult result : new BugHunt(pending, drivers, progress).perform(seed, seconds)) {
         Files.writeString(log, result.line(), StandardOpenOption.APPEND);
       }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -114,7 +113,7 @@ final class BugsRunTest {
   @Test
   @Tag("full")
   void runIsTheSameWithoutTheFixesThatItDoesNotAskFor() throws IOException {
-    try (Drivers drivers = new Drivers(Registry.ofUser())) {
+    try (Drivers drivers = new Drivers()) {
       Set<String> asked = new HashSet<>();
       List<Long> steps = stepsOfFewVoters(Fixes.WATCHED, asked, drivers);
 
@@ -176,7 +175,7 @@ final class BugsRunTest {
                 true,
                 Optional.of("no such line")));
 
-    try (Drivers drivers = new Drivers(Registry.ofUser())) {
+    try (Drivers drivers = new Drivers()) {
       // Without any time, a hunt performs one run.
       assertThat(new BugHunt(cases, drivers, new PrintWriter(err, true)).perform(1, 0))
           .filteredOn(result -> Double.isFinite(result.detected()))

@@ -3,7 +3,6 @@ package dev.labrys.bench;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Trial;
 import dev.labrys.experiment.spec.Experiment;
@@ -75,7 +74,7 @@ final class LibraryMutantsRun implements Callable<Integer> {
       Files.writeString(log, BugResult.HEADER);
     }
     Map<String, BugResult> done = BugResult.read(log, 1, seconds);
-    try (Drivers drivers = new Drivers(Registry.ofUser())) {
+    try (Drivers drivers = new Drivers()) {
       for (String line : Files.readAllLines(folder.resolve("mutants.tsv"))) {
         String id = line.substring(0, line.indexOf('\t'));
         if (selected.isEmpty() || selected.contains(id)) {

@@ -21,10 +21,10 @@ public final class AbandonedRun {
 
   private AbandonedRun() {}
 
-  /// Takes the run folder and the registry. A third argument stalls the disk of the first node.
+  /// Takes the run folder. A second argument stalls the disk of the first node.
   public static void main(String... arguments) throws IOException {
-    ProcessOptions options = ProcessOptions.of(Path.of(arguments[0]), 2, Path.of(arguments[1]));
-    if (arguments.length == 2) {
+    ProcessOptions options = ProcessOptions.of(Path.of(arguments[0]), 2);
+    if (arguments.length == 1) {
       ProcessCluster.start(options, new Sleeper());
     } else {
       ProcessCluster.start(options.providing(Set.of(NodeProvision.OWN_DISKS)), new Sleeper())
@@ -39,8 +39,8 @@ public final class AbandonedRun {
   }
 
   /// Starts a run in a separate process, and returns once its nodes are ready.
-  public static Process start(Path folder, Path registry, String... more) throws IOException {
-    List<String> command = java(AbandonedRun.class, folder.toString(), registry.toString());
+  public static Process start(Path folder, String... more) throws IOException {
+    List<String> command = java(AbandonedRun.class, folder.toString());
     command.addAll(List.of(more));
     Process run =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
@@ -67,7 +67,7 @@ public final class AbandonedRun {
     return command;
   }
 
-  /// A program that prints READY and then sleeps.
+  /// A program that starts a daemon, which writes its PID to the file `daemon`.
   private record Sleeper() implements Program {
     @Override
     public String name() {
@@ -82,7 +82,11 @@ public final class AbandonedRun {
     @Override
     public Launch launch(NodeSetup site) {
       return new Launch(
-          List.of("/bin/sh", "-c", "echo READY; exec sleep 1000"),
+          List.of(
+              "/bin/sh",
+              "-c",
+              "(setsid sh -c 'echo $$ >daemon; cd /; echo READY; exec sleep 1000' &); exec sleep"
+                  + " 1000"),
           new TreeMap<>(),
           new Readiness.Line("READY"));
     }

@@ -3,7 +3,7 @@ package dev.labrys.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
-import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.experiment.store.RunStore;
 import java.io.IOException;
 import java.nio.file.Files;

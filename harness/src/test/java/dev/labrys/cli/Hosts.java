@@ -1,9 +1,9 @@
 package dev.labrys.cli;
 
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.Subnet;
-import dev.labrys.cluster.machine.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,8 +73,8 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
   }
 
   private void script(String... arguments) throws IOException {
-    ExternalCommand.run(
-        Stream.concat(Stream.of("sh", scriptFile()), Stream.of(arguments)).toList(), "");
+    new ExternalCommand(Stream.concat(Stream.of("sh", scriptFile()), Stream.of(arguments)).toList())
+        .output();
   }
 
   private static String scriptFile() {
@@ -109,8 +109,7 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
                 number -> {
                   try {
                     return ExternalCommand.run(
-                        List.of("ip", "netns", "exec", id + "-" + number, "nft", "list", "tables"),
-                        "");
+                        "ip", "netns", "exec", id + "-" + number, "nft", "list", "tables");
                   } catch (IOException failed) {
                     return String.valueOf(failed.getMessage());
                   }

@@ -9,7 +9,7 @@ import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.CleanupScope;
-import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.system.file.Systems;
 import dev.labrys.system.file.Workspace;

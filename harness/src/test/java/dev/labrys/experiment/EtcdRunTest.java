@@ -6,8 +6,6 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.host.CleanupScope;
-import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.nemesis.Plan;
@@ -51,11 +49,7 @@ final class EtcdRunTest {
   private Run run(Experiment experiment) throws IOException {
     Run.check(experiment, Samples.DRIVERS);
     RunFolder made = RunFolder.create(folder.resolve("runs"), experiment.name(), Instant.now());
-    return Run.of(experiment, made, new Drivers(registry()));
-  }
-
-  private Path registry() {
-    return folder.resolve("state").resolve("nodes");
+    return Run.of(experiment, made, new Drivers());
   }
 
   @Test
@@ -70,7 +64,7 @@ final class EtcdRunTest {
         .contains(RunReport.FaultOutcome.HEALED)
         .doesNotContain(RunReport.FaultOutcome.FAILED, RunReport.FaultOutcome.LASTED);
     assertThat(report.leaderTerms()).isNotEmpty();
-    assertThat(new ProcessLeftovers(registry()).find(CleanupScope.ALL)).isEmpty();
+    Processes.awaitNoneBelow(folder);
   }
 
   @Test

@@ -5,13 +5,12 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.nemesis.Plan;
-import java.nio.file.Path;
 import java.time.Duration;
 
 /// Experiments for tests.
 public final class Samples {
   /// Shared by all tests, so that each system is built once.
-  public static final Drivers DRIVERS = new Drivers(Path.of("target", "registry").toAbsolutePath());
+  public static final Drivers DRIVERS = new Drivers();
 
   private Samples() {}
 

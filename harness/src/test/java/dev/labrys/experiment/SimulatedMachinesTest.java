@@ -45,8 +45,8 @@ final class SimulatedMachinesTest {
     RunFolder one = make(experiment);
     RunFolder other = make(experiment);
 
-    RunReport report = Run.of(experiment, one, new Drivers(folder)).perform();
-    Run.of(experiment, other, new Drivers(folder)).perform();
+    RunReport report = Run.of(experiment, one, new Drivers()).perform();
+    Run.of(experiment, other, new Drivers()).perform();
 
     requireStatus(Status.VALID, report);
     assertThat(Files.mismatch(one.history(), other.history())).isEqualTo(-1);
@@ -56,7 +56,7 @@ final class SimulatedMachinesTest {
   @Test
   void replaysRecordedFaults() throws IOException {
     RunFolder drawn = make(Samples.simulated("register", ALL, 4));
-    Run.of(Samples.simulated("register", ALL, 4), drawn, new Drivers(folder)).perform();
+    Run.of(Samples.simulated("register", ALL, 4), drawn, new Drivers()).perform();
     Plan done = drawn.injectedFaults();
 
     RunReport report =

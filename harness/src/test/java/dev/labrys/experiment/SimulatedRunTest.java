@@ -61,8 +61,8 @@ final class SimulatedRunTest {
     RunFolder one = make(experiment);
     RunFolder other = make(experiment);
 
-    Run.of(experiment, one, new Drivers(folder)).perform();
-    Run.of(experiment, other, new Drivers(folder)).perform();
+    Run.of(experiment, one, new Drivers()).perform();
+    Run.of(experiment, other, new Drivers()).perform();
 
     assertThat(Files.mismatch(one.history(), other.history())).isEqualTo(-1);
     assertThat(one.history()).isNotEmptyFile();
@@ -77,7 +77,7 @@ final class SimulatedRunTest {
   @Tag("full")
   void correctRaftIsValidWithEveryWorkload(String workload) throws IOException {
     Experiment experiment = Samples.small(workload, FAULTS, 81);
-    Run run = Run.of(experiment, make(experiment), new Drivers(folder)).endingAtViolation(true);
+    Run run = Run.of(experiment, make(experiment), new Drivers()).endingAtViolation(true);
 
     RunReport report = run.perform();
 
@@ -106,7 +106,7 @@ final class SimulatedRunTest {
     Experiment experiment = Samples.small(workload, FAULTS, 31, "reads=local");
 
     RunReport report =
-        Run.of(experiment, make(experiment), new Drivers(folder)).endingAtViolation(true).perform();
+        Run.of(experiment, make(experiment), new Drivers()).endingAtViolation(true).perform();
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(report.run().durationNanos()).isLessThan(experiment.load().time().toNanos());
@@ -116,7 +116,7 @@ final class SimulatedRunTest {
   void rechecksRunFromItsFolder() throws IOException {
     Experiment experiment = Samples.small("register", FAULTS, 41);
     RunFolder made = make(experiment);
-    RunReport first = Run.of(experiment, made, new Drivers(folder)).perform();
+    RunReport first = Run.of(experiment, made, new Drivers()).perform();
     byte[] results = Files.readAllBytes(made.results());
     Files.delete(made.results());
     Files.delete(made.report());
@@ -141,7 +141,7 @@ final class SimulatedRunTest {
   void nodesThatAreRemovedAtTimeZeroJoinLater() throws IOException {
     Experiment experiment = scripted("0s..2s remove:target=n1+n2+n4+n5");
     RunFolder made = make(experiment);
-    Run.of(experiment, made, new Drivers(folder)).perform();
+    Run.of(experiment, made, new Drivers()).perform();
 
     assertThat(initialVoters(experiment)).containsExactly(3);
     assertThat(initialVoters(scripted("1ms..2s remove:target=n1"))).hasSize(5);
@@ -180,7 +180,7 @@ final class SimulatedRunTest {
   void checksPartialRunOfKilledRunner() throws IOException {
     Experiment experiment = Samples.small("register", FAULTS, 51);
     RunFolder made = make(experiment);
-    Run.of(experiment, made, new Drivers(folder)).perform();
+    Run.of(experiment, made, new Drivers()).perform();
     byte[] history = Files.readAllBytes(made.history());
     byte[] half = Arrays.copyOf(history, history.length / 2);
     Files.write(made.history(), half);

@@ -7,8 +7,6 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.host.CleanupScope;
-import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.store.RunFolder;
@@ -60,12 +58,12 @@ final class WatchdogTest {
 
   private RunReport perform(RunFolder folder, Watchdog.Limits limits, Consumer<Event> tap)
       throws IOException {
-    Path registry = parent.resolve("nodes");
-    try (Drivers drivers = new Drivers(registry)) {
+
+    try (Drivers drivers = new Drivers()) {
       RealDriver driver = (RealDriver) drivers.of(EXPERIMENT.cluster());
       new Watchdog(context, folder, limits).perform(new RealRun(context, folder, driver, tap));
     }
-    assertThat(new ProcessLeftovers(registry).find(CleanupScope.ALL)).isEmpty();
+    Processes.awaitNoneBelow(parent);
     return RunChecker.check(folder);
   }
 

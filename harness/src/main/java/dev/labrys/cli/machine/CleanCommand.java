@@ -19,8 +19,8 @@ import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.machine.DiskLeftovers;
+import dev.labrys.cluster.process.NetworkLeftovers;
 import dev.labrys.cluster.process.ProcessLeftovers;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.RunningDriver;
 import dev.labrys.nemesis.links.ProxyLeftovers;
@@ -44,11 +44,10 @@ import picocli.CommandLine.Parameters;
       "A run cleans up after itself unless it is killed. This command removes any"
           + " remaining processes, network namespaces, containers, networks, volumes, node"
           + " disks and temporary directories. It only touches resources that"
-          + " Labrys registered or labeled, and it does not delete saved runs.",
+          + " Labrys has tagged, and it does not delete saved runs.",
       "",
       "Runs in progress are skipped unless --all is given. Containers are skipped"
-          + " with a warning if Docker is not available. Processes are registered under"
-          + " $XDG_STATE_HOME/labrys, or ~/.local/state/labrys. Exits with 69 if something"
+          + " with a warning if Docker is not available. Exits with 69 if something"
           + " could not be removed."
     },
     footer = {
@@ -127,7 +126,8 @@ public final class CleanCommand implements Callable<Integer> {
     }
     List<Leftovers> sources = new ArrayList<>();
     if (deployment == null || deployment == Deployment.PROCESSES) {
-      sources.add(new ProcessLeftovers(Registry.ofUser(terminal.environment())));
+      sources.add(new ProcessLeftovers());
+      sources.add(new NetworkLeftovers());
     }
     if (deployment == null || deployment == Deployment.CONTAINERS) {
       addContainers(sources);

@@ -9,9 +9,10 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
+import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.process.ProcessCapabilities;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.host.StallWatch;
 import dev.labrys.system.file.Stub;
 import java.io.Closeable;
@@ -96,7 +97,7 @@ public final class DoctorCommand implements Callable<Integer> {
         "unmodified servers can be simulated",
         "hunts of them use processes");
     checkDisk();
-    checkRegistry();
+
     checkTimers();
     checkContainers();
     checkProgram("nft", "--links kernel is unavailable; install nftables");
@@ -108,7 +109,7 @@ public final class DoctorCommand implements Callable<Integer> {
         "--version",
         MIN_RUST,
         "raft-rs and openraft cannot be built; see https://rustup.rs");
-    ok("cache", Registry.cacheOfUser().toString());
+    ok("cache", UserCache.folder().toString());
     checkRoot();
     return (isUsable ? ExitCode.SUCCESS : ExitCode.UNAVAILABLE).code();
   }
@@ -186,17 +187,6 @@ public final class DoctorCommand implements Callable<Integer> {
     isUsable &= isWritable;
   }
 
-  private void checkRegistry() {
-    Path registry = Registry.ofUser();
-    try {
-      Registry.create(registry);
-      ok("state", registry.toString());
-    } catch (IOException e) {
-      isUsable = false;
-      missing("state", Diagnosis.messageOf(e), "cannot start processes");
-    }
-  }
-
   /// Takes a quick sample of timer delays, because long delays cause elections.
   private void checkTimers() {
     long maxDelay = 0;
@@ -233,20 +223,14 @@ public final class DoctorCommand implements Callable<Integer> {
             file -> ok(name, file.toString()), () -> missing(name, "not found", consequence));
   }
 
-  private void checkToolchain(String name, String option, int minMinor, String consequence)
-      throws IOException, InterruptedException {
+  private void checkToolchain(String name, String option, int minMinor, String consequence) {
     Optional<Path> program = findOnPath(name);
     if (program.isEmpty()) {
       missing(name, "not found", consequence);
       return;
     }
-    Process process = new ProcessBuilder(program.get().toString(), option).start();
     try {
-      Matcher version =
-          VERSION.matcher(
-              process.waitFor(Duration.ofSeconds(30))
-                  ? process.inputReader().readAllAsString()
-                  : "");
+      Matcher version = VERSION.matcher(ExternalCommand.run(program.get().toString(), option));
       if (!version.find()) {
         missing(name, "prints no version", consequence);
       } else if (Integer.parseInt(version.group(1)) < minMinor) {
@@ -254,8 +238,8 @@ public final class DoctorCommand implements Callable<Integer> {
       } else {
         ok(name, version.group());
       }
-    } finally {
-      process.destroyForcibly();
+    } catch (IOException e) {
+      missing(name, Diagnosis.messageOf(e), consequence);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.labrys.cli.terminal.CountArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.history.Seed;
 import dev.labrys.system.file.SystemUnderTest;
@@ -83,7 +84,7 @@ public final class LabCommand implements Callable<Integer> {
     ProgressLine progress = new ProgressLine(terminal);
     CountDownLatch done = new CountDownLatch(1);
     try (Workspace workspace = new Workspace()) {
-      Process tool = new ProcessBuilder(command(workspace, progress)).start();
+      Process tool = ExternalCommand.builder(command(workspace, progress)).start();
       // On SIGTERM, the tool kills its processes and prints the results so far.
       terminal.onInterrupt(tool.toHandle()::destroy, done);
       tool.inputReader(StandardCharsets.UTF_8).lines().forEach(line -> show(line, progress));

@@ -3,36 +3,33 @@ package dev.labrys.cli.scaffold;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.labrys.cli.terminal.CommandFailure;
+import dev.labrys.cluster.host.ExternalCommand;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 
 /// Asks a project's own build tool about it.
 final class BuildTool {
+  /// The tool may first download a toolchain.
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
   private BuildTool() {}
 
-  /// Runs a command that prints JSON. Its errors go to standard error.
-  static JsonNode query(Path directory, String... command)
-      throws IOException, InterruptedException {
-    Process process;
+  /// Runs a command that prints JSON.
+  static JsonNode query(Path directory, String... command) throws IOException {
+    ProcessBuilder builder =
+        ExternalCommand.builder(List.of(command)).directory(directory.toFile());
+    String json;
     try {
-      process =
-          new ProcessBuilder(command)
-              .directory(directory.toFile())
-              .redirectError(ProcessBuilder.Redirect.INHERIT)
-              .start();
+      json = new ExternalCommand(builder).timeout(TIMEOUT).output();
+    } catch (ExternalCommand.FailedException e) {
+      throw CommandFailure.unavailable(
+          "cannot read the project in %s: %s".formatted(directory, e.getMessage()));
     } catch (IOException _) {
       throw CommandFailure.unavailable(
           "cannot read the project in %s: put '%s' on the PATH".formatted(directory, command[0]));
     }
-    try (InputStream output = process.getInputStream()) {
-      byte[] json = output.readAllBytes();
-      if (process.waitFor() != 0) {
-        throw CommandFailure.unavailable(
-            "cannot read the project in %s: '%s' failed"
-                .formatted(directory, String.join(" ", command)));
-      }
-      return new ObjectMapper().readTree(json);
-    }
+    return new ObjectMapper().readTree(json);
   }
 }

@@ -7,6 +7,7 @@ import dev.labrys.cli.terminal.CleanedRun;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
+import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.experiment.store.RunStore;
 import dev.labrys.history.Seed;
 import dev.labrys.toxiproxy.ToxiproxyOptions;
@@ -15,8 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,8 @@ final class CleanCommandTest {
 
   /// The build directories of killed processes are shared by the whole machine.
   @BeforeEach
-  void removeEarlierLeftovers() {
+  @AfterEach
+  void removeLeftovers() {
     clean();
   }
 
@@ -43,48 +45,48 @@ final class CleanCommandTest {
   }
 
   private CommandLineResult labrys(String... arguments) {
-    return CommandLineResult.withEnvironment(
-        folder, Map.of("XDG_STATE_HOME", folder.toString()), arguments);
+    return CommandLineResult.in(folder, arguments);
   }
 
-  private List<Path> notes() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("labrys/nodes"))) {
-      return files.toList();
-    }
+  private ProcessIdentity daemon(String run) throws IOException {
+    long pid = Long.parseLong(Files.readString(folder.resolve(run).resolve("n1/daemon")).strip());
+    return ProcessIdentity.of(ProcessHandle.of(pid).orElseThrow());
   }
 
-  private Process startRun() throws IOException {
-    return AbandonedRun.start(folder.resolve("run"), folder.resolve("labrys/nodes"));
+  private Process startRun(String name) throws IOException {
+    return AbandonedRun.start(folder.resolve(name));
   }
 
   @Test
-  void doesNothingIfRegistryIsEmpty() {
+  void doesNothingWithoutLeftovers() {
     assertThat(clean()).isEqualTo(new CommandLineResult(0, "nothing to clean up\n", ""));
     assertThat(clean("--dry-run")).isEqualTo(new CommandLineResult(0, "nothing to clean up\n", ""));
   }
 
   @Test
   void removesLeftoversOfKilledRunsOnly() throws IOException {
-    Process killed = startRun();
-    Process living = startRun();
+    Process killed = startRun("killed");
+    Process living = startRun("living");
     try {
       List<ProcessHandle> alive = living.children().toList();
+      ProcessIdentity orphan = daemon("killed");
       kill(killed);
 
       CommandLineResult dry = clean("--dry-run");
       assertThat(dry.exitCode()).isZero();
       assertThat(dry.out().lines()).hasSize(2).allMatch(line -> line.startsWith("would remove "));
-      assertThat(notes()).hasSize(4);
+      assertThat(orphan.isGone()).isFalse();
       CommandLineResult actualRun = clean();
       assertThat(actualRun)
           .isEqualTo(new CommandLineResult(0, dry.out().replace("would remove", "removed"), ""));
 
-      assertThat(notes()).hasSize(2);
+      assertThat(orphan.isGone()).isTrue();
+      assertThat(daemon("living").isGone()).isFalse();
       assertThat(clean().out()).isEqualTo("nothing to clean up\n");
       assertThat(alive).hasSize(2).allMatch(ProcessHandle::isAlive);
     } finally {
       killed.destroyForcibly();
-      living.destroyForcibly();
+      kill(living);
     }
   }
 
@@ -107,7 +109,7 @@ final class CleanCommandTest {
       assertThat(said.subList(1, said.size() - 1))
           .hasSizeGreaterThanOrEqualTo(2)
           .allMatch(line -> line.startsWith("removed "));
-      assertThat(notes()).isEmpty();
+
     } finally {
       cleaning.destroyForcibly();
     }
@@ -119,8 +121,7 @@ final class CleanCommandTest {
   void prunesKilledRunWithItsDisks() throws IOException {
     Path run = Files.createDirectories(folder.resolve("runs/killed"));
     Files.writeString(run.resolve("experiment.json"), "{}");
-    Process killed =
-        AbandonedRun.start(run.resolve("nodes"), folder.resolve("labrys/nodes"), "disks");
+    Process killed = AbandonedRun.start(run.resolve("nodes"), "disks");
     kill(killed);
 
     RunStore.prune(RunStore.list(folder.resolve("runs")), 0);
@@ -196,22 +197,15 @@ final class CleanCommandTest {
 
   @Test
   void reportsRemovedResourcesDespiteFailure() throws IOException {
-    kill(startRun());
-    // No network has such an id, so it can't be removed.
-    Path good = notes().getFirst();
-    String text = Files.readString(good);
-    Path bad = folder.resolve("labrys/nodes/zz.note");
-    Files.writeString(
-        bad, text.replaceAll("(?m)^node.*\\n", "").stripTrailing() + "\nnetwork=none\n");
+    kill(startRun("killed"));
 
-    CommandLineResult result = clean();
+    CommandLineResult result = clean("--toxiproxy", "http://127.0.0.1:1");
 
     assertThat(result.exitCode()).isEqualTo(69);
     assertThat(result.out().lines())
         .hasSize(2)
-        .allMatch(line -> line.startsWith("removed registry entry"));
-    assertThat(result.err()).contains("invalid network ID: none").hasLineCount(1);
-    assertThat(notes()).containsExactly(bad);
+        .allMatch(line -> line.startsWith("removed process"));
+    assertThat(result.err()).contains("cannot reach the Toxiproxy server").hasLineCount(1);
   }
 
   @Test

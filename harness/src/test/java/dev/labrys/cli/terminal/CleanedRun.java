@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Runs `labrys clean --all` during a run, isolated from other runs, which it would also stop.
 public final class CleanedRun {
@@ -16,16 +15,9 @@ public final class CleanedRun {
   /// Takes the working folder as its argument.
   public static void main(String... arguments) throws IOException {
     Path folder = Path.of(arguments[0]);
-    Process living =
-        AbandonedRun.start(folder.resolve("run"), folder.resolve("labrys/nodes"), "disks");
+    Process living = AbandonedRun.start(folder.resolve("run"), "disks");
     try {
-      int exitCode =
-          Labrys.run(
-              Terminal.ofProcess().withEnvironment(Map.of("XDG_STATE_HOME", folder.toString())),
-              "clean",
-              "--all",
-              "--deploy",
-              "processes");
+      int exitCode = Labrys.run(Terminal.ofProcess(), "clean", "--all", "--deploy", "processes");
       System.out.println("exit code %d, alive: %b".formatted(exitCode, living.isAlive()));
     } finally {
       living.destroyForcibly();

@@ -2,9 +2,9 @@ package dev.labrys.cli.terminal;
 
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.cluster.machine.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,8 @@ final class MachineInspection {
 
   /// Records the current networks, since links do not identify their creator.
   void recordNetworks() throws IOException {
-    names(NAMESPACES).forEach(name -> links.add(name.replaceFirst("labrys-(\\w+).*", "lab$1")));
+    names(NAMESPACES)
+        .forEach(name -> links.add("lab" + new RunTag(name.split("-", -1)[1]).shortId()));
   }
 
   /// @throws IOException if anything other than files is left
@@ -72,14 +73,13 @@ final class MachineInspection {
     List<String> found = mountsAndProcesses();
     found.removeAll(before);
     names(NAMESPACES).forEach(name -> found.add("namespace " + name));
-    names(machine.resolve("state/labrys/nodes")).forEach(name -> found.add("note " + name));
+
     names(Path.of("/sys/class/net")).stream().filter(links::contains).forEach(found::add);
     for (String device : names(Path.of("/sys/block"))) {
       Path file = Path.of("/sys/block", device, "loop/backing_file");
       found.addAll(marked(Files.exists(file) ? Files.readString(file) : ""));
     }
-    found.addAll(
-        marked(ExternalCommand.run(List.of("/bin/sh", "-c", "nft list tables || true"), "")));
+    found.addAll(marked(ExternalCommand.run("/bin/sh", "-c", "nft list tables || true")));
     return found;
   }
 
@@ -106,7 +106,7 @@ final class MachineInspection {
   ///
   /// @throws IOException if files of runs are left
   void requireNoFiles() throws IOException {
-    for (String folder : List.of("runs", "tmp", "state/labrys/nodes")) {
+    for (String folder : List.of("runs", "tmp")) {
       if (!names(machine.resolve(folder)).isEmpty()) {
         throw new IOException("left in %s: %s".formatted(folder, names(machine.resolve(folder))));
       }

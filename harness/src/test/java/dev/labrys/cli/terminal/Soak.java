@@ -2,7 +2,7 @@ package dev.labrys.cli.terminal;
 
 import dev.labrys.cli.AbandonedRun;
 import dev.labrys.cli.Labrys;
-import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunStore;
 import dev.labrys.history.Seed;
@@ -76,21 +76,21 @@ public final class Soak {
     try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(BYTES);
     }
-    ExternalCommand.run(List.of("mkfs.ext4", "-q", "-F", image.toString()), "");
+    ExternalCommand.run("mkfs.ext4", "-q", "-F", image.toString());
     mount();
     Files.createDirectory(machine.resolve("tmp"));
     // Hide the network namespaces of other processes from `ip`.
     Path names = Files.createDirectories(Path.of("/run/netns"));
-    ExternalCommand.run(List.of("mount", "-t", "tmpfs", "tmpfs", names.toString()), "");
+    ExternalCommand.run("mount", "-t", "tmpfs", "tmpfs", names.toString());
   }
 
   private void mount() throws IOException {
-    ExternalCommand.run(List.of("mount", "-o", "loop", image.toString(), machine.toString()), "");
+    ExternalCommand.run("mount", "-o", "loop", image.toString(), machine.toString());
   }
 
   private void remount() throws IOException {
-    ExternalCommand.run(List.of("umount", machine.toString()), "");
-    ExternalCommand.run(List.of("e2fsck", "-f", "-n", image.toString()), "");
+    ExternalCommand.run("umount", machine.toString());
+    ExternalCommand.run("e2fsck", "-f", "-n", image.toString());
     mount();
   }
 
@@ -177,9 +177,7 @@ public final class Soak {
   }
 
   private void requireSuccess(String... arguments) throws IOException {
-    CommandLineResult result =
-        CommandLineResult.withEnvironment(
-            machine, Map.of("XDG_STATE_HOME", machine.resolve("state").toString()), arguments);
+    CommandLineResult result = CommandLineResult.in(machine, arguments);
     if (result.exitCode() != 0) {
       throw new IOException("%s: %s".formatted(List.of(arguments), result));
     }
@@ -202,7 +200,7 @@ public final class Soak {
             .directory(machine.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
-    builder.environment().put("XDG_STATE_HOME", machine.resolve("state").toString());
+
     Process process = builder.start();
     try {
       if (!process.waitFor(millis, TimeUnit.MILLISECONDS)) {

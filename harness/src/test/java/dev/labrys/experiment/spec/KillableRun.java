@@ -12,10 +12,10 @@ final class KillableRun {
 
   /// Performs the experiment in a run folder.
   ///
-  /// @param arguments the run folder, which must contain the experiment, and the registry
+  /// @param arguments the run folder, which must contain the experiment
   public static void main(String... arguments) throws IOException {
     RunFolder folder = new RunFolder(Path.of(arguments[0]));
     Experiment experiment = folder.readExperiment();
-    Run.of(experiment, folder, new Drivers(Path.of(arguments[1]))).perform();
+    Run.of(experiment, folder, new Drivers()).perform();
   }
 }

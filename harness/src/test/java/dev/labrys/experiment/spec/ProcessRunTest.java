@@ -14,6 +14,7 @@ import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.experiment.Drivers;
+import dev.labrys.experiment.Processes;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.RunChecker;
 import dev.labrys.experiment.Samples;
@@ -78,10 +79,6 @@ final class ProcessRunTest {
     return RunFolder.create(folder.resolve("runs"), experiment.name(), Instant.now());
   }
 
-  private Path registry() {
-    return folder.resolve("state").resolve("nodes");
-  }
-
   /// The only run on a real cluster in the first tier.
   @Test
   void correctRaftIsValidAndLeavesNothingBehind() throws IOException {
@@ -100,7 +97,7 @@ final class ProcessRunTest {
             .build();
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers(registry())).perform();
+    RunReport report = Run.of(experiment, made, new Drivers()).perform();
 
     assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
     assertThat(report.faults()).hasSize(3);
@@ -132,7 +129,7 @@ final class ProcessRunTest {
 
     RunReport report;
     try {
-      report = Run.of(experiment, made, new Drivers(registry())).perform();
+      report = Run.of(experiment, made, new Drivers()).perform();
     } finally {
       killer.interrupt();
     }
@@ -198,7 +195,7 @@ final class ProcessRunTest {
             new Experiment.NemesisPlan(Plan.parse(schedule), Duration.ofSeconds(20)));
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers(registry())).perform();
+    RunReport report = Run.of(experiment, made, new Drivers()).perform();
 
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())
@@ -214,7 +211,7 @@ final class ProcessRunTest {
         Samples.recoveringLate(Deployment.PROCESSES, 1, "election-min=3s", "election-max=4s");
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers(registry())).perform();
+    RunReport report = Run.of(experiment, made, new Drivers()).perform();
 
     assertThat(report.checkResults())
         .filteredOn(each -> each.checker().equals("recovery"))
@@ -233,7 +230,7 @@ final class ProcessRunTest {
       Experiment experiment = experiment("register", Duration.ofSeconds(15), links);
       RunFolder made = make(experiment);
 
-      RunReport report = Run.of(experiment, made, new Drivers(registry())).perform();
+      RunReport report = Run.of(experiment, made, new Drivers()).perform();
 
       requireHealed(report);
       assertThat(made.readExperiment().cluster().links().text()).isEqualTo(server.url().toString());
@@ -260,7 +257,7 @@ final class ProcessRunTest {
                 defaults.nemesis().recovery()));
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers(registry())).perform();
+    RunReport report = Run.of(experiment, made, new Drivers()).perform();
 
     requireHealed(report);
     assertThat(report.faults())
@@ -277,8 +274,7 @@ final class ProcessRunTest {
     Experiment experiment = experiment("register", Duration.ofMinutes(4), "reads=local");
     RunFolder made = make(experiment);
 
-    RunReport report =
-        Run.of(experiment, made, new Drivers(registry())).endingAtViolation(true).perform();
+    RunReport report = Run.of(experiment, made, new Drivers()).endingAtViolation(true).perform();
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(report.run().durationNanos()).isLessThan(TimeUnit.MINUTES.toNanos(4));
@@ -307,7 +303,7 @@ final class ProcessRunTest {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(KillableRun.class.getName());
-    command.addAll(List.of(made.path().toString(), registry().toString()));
+    command.add(made.path().toString());
     Path said = folder.resolve("said");
     Process runner =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said.toFile()).start();
@@ -327,7 +323,7 @@ final class ProcessRunTest {
         .filteredOn(each -> each.checker().equals("host"))
         .extracting(CheckResult::status)
         .containsExactly(Status.VALID);
-    new ProcessLeftovers(registry()).remove(CleanupScope.ORPHANS);
+    new ProcessLeftovers().remove(CleanupScope.ORPHANS);
     nothingIsLeft();
   }
 
@@ -343,7 +339,7 @@ final class ProcessRunTest {
   }
 
   private void nothingIsLeft() throws IOException {
-    assertThat(new ProcessLeftovers(registry()).find(CleanupScope.ALL)).isEmpty();
+    Processes.awaitNoneBelow(folder);
   }
 
   /// Waits until clients have run, and the host monitor has written a heartbeat.

@@ -415,6 +415,21 @@ final class LayeringTest {
     onlyComputes("raft.sim").check(CLASSES);
   }
 
+  /// The SDK is exempt, because it depends on nothing.
+  @Test
+  void processesAreStartedThroughExternalCommand() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("dev.labrys.sdk..", "dev.labrys.tidy")
+        .and()
+        .doNotHaveSimpleName("ExternalCommand")
+        .should()
+        .callConstructor(ProcessBuilder.class, List.class)
+        .orShould()
+        .callConstructor(ProcessBuilder.class, String[].class)
+        .check(CLASSES);
+  }
+
   @Test
   void randomnessComesFromASeed() {
     randomOnlyFromSeed().check(CLASSES);

@@ -6,7 +6,6 @@ import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /// Proxies that terminated runs left on a shared Toxiproxy server, identified by the run tag in
 /// their names.
@@ -28,10 +27,13 @@ public final class ProxyLeftovers implements Leftovers {
   @Override
   public List<Leftover> list(CleanupScope scope) throws IOException {
     return api.proxies().stream()
-        .filter(name ->
-            LinkProxies.run(name).flatMap(RunTag::parse).filter(tag -> tag.isIn(scope)).isPresent())
         .sorted()
-        .map(proxy -> new Leftover(name(proxy), Optional.empty(), () -> api.delete(proxy)))
+        .flatMap(proxy ->
+            LinkProxies.run(proxy)
+                .flatMap(RunTag::parse)
+                .filter(tag -> tag.isIn(scope))
+                .map(tag -> new Leftover(name(proxy), tag, () -> api.delete(proxy)))
+                .stream())
         .toList();
   }
 

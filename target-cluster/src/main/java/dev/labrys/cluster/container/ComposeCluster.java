@@ -46,7 +46,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
 
   private final ComposeProject project;
   private final Engine engine;
-  private final Run run = Run.begin();
+  private final RunLabels run = RunLabels.begin();
   private final Capabilities capabilities;
   private final Duration startTimeout;
   private final Closeable removal;

@@ -45,7 +45,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   private final Engine engine;
   private final Image image;
   private final Image otherImage;
-  private final Run run = Run.begin();
+  private final RunLabels run = RunLabels.begin();
   private final Capabilities capabilities;
   private final Closeable removal;
   private boolean isNetworkLocal;

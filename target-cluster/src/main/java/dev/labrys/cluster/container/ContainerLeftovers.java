@@ -3,13 +3,9 @@ package dev.labrys.cluster.container;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
-import dev.labrys.cluster.host.ProcessIdentity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /// Containers, networks and volumes whose runner was killed before it could remove them, found by
@@ -26,14 +22,12 @@ public final class ContainerLeftovers implements Leftovers {
 
   @Override
   public List<Leftover> list(CleanupScope scope) throws IOException {
-    NavigableSet<String> runs = runs(scope);
+
     List<Leftover> found = new ArrayList<>();
     for (EngineResources.Resource resource : resources.listAll()) {
-      if (runs.contains(run(resource))) {
-        Optional<ProcessHandle> runner =
-            Run.runner(resource.labels()).flatMap(ProcessIdentity::find);
-        found.add(new Leftover(resource.name(), runner, resource::remove));
-      }
+      RunLabels.ownerIn(resource.labels())
+          .filter(owner -> scope == CleanupScope.ALL || owner.isGone())
+          .ifPresent(owner -> found.add(new Leftover(resource.name(), owner, resource::remove)));
     }
     return found;
   }
@@ -41,21 +35,8 @@ public final class ContainerLeftovers implements Leftovers {
   /// Removes whole runs, because their resources depend on each other.
   @Override
   public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
-    BestEffort.forEach(runs(scope), run -> resources.remove(run, removed));
-  }
-
-  private NavigableSet<String> runs(CleanupScope scope) throws IOException {
-    NavigableSet<String> runs = new TreeSet<>();
-    for (EngineResources.Resource resource : resources.listAll()) {
-      if (scope == CleanupScope.ALL
-          || Run.runner(resource.labels()).filter(ProcessIdentity::isGone).isPresent()) {
-        runs.add(run(resource));
-      }
-    }
-    return runs;
-  }
-
-  private static String run(EngineResources.Resource resource) {
-    return resource.labels().getOrDefault(Run.LABEL, "");
+    List<String> runs =
+        list(scope).stream().map(found -> found.owner().shortId()).distinct().toList();
+    BestEffort.forEach(runs, run -> resources.remove(run, removed));
   }
 }

@@ -70,7 +70,7 @@ final class EngineResources {
 
   /// Returns the resources of all runs.
   List<Resource> listAll() throws IOException {
-    return withLabel(Run.LABEL);
+    return withLabel(RunLabels.LABEL);
   }
 
   private List<Resource> withLabel(String label) throws IOException {
@@ -125,7 +125,8 @@ final class EngineResources {
     if (Boolean.parseBoolean(System.getenv(ImplicitDownloads.RYUK_DISABLED))) {
       // Without Ryuk, Testcontainers removes containers in its own shutdown hook, which fails if
       // they are removed concurrently.
-      Await.untilUninterruptibly(GRACE_PERIOD, () -> containers(Run.LABEL + "=" + run).isEmpty());
+      Await.untilUninterruptibly(
+          GRACE_PERIOD, () -> containers(RunLabels.LABEL + "=" + run).isEmpty());
     }
     remove(run);
   }
@@ -148,7 +149,7 @@ final class EngineResources {
     Deque<IOException> failures = new ArrayDeque<>();
     Await.Condition<IOException> allRemoved =
         () -> {
-          List<Resource> remaining = withLabel(Run.LABEL + "=" + run);
+          List<Resource> remaining = withLabel(RunLabels.LABEL + "=" + run);
           List<String> names = remaining.stream().map(Resource::name).toList();
           seenNames.stream().filter(name -> !names.contains(name)).forEach(removed);
           seenNames.clear();

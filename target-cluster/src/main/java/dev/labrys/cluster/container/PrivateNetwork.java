@@ -28,14 +28,14 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
   /// Creates a network with addresses that neither the engine nor this machine uses.
   ///
   /// @param suffix distinguishes it from the other networks of the run; at most two characters
-  static PrivateNetwork create(Engine engine, Run run, String suffix) throws IOException {
+  static PrivateNetwork create(Engine engine, RunLabels run, String suffix) throws IOException {
     return createAnywhere(engine, run, suffix, false);
   }
 
   /// Creates a network without a route to the outside.
   ///
   /// @param required its subnet, if not any free one
-  static PrivateNetwork createInternal(Engine engine, Run run, Optional<Subnet> required)
+  static PrivateNetwork createInternal(Engine engine, RunLabels run, Optional<Subnet> required)
       throws IOException {
     if (required.isEmpty()) {
       return createAnywhere(engine, run, "", true);
@@ -53,7 +53,7 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
   }
 
   private static PrivateNetwork createAnywhere(
-      Engine engine, Run run, String suffix, boolean isInternal) throws IOException {
+      Engine engine, RunLabels run, String suffix, boolean isInternal) throws IOException {
     List<Subnet> usedSubnets = usedSubnets(engine);
     IOException lastFailure = new IOException("all subnets are in use");
     for (Subnet subnet : Subnet.candidates(run.id().hashCode())) {
@@ -73,7 +73,8 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
   }
 
   private static PrivateNetwork create(
-      Engine engine, Run run, String suffix, Subnet subnet, boolean isInternal) throws IOException {
+      Engine engine, RunLabels run, String suffix, Subnet subnet, boolean isInternal)
+      throws IOException {
     String name = run.name("net" + suffix);
     Bridge bridge = new Bridge("lab" + run.id() + suffix, Optional.empty());
     Network.Ipam addresses =

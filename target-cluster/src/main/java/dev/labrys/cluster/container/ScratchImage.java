@@ -1,10 +1,11 @@
 package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,19 +113,21 @@ final class ScratchImage {
   }
 
   private static String output(String image, List<String> command) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command);
+    ProcessBuilder builder = ExternalCommand.builder(command);
     builder.environment().put("LC_ALL", "C");
-    builder.redirectError(ProcessBuilder.Redirect.DISCARD);
-    Process process;
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
     try {
-      process = builder.start();
+      new ExternalCommand(builder).writeTo(output);
+    } catch (ExternalCommand.FailedException e) {
+      // ldd also exits with an error if one of the files is not dynamically linked.
+      if (e.isTimeout()) {
+        throw e;
+      }
     } catch (IOException e) {
       throw new ContainersUnavailable(
           "building %s requires ldd: install it, or specify another image (%s)"
               .formatted(image, e.getMessage()));
     }
-    try (InputStream out = process.getInputStream()) {
-      return new String(out.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    return output.toString(StandardCharsets.UTF_8);
   }
 }

@@ -47,7 +47,7 @@ public final class ToxiproxyContainer implements Closeable {
               .formatted(engine));
     }
     new ImageBuild(engine).ensure(new ImageRecipe.Existing(image));
-    Run run = Run.begin();
+    RunLabels run = RunLabels.begin();
     Address api = new Address(LOOPBACK, FreePorts.take(1).getFirst());
     Closeable removal = new EngineResources(engine).removeOnClose(run.id());
     ToxiproxyContainer server = new ToxiproxyContainer(removal, api);
@@ -67,7 +67,7 @@ public final class ToxiproxyContainer implements Closeable {
     }
   }
 
-  private static GenericContainer<?> container(Run run, String image, Address api) {
+  private static GenericContainer<?> container(RunLabels run, String image, Address api) {
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
     NewContainer.startWithoutChecks(container, Image.of(image));
     container.withNetworkMode("host");

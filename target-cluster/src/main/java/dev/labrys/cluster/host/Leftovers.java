@@ -4,22 +4,20 @@ import dev.labrys.cluster.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// Finds and removes one kind of resource that killed runs leave behind outside their folders.
 ///
-/// Each resource is tagged with its run and runner. Untagged resources are never touched.
+/// A resource is recognized by its [RunTag]. Untagged resources are never touched.
 public interface Leftovers {
 
   /// A resource that a run has left behind.
   ///
   /// @param name the display name, such as `container labrys-…-n1`
-  /// @param runner the live runner that uses it, unless other resources identify that runner
   /// @param removal removes it and waits until it is gone
-  record Leftover(String name, Optional<ProcessHandle> runner, Timeline.Work removal) {}
+  record Leftover(String name, RunTag owner, Timeline.Work removal) {}
 
   /// Returns the resources in `scope`.
   List<Leftover> list(CleanupScope scope) throws IOException;
@@ -33,7 +31,7 @@ public interface Leftovers {
   /// before the resources are removed.
   default Set<ProcessHandle> runners() throws IOException {
     return list(CleanupScope.ALL).stream()
-        .flatMap(leftover -> leftover.runner().stream())
+        .flatMap(leftover -> leftover.owner().runner().stream())
         .collect(Collectors.toSet());
   }
 

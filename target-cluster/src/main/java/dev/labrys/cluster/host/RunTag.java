@@ -8,19 +8,28 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
-/// A compact identifier of a resource's owner, for resources that have a name but no labels.
+/// Identifies the owner of a resource on the host.
 ///
-/// It encodes a [ProcessIdentity], with the place and start time hashed. The tag reveals nothing
+/// The owner draws a tag before it creates a resource, and the call that creates the resource also
+/// attaches the tag: in the name of a folder, disk, namespace, firewall table or proxy, in a label
+/// of a container, or in the environment of a process. So a resource never exists without its tag,
+/// and [Leftovers] finds it whenever its owner is killed.
+///
+/// A tag encodes a [ProcessIdentity], with the place and start time hashed. It reveals nothing
 /// about the owner, but processes in the same PID namespace can check whether the owner has exited.
 ///
 /// @param text letters, digits and `_`; unique for each run
 public record RunTag(String text) {
+  /// The environment variable that holds the tag of a process. Its descendants inherit it.
+  public static final String VARIABLE = "LABRYS_OWNER";
+
   private static final int DIGEST_BYTES = 8;
 
   /// The place, the PID, the start time and a counter.
   private static final Pattern FORMAT =
       Pattern.compile("[0-9a-f]{16}_\\d{1,18}_[0-9a-f]{16}_\\d{1,18}");
 
+  private static final ProcessIdentity SELF = ProcessIdentity.self();
   private static final AtomicLong COUNT = new AtomicLong();
 
   public RunTag {
@@ -31,10 +40,11 @@ public record RunTag(String text) {
 
   /// Returns a new tag owned by this JVM.
   public static RunTag next() {
-    return of(ProcessIdentity.self(), COUNT.incrementAndGet());
+    return of(SELF, COUNT.incrementAndGet());
   }
 
-  static RunTag of(ProcessIdentity runner, long count) {
+  /// Returns one of the tags of `runner`.
+  public static RunTag of(ProcessIdentity runner, long count) {
     return new RunTag(
         "%s_%d_%s_%d"
             .formatted(digest(runner.place()), runner.pid(), digest(runner.started()), count));
@@ -70,8 +80,14 @@ public record RunTag(String text) {
     };
   }
 
+  /// Returns ten hexadecimal digits that stand for this tag where it is too long, as in the name of
+  /// a network interface.
+  public String shortId() {
+    return digest(text).substring(0, 10);
+  }
+
   private boolean isLocal() {
-    return text.startsWith(digest(ProcessIdentity.self().place()));
+    return text.startsWith(digest(SELF.place()));
   }
 
   private static String digest(String value) {

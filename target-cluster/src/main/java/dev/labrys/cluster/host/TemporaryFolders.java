@@ -34,10 +34,11 @@ public final class TemporaryFolders implements Leftovers {
   public List<Leftover> list(CleanupScope scope) throws IOException {
     return FileTrees.names(parent).stream()
         .map(parent::resolve)
-        .filter(file -> tag(file).filter(tag -> tag.isIn(scope)).isPresent())
-        .filter(TemporaryFolders::isOwnedByUser)
-        .map(file ->
-            new Leftover("directory " + file, Optional.empty(), () -> FileTrees.delete(file)))
+        .flatMap(file ->
+            tag(file)
+                .filter(tag -> tag.isIn(scope) && isOwnedByUser(file))
+                .map(tag -> new Leftover("directory " + file, tag, () -> FileTrees.delete(file)))
+                .stream())
         .toList();
   }
 

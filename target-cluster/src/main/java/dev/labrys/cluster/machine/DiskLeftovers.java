@@ -3,6 +3,7 @@ package dev.labrys.cluster.machine;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.IOException;
@@ -31,7 +32,7 @@ public final class DiskLeftovers implements Leftovers {
   @Override
   public List<Leftover> list(CleanupScope scope) throws IOException {
     return disks(scope).stream()
-        .map(disk -> new Leftover(name(disk), disk.run().runner(), () -> unmount(disk)))
+        .map(disk -> new Leftover(name(disk), disk.run(), () -> unmount(disk)))
         .toList();
   }
 

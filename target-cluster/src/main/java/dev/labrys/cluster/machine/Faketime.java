@@ -1,5 +1,6 @@
 package dev.labrys.cluster.machine;
 
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;

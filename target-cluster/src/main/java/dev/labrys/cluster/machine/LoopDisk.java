@@ -2,6 +2,7 @@ package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.IOException;

@@ -1,9 +1,13 @@
 package dev.labrys.cluster.machine;
 
+import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.RunTag;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// An nftables table that drops packets between given addresses on a bridge.
 ///
@@ -22,6 +27,7 @@ import java.util.stream.Stream;
 /// reused.
 final class PacketFilter implements AutoCloseable {
   private static final Pattern COUNT = Pattern.compile("packets (\\d+)");
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String ERROR = "Error:";
 
   /// A command that `nft` handles without calling into the kernel. Its output marks the end of the
@@ -54,7 +60,7 @@ final class PacketFilter implements AutoCloseable {
     // Use a new session so that Ctrl-C does not terminate it.
     command.addAll(List.of("setsid", "nft", "--interactive"));
     PacketFilter filter =
-        new PacketFilter(new ProcessBuilder(command).redirectErrorStream(true).start());
+        new PacketFilter(ExternalCommand.builder(command).redirectErrorStream(true).start());
     try {
       filter.create();
       return filter;
@@ -179,10 +185,10 @@ final class PacketFilter implements AutoCloseable {
       // The process has exited; its output, read below, gives the reason.
     }
     List<String> output = new ArrayList<>();
-    String line = stdout.readLine();
+    String line = readLine();
     while (line != null && !line.contains(MARKER_OUTPUT)) {
       output.add(line.strip());
-      line = stdout.readLine();
+      line = readLine();
     }
     if (line == null) {
       throw new IOException("nft has exited: " + String.join("; ", output));
@@ -193,6 +199,14 @@ final class PacketFilter implements AutoCloseable {
       throw new IOException("nft: " + error.get());
     }
     return String.join(" ", output);
+  }
+
+  private @Nullable String readLine() throws IOException {
+    if (!Await.untilUninterruptibly(TIMEOUT, () -> stdout.ready() || !nft.isAlive())) {
+      close();
+      throw new IOException("nft did not respond within " + Durations.format(TIMEOUT.toNanos()));
+    }
+    return stdout.readLine();
   }
 
   /// Removes the table.

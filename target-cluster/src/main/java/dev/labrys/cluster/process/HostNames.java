@@ -4,7 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
-import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.cluster.host.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class HostNames {
       Files.writeString(file(viewer), text);
     }
     try {
-      ExternalCommand.run(wrap(nodes.getFirst(), List.of("true")), "");
+      new ExternalCommand(wrap(nodes.getFirst(), List.of("true"))).output();
     } catch (IOException e) {
       throw new UnsupportedOperationException(
           "the nodes of this system need common addresses, which requires a mount namespace for"

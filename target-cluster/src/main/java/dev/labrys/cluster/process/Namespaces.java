@@ -2,23 +2,20 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.cluster.host.Subnet;
-import dev.labrys.cluster.machine.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,28 +23,25 @@ import java.util.stream.Stream;
 /// has its own IP address and can use any port.
 ///
 /// The bridge has its own namespace because the host firewall may drop bridged packets, as it does
-/// when Docker is installed. All names contain the network ID, which is registered before anything
-/// is created.
+/// when Docker is installed. Each namespace has the [RunTag] in its name. The name of the host's
+/// link is too short for that, so the link exists only while the bridge's namespace does.
 final class Namespaces implements AutoCloseable {
   private static final Path FOLDER = Path.of("/var/run/netns");
   private static final Path INTERFACES = Path.of("/sys/class/net");
-  private static final Pattern ID = Pattern.compile("[0-9a-f]{8}");
+  private static final String PREFIX = "labrys-";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /// The lower addresses are reserved for the bridge and for proxies.
   private static final int FIRST_NODE = 11;
 
-  private final String id;
-  private final Registration registration;
+  private final RunTag owner = RunTag.next();
   private final Subnet subnet;
   private final SortedMap<NodeId, String> addresses = new TreeMap<>();
   private final ShutdownCleanup shutdownCleanup =
-      new ShutdownCleanup("network namespaces are left behind", this::remove);
+      new ShutdownCleanup("network namespaces are left behind", () -> remove(owner));
 
-  private Namespaces(String id, Registration registration, Subnet subnet) {
-    this.id = id;
-    this.registration = registration;
-    this.subnet = subnet;
+  private Namespaces() throws IOException {
+    this.subnet = freeSubnet(owner);
   }
 
   /// Returns why namespaces are unavailable; empty if a probe succeeded.
@@ -55,29 +49,19 @@ final class Namespaces implements AutoCloseable {
     if (!Files.isDirectory(INTERFACES)) {
       return Optional.of("network namespaces require Linux");
     }
-    String id = newId("probe");
-    try {
-      setUp(id, List.of(NodeId.numbered(1)));
-      ExternalCommand.run(wrap(id, NodeId.numbered(1), List.of("true")), "");
+    NodeId node = NodeId.numbered(1);
+    try (Namespaces probe = create(List.of(node))) {
+      new ExternalCommand(probe.wrap(node, List.of("true"))).output();
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
           "namespaces require root, ip (iproute2) and nsenter (util-linux): " + e.getMessage());
-    } finally {
-      removeQuietly(id);
     }
   }
 
   /// Creates a namespace for each of `nodes`.
-  ///
-  /// @param registry the folder in which the network is registered
-  /// @param folder the run folder, for diagnostics
-  static Namespaces create(List<NodeId> nodes, Path registry, Path folder) throws IOException {
-    String id = newId(folder.toString());
-    Registration registration =
-        Registration.write(
-            registry, new Registration.Owned.Network(id), folder, ProcessIdentity.self());
-    Namespaces created = new Namespaces(id, registration, freeSubnet(id));
+  static Namespaces create(List<NodeId> nodes) throws IOException {
+    Namespaces created = new Namespaces();
     created.shutdownCleanup.register();
     try {
       created.build(nodes);
@@ -88,22 +72,17 @@ final class Namespaces implements AutoCloseable {
     }
   }
 
-  private static String newId(String salt) {
-    int hash = Objects.hash(salt, ProcessHandle.current().pid(), System.nanoTime());
-    return HexFormat.of().toHexDigits(hash);
-  }
-
-  private static Subnet freeSubnet(String id) throws IOException {
+  private static Subnet freeSubnet(RunTag owner) throws IOException {
     List<Subnet> usedSubnets = Subnet.ofThisMachine();
-    return Subnet.candidates(id.hashCode()).stream()
+    return Subnet.candidates(owner.hashCode()).stream()
         .filter(subnet -> usedSubnets.stream().noneMatch(subnet::overlaps))
         .findFirst()
         .orElseThrow(() -> new IOException("no free subnet for network namespaces"));
   }
 
   private void build(List<NodeId> nodes) throws IOException {
-    setUp(id, nodes);
-    ip("addr add %s/%d dev lab%s\n".formatted(subnet.address(1), subnet.prefix(), id));
+    setUp(nodes);
+    ip("addr add %s/%d dev lab%s\n".formatted(subnet.address(1), subnet.prefix(), owner.shortId()));
     for (NodeId node : nodes) {
       String address = subnet.address(FIRST_NODE + addresses.size());
       addresses.put(node, address);
@@ -114,11 +93,11 @@ final class Namespaces implements AutoCloseable {
           link set eth0 up
           """
               .formatted(address, subnet.prefix());
-      ip(nodeCommands, "-n", namespace(id, node));
+      ip(nodeCommands, "-n", namespace(node));
     }
   }
 
-  private static void setUp(String id, List<NodeId> nodes) throws IOException {
+  private void setUp(List<NodeId> nodes) throws IOException {
     StringBuilder hostCommands =
         new StringBuilder(
             """
@@ -126,7 +105,7 @@ final class Namespaces implements AutoCloseable {
             link add name lab%1$s type veth peer name runner netns %2$s
             link set lab%1$s up
             """
-                .formatted(id, name(id)));
+                .formatted(owner.shortId(), name(owner)));
     StringBuilder nodeCommands =
         new StringBuilder(
             """
@@ -137,33 +116,41 @@ final class Namespaces implements AutoCloseable {
     int number = 0;
     for (NodeId node : nodes) {
       number++;
-      hostCommands.append("netns add %s\n".formatted(namespace(id, node)));
+      hostCommands.append("netns add %s\n".formatted(namespace(node)));
       nodeCommands.append(
           """
           link add name port%1$d type veth peer name eth0 netns %2$s
           link set port%1$d master bridge up
           """
-              .formatted(number, namespace(id, node)));
+              .formatted(number, namespace(node)));
     }
     ip(hostCommands.toString());
-    ip(nodeCommands.toString(), "-n", name(id));
+    ip(nodeCommands.toString(), "-n", name(owner));
   }
 
-  private static String namespace(String id, NodeId node) {
-    return "%s-%s".formatted(name(id), node);
+  private String namespace(NodeId node) {
+    return "%s-%s".formatted(name(owner), node);
   }
 
   /// Returns the name of the bridge's namespace. The names of the network's other namespaces begin
   /// with it.
-  static String name(String id) {
-    return "labrys-" + id;
+  static String name(RunTag owner) {
+    return PREFIX + owner;
+  }
+
+  /// Returns the owners of all networks on this machine.
+  static List<RunTag> owners() throws IOException {
+    return names(FOLDER, PREFIX + ".+")
+        .flatMap(name -> RunTag.parse(name.split("-", -1)[1]).stream())
+        .distinct()
+        .toList();
   }
 
   private static void ip(String batch, String... options) throws IOException {
     List<String> command = new ArrayList<>(List.of("ip"));
     command.addAll(List.of(options));
     command.addAll(List.of("-batch", "-"));
-    ExternalCommand.run(command, batch);
+    new ExternalCommand(command).input(batch).output();
   }
 
   /// Returns the address at which nodes reach this machine.
@@ -179,36 +166,30 @@ final class Namespaces implements AutoCloseable {
 
   /// Returns the path of the bridge's network namespace.
   Path bridge() {
-    return FOLDER.resolve(name(id));
+    return FOLDER.resolve(name(owner));
   }
 
-  /// Returns the command that runs `command` in the namespace of `node`.
+  /// Returns the command that runs `command` in the namespace of `node`. It avoids `ip netns exec`,
+  /// which mounts a new `/sys` without cgroups.
   List<String> wrap(NodeId node, List<String> command) {
-    return wrap(id, node, command);
-  }
-
-  /// Avoids `ip netns exec`, which mounts a new `/sys` without cgroups.
-  private static List<String> wrap(String id, NodeId node, List<String> command) {
     List<String> wrapped =
-        new ArrayList<>(List.of("nsenter", "--net=" + FOLDER.resolve(namespace(id, node)), "--"));
+        new ArrayList<>(List.of("nsenter", "--net=" + FOLDER.resolve(namespace(node)), "--"));
     wrapped.addAll(command);
     return wrapped;
   }
 
-  /// Removes everything that belongs to the network `id`.
-  static void remove(String id) throws IOException {
-    if (!ID.matcher(id).matches()) {
-      throw new IOException("invalid network ID: " + id);
-    }
+  /// Removes everything that belongs to the network of `owner`.
+  static void remove(RunTag owner) throws IOException {
+
     // A command may fail because a link has disappeared together with its peer.
     Await.retry(
         TIMEOUT,
         () -> {
-          String commands = removalCommands(id);
+          String commands = removalCommands(owner);
           if (!commands.isEmpty()) {
             ip(commands);
-            if (!removalCommands(id).isEmpty()) {
-              throw new IOException("failed to remove network %s".formatted(name(id)));
+            if (!removalCommands(owner).isEmpty()) {
+              throw new IOException("failed to remove network %s".formatted(name(owner)));
             }
           }
         });
@@ -216,35 +197,22 @@ final class Namespaces implements AutoCloseable {
 
   /// Returns the commands that remove what is left of a network. The link is deleted first, because
   /// deleting it along with its namespace would be asynchronous.
-  private static String removalCommands(String id) throws IOException {
+  private static String removalCommands(RunTag owner) throws IOException {
     return Stream.concat(
-            names(INTERFACES, "lab" + id).map(link -> "link del " + link + "\n"),
-            names(FOLDER, name(id)).map(namespace -> "netns del " + namespace + "\n"))
+            names(INTERFACES, "lab" + owner.shortId()).map(link -> "link del " + link + "\n"),
+            names(FOLDER, name(owner) + "(-.+)?").map(namespace -> "netns del " + namespace + "\n"))
         .collect(Collectors.joining());
   }
 
-  private static Stream<String> names(Path folder, String prefix) throws IOException {
+  private static Stream<String> names(Path folder, String pattern) throws IOException {
     return Files.isDirectory(folder)
-        ? FileTrees.names(folder).stream().filter(name -> name.startsWith(prefix))
+        ? FileTrees.names(folder).stream().filter(name -> name.matches(pattern))
         : Stream.empty();
-  }
-
-  private static void removeQuietly(String id) {
-    try {
-      remove(id);
-    } catch (IOException e) {
-      System.err.println("labrys: %s: %s".formatted(name(id), e.getMessage()));
-    }
-  }
-
-  private void remove() throws IOException {
-    remove(id);
-    registration.delete();
   }
 
   @Override
   public void close() throws IOException {
-    remove();
+    remove(owner);
     shutdownCleanup.close();
   }
 }

@@ -2,12 +2,11 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.machine.MachineNode;
 import dev.labrys.cluster.machine.Suspension;
 import dev.labrys.cluster.watch.ExitWatch;
-import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.UnexpectedExit;
@@ -36,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /// is killed, the guard kills the process group. The JVM also closes the pipe when the node's main
 /// process exits, so that the guard kills any remaining children.
 final class NodeProcess implements MachineNode {
-  /// Takes the guard script as its first argument, followed by the node's command. The guard is not
-  /// one of the [Daemons].
+  /// Takes the guard script as its first argument, followed by the node's command. The guard has no
+  /// tag, so that cleanup does not kill it before the node.
   private static final String START_SCRIPT =
       """
       alone=setsid
@@ -51,11 +50,16 @@ final class NodeProcess implements MachineNode {
   /// The guard of process `$1`, which is its parent.
   ///
   /// While the parent is alive, its PID is unambiguous. After it exits, the PID stays reserved as
-  /// long as its group has members, so a live process with that PID is unrelated.
+  /// long as its group has members, so a live process with that PID is unrelated. The word `later`
+  /// gives the group the [#STOP_TIMEOUT] to exit.
   private static final String GUARD_SCRIPT =
       """
       read -r word
-      [ "$word" = over ] && exit
+      tenths=0
+      while [ "$word" = later ] && [ $((tenths += 1)) -le 100 ]; do
+        kill -s 0 -- "-$1" || kill -s 0 "$1" || exit
+        sleep 0.1
+      done
       if [ -r "/proc/$$/stat" ]; then
         read -r self name state parent rest <"/proc/$$/stat"
       else
@@ -76,9 +80,8 @@ final class NodeProcess implements MachineNode {
   private final NodeId node;
   private final Path folder;
   private final NodeLog log;
-  private final Path registry;
+  private final RunTag owner;
   private @Nullable Process process;
-  private @Nullable Registration registration;
   private boolean isPaused;
   private volatile Map<String, String> environment = Map.of();
   private @Nullable ScheduledExecutorService trimmer;
@@ -91,11 +94,11 @@ final class NodeProcess implements MachineNode {
   /// Creates a stopped node.
   ///
   /// @param folder the run folder
-  NodeProcess(NodeId node, Path folder, Path registry, List<String> crashMessages) {
+  NodeProcess(NodeId node, Path folder, RunTag owner, List<String> crashMessages) {
     this.node = node;
     this.folder = folder;
     this.log = new NodeLog(folder.resolve(node.name() + ".log"), crashMessages);
-    this.registry = registry;
+    this.owner = owner;
   }
 
   @Override
@@ -139,53 +142,39 @@ final class NodeProcess implements MachineNode {
     }
     log.begin(launch.ready());
     environment = launch.environment();
-    ProcessBuilder builder = guarded(command, log.file()).directory(data().toFile());
+    ProcessBuilder builder =
+        guarded(command)
+            .directory(data().toFile())
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
     memoryKills = countMemoryKills();
-    Process newProcess = builder.start();
-    process = newProcess;
+    process = builder.start();
     isPaused = false;
     exits.markStarted();
     startTrimming();
-    registration =
-        Registration.write(
-            registry,
-            new Registration.Owned.NodeProcess(node, ProcessIdentity.of(newProcess.toHandle())),
-            folder,
-            ProcessIdentity.self());
   }
 
-  private ProcessBuilder guarded(List<String> command, Path output) {
+  private ProcessBuilder guarded(List<String> command) {
     List<String> words =
         new ArrayList<>(List.of("/bin/sh", "-c", START_SCRIPT, node.name(), GUARD_SCRIPT));
     words.addAll(command);
-    ProcessBuilder builder = new ProcessBuilder(words);
+    ProcessBuilder builder = ExternalCommand.builder(words);
     builder.environment().keySet().removeIf(name -> !NodeEnvironment.isDefault(name));
     builder.environment().putAll(environment);
-    builder
-        .environment()
-        .put(Daemons.VARIABLE, new Daemons(ProcessIdentity.self(), registry, folder).mark());
-    return builder
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
+    builder.environment().put(RunTag.VARIABLE, owner.text());
+    return builder.redirectErrorStream(true);
   }
 
   /// Runs a command with the node's environment. It does not run in the data folder, which it would
   /// keep from being unmounted.
   void execute(List<String> command, Duration timeout) throws IOException {
-    Path output = Files.createTempFile(folder, node.name(), ".output");
-    Process child = guarded(command, output).directory(folder.toFile()).start();
     try {
-      if (!Await.until(timeout, () -> !child.isAlive())) {
-        throw new IOException("the command timed out: " + LogTail.brief(output, 0));
-      }
-      if (child.exitValue() != 0) {
-        throw new IOException(
-            "the command exited with code %d: %s"
-                .formatted(child.exitValue(), LogTail.brief(output, 0)));
-      }
-    } finally {
-      new ProcessGroup(child.toHandle()).kill();
-      Files.deleteIfExists(output);
+      new ExternalCommand(guarded(command).directory(folder.toFile()))
+          .keepInputOpen()
+          .timeout(timeout)
+          .interruptible()
+          .writeTo(OutputStream.nullOutputStream());
+    } catch (ExternalCommand.FailedException e) {
+      throw new IOException("the command %s: %s".formatted(e.reason(), e.lastOutput()), e);
     }
   }
 
@@ -260,7 +249,7 @@ final class NodeProcess implements MachineNode {
     }
     exits.expectExit();
     resume();
-    stopGuard(process);
+    delayGuard(process);
     long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
     ProcessGroup group = new ProcessGroup(process.toHandle());
     process.toHandle().destroy();
@@ -271,11 +260,10 @@ final class NodeProcess implements MachineNode {
     kill();
   }
 
-  /// Stops the guard, which would otherwise kill the remaining processes immediately. If this JVM
-  /// is killed now, they can still be found through the registry.
-  private static void stopGuard(Process process) {
+  /// Delays the guard, which would otherwise kill the remaining processes immediately.
+  private static void delayGuard(Process process) {
     try (OutputStream guard = process.getOutputStream()) {
-      guard.write("over\n".getBytes(StandardCharsets.US_ASCII));
+      guard.write("later\n".getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {
       // The process has already exited and the JVM closed the pipe, or the guard was killed.
     }
@@ -336,10 +324,7 @@ final class NodeProcess implements MachineNode {
   /// the guard.
   private void cleanUp() throws IOException {
     process = null;
-    if (registration != null) {
-      registration.delete();
-      registration = null;
-    }
+
     if (trimmer != null) {
       trimmer.close();
       trimmer = null;

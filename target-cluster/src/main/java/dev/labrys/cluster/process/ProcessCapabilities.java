@@ -4,8 +4,10 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.machine.MachineConditions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /// Probes the capabilities of process clusters on this machine.
@@ -50,7 +52,7 @@ public final class ProcessCapabilities {
   private static Optional<String> pauseUnavailableReason() {
     try {
       // This process exits on its own if the JVM is killed.
-      Process idle = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
+      Process idle = ExternalCommand.builder(List.of("/bin/sh", "-c", "read nothing")).start();
       try {
         new ProcessGroup(idle.toHandle()).send(Signal.CONT);
       } finally {

@@ -10,13 +10,12 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
-import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.watch.Readiness;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,7 +33,7 @@ import java.util.stream.IntStream;
 /// The loopback mode needs neither root nor containers. The nodes terminate whenever the JVM does.
 public final class ProcessCluster extends MachineCluster<NodeProcess> {
 
-  private final Path registry;
+  private final RunTag owner = RunTag.next();
   private final Capabilities capabilities;
   private final TriggeredCrashes crashes = new TriggeredCrashes(this, machine);
   private Optional<Namespaces> namespaces = Optional.empty();
@@ -42,7 +41,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
 
   private ProcessCluster(ProcessOptions options, Program program) {
     super(options.cluster(), program);
-    this.registry = options.registry();
+
     this.capabilities =
         ProcessCapabilities.withLinks(
             ProcessCapabilities.basic().with(machine.capabilities()), this.options.links());
@@ -93,7 +92,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
         }
       }
       case NAMESPACES -> {
-        Namespaces created = Namespaces.create(options.nodes(), registry, options.folder());
+        Namespaces created = Namespaces.create(options.nodes());
         namespaces = Optional.of(created);
         options.links().onBridge(new Bridge("bridge", Optional.of(created.bridge())));
         for (NodeId node : options.nodes()) {
@@ -112,8 +111,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
     for (String port : program.ports()) {
       nodePorts.put(port, new Address(host, ports.next()));
     }
-    NodeProcess process =
-        new NodeProcess(node, options.folder(), registry, program.crashMessages());
+    NodeProcess process = new NodeProcess(node, options.folder(), owner, program.crashMessages());
     add(node, process, nodePorts, Map.of());
   }
 
@@ -198,7 +196,8 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
       parts.add(() -> machine.release(node));
       parts.add(node(node)::kill);
     }
-    parts.add(new Daemons(ProcessIdentity.self(), registry, options.folder())::kill);
+    // Nodes may share a daemon, such as a port mapper, so daemons live until now.
+    parts.add(() -> ProcessLeftovers.kill(owner));
     parts.add(machine);
     parts.add(options.links()::close);
     namespaces.ifPresent(created -> parts.add(created::close));

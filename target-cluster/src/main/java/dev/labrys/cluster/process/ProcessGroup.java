@@ -1,9 +1,9 @@
 package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.ProcessStat;
-import dev.labrys.cluster.machine.ExternalCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,103 +1,88 @@
 package dev.labrys.cluster.process;
 
-import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
-import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.Leftovers;
-import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Registered local nodes and networks whose runner has exited.
+/// The processes that have a [RunTag] in their environment; none without `/proc`.
 ///
 /// Nodes are rarely left behind, since their guard kills them when the runner exits. Usually only
-/// registry files and networks remain.
+/// builds remain, and daemons that have left the process group of their node.
 public final class ProcessLeftovers implements Leftovers {
-  private final Path registry;
-
-  /// @param registry the registry folder
-  public ProcessLeftovers(Path registry) {
-    this.registry = registry.toAbsolutePath();
-  }
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Pattern TAG = Pattern.compile("(?:^|\0)" + RunTag.VARIABLE + "=(\\w+)\0");
 
   @Override
-  public List<Leftover> list(CleanupScope scope) throws IOException {
+  public List<Leftover> list(CleanupScope scope) {
     List<Leftover> leftovers = new ArrayList<>();
-
-    Set<ProcessHandle> ofLiveNodes = new HashSet<>();
-    for (Registration entry : registrations(scope)) {
-      leftovers.add(new Leftover(name(entry), entry.runner().find(), () -> destroy(entry)));
-      if (entry.owned() instanceof Registration.Owned.NodeProcess(NodeId _, ProcessIdentity node)) {
-        node.find()
-            .ifPresent(leader ->
-                Stream.concat(Stream.of(leader), leader.descendants()).forEach(ofLiveNodes::add));
-      }
-    }
-    Daemons.find()
+    byOwner()
         .forEach((owner, processes) -> {
-          List<ProcessHandle> daemons =
-              processes.stream().filter(process -> !ofLiveNodes.contains(process)).toList();
-          if (owner.registry().equals(registry)
-              && isInScope(scope, owner.runner())
-              && !daemons.isEmpty()) {
-            leftovers.add(
-                new Leftover(
-                    "daemon processes %s of %s".formatted(daemons, owner.folder()),
-                    owner.runner().find(),
-                    owner::kill));
+          for (ProcessHandle process : processes) {
+            if (owner.isGone() || (owner.isIn(scope) && isOfThisUser(process))) {
+              leftovers.add(new Leftover(name(process), owner, () -> kill(owner)));
+            }
           }
         });
     return leftovers;
   }
 
-  private List<Registration> registrations(CleanupScope scope) throws IOException {
-    if (!Files.isDirectory(registry)) {
-      return List.of();
+  /// Another user could forge a tag, to have `labrys clean --all` stop any process as its runner.
+  private static boolean isOfThisUser(ProcessHandle process) {
+    return process.info().user().equals(ProcessHandle.current().info().user());
+  }
+
+  /// Omits the arguments, which may contain secrets.
+  private static String name(ProcessHandle process) {
+    return "process %d (%s)".formatted(process.pid(), process.info().command().orElse("exited"));
+  }
+
+  /// Kills the processes with a tag, the groups that they lead, and any that they start meanwhile.
+  static void kill(RunTag owner) throws IOException {
+    Await.retry(
+        TIMEOUT,
+        () -> {
+          List<ProcessHandle> left = byOwner().getOrDefault(owner, List.of());
+          BestEffort.forEach(left, process -> new ProcessGroup(process).kill());
+          if (!left.isEmpty()) {
+            throw new IOException("timed out killing the processes " + left);
+          }
+        });
+  }
+
+  private static Map<RunTag, List<ProcessHandle>> byOwner() {
+    ProcessHandle self = ProcessHandle.current();
+    Map<RunTag, List<ProcessHandle>> found = new LinkedHashMap<>();
+    for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
+
+      ownerOf(process)
+          .filter(_ -> !process.equals(self))
+          .ifPresent(owner -> found.computeIfAbsent(owner, _ -> new ArrayList<>()).add(process));
     }
-    return FileTrees.names(registry).stream()
-        .filter(name -> name.contains(Registration.SUFFIX))
-        .flatMap(name -> Registration.read(registry.resolve(name)).stream())
-        .filter(registration -> isInScope(scope, registration.runner()))
-        .toList();
+    return found;
   }
 
-  /// Returns whether a runner belongs to this machine. A home folder may be shared by machines, and
-  /// remote processes cannot be killed.
-  private static boolean isInScope(CleanupScope scope, ProcessIdentity runner) {
-    return switch (scope) {
-      case ORPHANS -> runner.isGone();
-      case ALL -> runner.isGone() || runner.find().isPresent();
-    };
-  }
-
-  private static String name(Registration registration) {
-    return switch (registration.owned()) {
-      case Registration.Owned.NodeProcess(NodeId node, ProcessIdentity process) ->
-          process.find().isPresent()
-              ? "process %d, %s of %s".formatted(process.pid(), node, registration.folder())
-              : "registry entry of exited node %s of %s".formatted(node, registration.folder());
-      case Registration.Owned.Network(String id) ->
-          "network %s of %s".formatted(Namespaces.name(id), registration.folder());
-    };
-  }
-
-  private static void destroy(Registration registration) throws IOException {
-    switch (registration.owned()) {
-      case Registration.Owned.NodeProcess(NodeId _, ProcessIdentity process) -> {
-        Optional<ProcessHandle> found = process.find();
-        if (found.isPresent()) {
-          new ProcessGroup(found.get()).kill();
-        }
-      }
-      case Registration.Owned.Network(String id) -> Namespaces.remove(id);
+  private static Optional<RunTag> ownerOf(ProcessHandle process) {
+    try {
+      Path environment = Path.of("/proc", Long.toString(process.pid()), "environ");
+      Matcher tag = TAG.matcher(Files.readString(environment, StandardCharsets.ISO_8859_1));
+      return tag.find() ? RunTag.parse(tag.group(1)) : Optional.empty();
+    } catch (IOException _) {
+      // The process has exited, or belongs to another user.
+      return Optional.empty();
     }
-    registration.delete();
   }
 }

@@ -10,10 +10,8 @@ import java.util.Set;
 /// The options of a process cluster.
 ///
 /// @param cluster the options that apply to containers as well
-/// @param registry the folder in which running nodes are registered for [ProcessLeftovers]; usually
-///   [Registry#ofUser]
 /// @param network the network that connects the nodes
-public record ProcessOptions(ClusterOptions cluster, Path registry, Network network) {
+public record ProcessOptions(ClusterOptions cluster, Network network) {
 
   /// The network that connects the nodes.
   public enum Network {
@@ -24,29 +22,25 @@ public record ProcessOptions(ClusterOptions cluster, Path registry, Network netw
     NAMESPACES
   }
 
-  public ProcessOptions {
-    registry = registry.toAbsolutePath();
-  }
-
   /// Returns options for the nodes n1 to n`count` on the loopback interface.
-  public static ProcessOptions of(Path folder, int count, Path registry) {
+  public static ProcessOptions of(Path folder, int count) {
     ClusterOptions cluster =
         ClusterOptions.of(folder, count).withStartTimeout(Duration.ofSeconds(30));
-    return new ProcessOptions(cluster, registry, Network.LOOPBACK);
+    return new ProcessOptions(cluster, Network.LOOPBACK);
   }
 
   /// Returns a copy with the given network.
   public ProcessOptions in(Network other) {
-    return new ProcessOptions(cluster, registry, other);
+    return new ProcessOptions(cluster, other);
   }
 
   /// Returns a copy with the given links.
   public ProcessOptions withLinks(Links others) {
-    return new ProcessOptions(cluster.withLinks(others), registry, network);
+    return new ProcessOptions(cluster.withLinks(others), network);
   }
 
   /// Returns a copy with the given provisions.
   public ProcessOptions providing(Set<NodeProvision> others) {
-    return new ProcessOptions(cluster.providing(others), registry, network);
+    return new ProcessOptions(cluster.providing(others), network);
   }
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 
 /// A part of the JSON that `kubectl` prints. Missing fields are empty.
 record KubernetesObject(Yaml value) {
-  static final int MAX_BYTES = YamlReader.MAX_CHARS;
   static final KubernetesObject MISSING = new KubernetesObject(new Yaml.Scalar(0, ""));
 
   /// Parses the output of `kubectl get`: warnings, followed by a list, one object or nothing.

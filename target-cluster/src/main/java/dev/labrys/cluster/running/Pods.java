@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import java.io.Closeable;
 import java.io.IOException;
@@ -210,7 +211,7 @@ public final class Pods implements Closeable {
   /// Follows the log of each container from its start, since Kubernetes keeps only the last two.
   private void follow(NodeId node, PodState state, Path log, Instant start) throws IOException {
     Follower old = followers.get(node);
-    boolean isFull = log.toFile().length() > Shell.MAX_FILE_BYTES;
+    boolean isFull = log.toFile().length() > ExternalCommand.MAX_OUTPUT_BYTES;
     boolean isNew = old == null || !old.containerId().equals(state.containerId());
     if (old != null && (isNew || isFull)) {
       old.process().destroy();

@@ -351,7 +351,7 @@ public final class RunningCluster implements Cluster {
     try {
       node(node).saveLog(Long.toString(start), log);
     } catch (IOException e) {
-      return Optional.empty();
+      node(node).remark("its log may be incomplete: " + e.getMessage());
     }
     return Files.exists(log) ? Optional.of(log) : Optional.empty();
   }

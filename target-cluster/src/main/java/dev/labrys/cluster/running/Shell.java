@@ -1,21 +1,20 @@
 package dev.labrys.cluster.running;
 
+import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.watch.LogTail;
-import java.io.File;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 
 /// Runs commands locally or on a node.
 ///
@@ -25,9 +24,7 @@ record Shell(List<String> words) {
   /// Runs commands on this machine.
   static final Shell LOCAL = new Shell(List.of("sh", "-c"));
 
-  private static final int MAX_OUTPUT = 1 << 16;
-  static final long MAX_FILE_BYTES = 64L << 20;
-  private static final long TIMEOUT_SECONDS = 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   Shell {
     words = List.copyOf(words);
@@ -38,15 +35,15 @@ record Shell(List<String> words) {
     return host.shell().isEmpty() ? LOCAL : new Shell(host.shell());
   }
 
-  /// Runs `command` and returns the beginning of its output.
+  /// Runs `command` and returns its output.
   ///
   /// @throws IOException if it fails or times out; the message includes its last line of output
   String run(String command) throws IOException {
-    return run(command, MAX_OUTPUT);
-  }
-
-  String run(String command, int maxBytes) throws IOException {
-    return onOwnThread(() -> runBlocking(command, maxBytes));
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    return onOwnThread(() -> {
+      execute(command, output);
+      return output.toString(StandardCharsets.UTF_8).strip();
+    });
   }
 
   /// Returns the message of a failure without the command line, which may be a long script.
@@ -56,7 +53,7 @@ record Shell(List<String> words) {
         : String.valueOf(failure.getMessage());
   }
 
-  /// Performs `work` on a separate thread, because reading from a process cannot be interrupted.
+  /// Performs `work` on a separate thread, so that an interrupt does not leave a fault half done.
   private static <T> T onOwnThread(Callable<T> work) throws IOException {
     FutureTask<T> task = new FutureTask<>(work);
     Thread.ofPlatform().daemon().name("shell").start(task);
@@ -70,54 +67,30 @@ record Shell(List<String> words) {
     }
   }
 
-  private String runBlocking(String command, int maxBytes) throws IOException {
-    Process process = start(command);
-    String output;
-    try (InputStream out = process.getInputStream()) {
-      output = new String(out.readNBytes(maxBytes), StandardCharsets.UTF_8).strip();
-      out.transferTo(OutputStream.nullOutputStream());
-    }
-    int exitCode = process.onExit().join().exitValue();
-    if (exitCode != 0) {
-      throw new CommandException(
-          commandLine(command), exitCode, LogTail.truncateLine(last(output)));
-    }
-    return output;
-  }
-
   /// Writes the output of `command` to `file`, up to a size limit.
+  ///
+  /// @throws IOException if it fails or times out; `file` then has the output until that point
   void save(String command, Path file) throws IOException {
-    try (InputStream out = start(command).getInputStream();
-        OutputStream target = Files.newOutputStream(file)) {
-      byte[] buffer = new byte[1 << 16];
-      long remaining = MAX_FILE_BYTES;
-      for (int read = out.read(buffer); read >= 0; read = out.read(buffer)) {
-        target.write(buffer, 0, (int) Math.min(read, remaining));
-        remaining -= Math.min(read, remaining);
-      }
+    try (OutputStream target = Files.newOutputStream(file)) {
+      execute(command, target);
     }
   }
 
-  private Process start(String command) throws IOException {
+  private void execute(String command, OutputStream output) throws IOException {
     List<String> arguments = new ArrayList<>(words);
     arguments.add(command);
-    ProcessBuilder builder =
-        new ProcessBuilder(arguments)
-            .redirectErrorStream(true)
-            .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+    ProcessBuilder builder = ExternalCommand.builder(arguments).redirectErrorStream(true);
+    // The user's servers and the undo timers must outlive the run.
+    builder.environment().remove(RunTag.VARIABLE);
     // Prevent OpenSSH from prompting for a password on the terminal.
     builder.environment().put("SSH_ASKPASS_REQUIRE", "force");
     builder.environment().put("SSH_ASKPASS", "false");
-    Process process = builder.start();
-    Executor delayed = CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    CompletableFuture<Void> timeout = CompletableFuture.runAsync(() -> kill(process), delayed);
-    var _ = process.onExit().thenRun(() -> timeout.cancel(false));
-    return process;
-  }
-
-  private static void kill(Process process) {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    try {
+      new ExternalCommand(builder).timeout(TIMEOUT).writeTo(output);
+    } catch (ExternalCommand.FailedException e) {
+      throw new CommandException(
+          commandLine(command), e.reason(), LogTail.truncateLine(last(e.lastOutput())));
+    }
   }
 
   /// Returns the last line, ignoring the one that `kubectl exec` adds.
@@ -136,15 +109,13 @@ record Shell(List<String> words) {
     return "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /// Thrown if a command exits with an error.
+  /// Thrown if a command exits with an error or times out.
   private static final class CommandException extends IOException {
     private static final long serialVersionUID = 1;
     private final String lastLine;
 
-    CommandException(String commandLine, int exitCode, String lastLine) {
-      super(
-          "%s exited with code %d%s"
-              .formatted(commandLine, exitCode, lastLine.isEmpty() ? "" : ": " + lastLine));
+    CommandException(String commandLine, String reason, String lastLine) {
+      super("%s %s%s".formatted(commandLine, reason, lastLine.isEmpty() ? "" : ": " + lastLine));
       this.lastLine = lastLine;
     }
   }

@@ -4,6 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.cluster.host.ExternalCommand;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -85,8 +86,7 @@ public record StatefulSet(
   /// Returns the JSON of the named objects that exist.
   String get(String kind, List<String> names) throws IOException {
     return Shell.LOCAL.run(
-        command("get", kind, "--ignore-not-found", "-o", "json") + " " + String.join(" ", names),
-        KubernetesObject.MAX_BYTES);
+        command("get", kind, "--ignore-not-found", "-o", "json") + " " + String.join(" ", names));
   }
 
   /// Returns whether the caller has a permission.
@@ -119,7 +119,7 @@ public record StatefulSet(
   /// the runner is killed.
   Process spawn(ProcessBuilder.Redirect output, String... arguments) throws IOException {
     String script = "exec 3<&0; (read _ <&3; kill $$) >/dev/null 2>&1 & exec " + command(arguments);
-    return new ProcessBuilder("sh", "-c", script)
+    return ExternalCommand.builder(List.of("sh", "-c", script))
         .redirectOutput(output)
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .start();

@@ -25,7 +25,7 @@ final class ComposeModelTest {
           Subnet.parse("10.9.0.0/24").getFirst(),
           new Bridge("unused", Optional.empty()));
 
-  private final Run run = Run.begin();
+  private final RunLabels run = RunLabels.begin();
 
   @TempDir private Path team;
   @TempDir private Path scratch;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunTag;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -88,26 +89,26 @@ final class ContainerLeftoversTest {
     String here = ProcessIdentity.self().place();
     ProcessIdentity gone = new ProcessIdentity(here, 999_999_999, "0");
     ProcessIdentity elsewhere = new ProcessIdentity("another machine", 999_999_999, "0");
-    List<Run> runs =
+    List<RunLabels> runs =
         List.of(
-            new Run("0000000001", gone),
-            new Run("0000000002", elsewhere),
-            new Run("0000000003", ProcessIdentity.self()));
-    for (Run run : runs) {
+            new RunLabels(RunTag.of(gone, 0)),
+            new RunLabels(RunTag.of(elsewhere, 0)),
+            new RunLabels(RunTag.of(ProcessIdentity.self(), 0)));
+    for (RunLabels run : runs) {
       engine.client().createVolumeCmd().withName(run.name("v")).withLabels(run.labels()).exec();
     }
     engine.client().createVolumeCmd().withName("labrys-of-somebody").exec();
     try {
       assertThat(new ContainerLeftovers(engine).remove(CleanupScope.ORPHANS))
-          .contains("volume labrys-0000000001-v")
-          .noneMatch(name -> name.contains("0000000002") || name.contains("0000000003"));
+          .contains("volume " + runs.get(0).name("v"))
+          .noneMatch(name -> name.contains(runs.get(1).id()) || name.contains(runs.get(2).id()));
 
-      assertThat(RunResources.of(engine, "0000000001")).isEmpty();
-      assertThat(RunResources.of(engine, "0000000002")).hasSize(1);
-      assertThat(RunResources.of(engine, "0000000003")).hasSize(1);
+      assertThat(RunResources.of(engine, runs.get(0).id())).isEmpty();
+      assertThat(RunResources.of(engine, runs.get(1).id())).hasSize(1);
+      assertThat(RunResources.of(engine, runs.get(2).id())).hasSize(1);
       assertThat(RunResources.of(engine, "labrys-of-somebody")).hasSize(1);
     } finally {
-      for (Run run : runs) {
+      for (RunLabels run : runs) {
         new EngineResources(engine).remove(run.id());
       }
       engine.client().removeVolumeCmd("labrys-of-somebody").exec();

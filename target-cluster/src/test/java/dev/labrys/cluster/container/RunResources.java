@@ -27,7 +27,7 @@ final class RunResources {
   /// Returns the runs of a process that have containers, networks or volumes.
   static List<String> runsOf(Engine engine, long pid) {
     DockerClient client = engine.client();
-    String label = Run.PID + "=" + pid;
+    String label = RunLabels.OWNER;
     List<Map<String, String>> labels = new ArrayList<>();
     client
         .listContainersCmd()
@@ -46,6 +46,10 @@ final class RunResources {
         .exec()
         .getVolumes()
         .forEach(each -> labels.add(each.getLabels()));
-    return labels.stream().map(each -> each.getOrDefault(Run.LABEL, "")).distinct().toList();
+    return labels.stream()
+        .filter(each -> each.get(label).contains("_" + pid + "_"))
+        .map(each -> each.getOrDefault(RunLabels.LABEL, ""))
+        .distinct()
+        .toList();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class LoopDiskTest {
     Path below = disk.folder();
     LoopDisk upper = new LoopDisk(below, N1, RunTag.next());
     upper.create();
-    ExternalCommand.run(List.of("umount", upper.folder().toString()), "");
+    ExternalCommand.run("umount", upper.folder().toString());
     long free = Files.getFileStore(below).getUsableSpace();
     try {
       assertThatThrownBy(upper::freeze).hasMessageContaining("is no longer mounted");
@@ -214,7 +215,7 @@ final class LoopDiskTest {
         Files.delete(image);
       }
     }
-    ExternalCommand.run(List.of("umount", "--lazy", killed.resolve("n1").toString()), "");
+    ExternalCommand.run("umount", "--lazy", killed.resolve("n1").toString());
 
     List<String> found = leftovers.find(CleanupScope.ORPHANS);
     assertThat(found).hasSize(1);

@@ -2,6 +2,7 @@ package dev.labrys.cluster.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.host.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class PacketFilterTest {
   private String nft(String... words) throws IOException {
     List<String> command = new ArrayList<>(List.of("nsenter", "--net=" + namespace, "--", "nft"));
     command.addAll(List.of(words));
-    return ExternalCommand.run(command, "");
+    return new ExternalCommand(command).output();
   }
 
   @Test

@@ -47,8 +47,7 @@ final class HostNamesTest {
   @Test
   void nodesShareHostNamesButUseSeparateLinks() throws IOException {
     RecordingLinks links = new RecordingLinks();
-    ProcessOptions options =
-        ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry")).withLinks(links);
+    ProcessOptions options = ProcessOptions.of(folder.resolve("run"), 3).withLinks(links);
 
     try (ProcessCluster cluster = ProcessCluster.start(options, new NamedPingProgram())) {
       Address second = cluster.peer(N2, N1);
@@ -65,7 +64,7 @@ final class HostNamesTest {
   @Test
   void powerLossWorksAfterOtherNodesSeeTheDisk() throws IOException {
     ProcessOptions options =
-        ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
+        ProcessOptions.of(folder.resolve("run"), 3)
             .withLinks(new RecordingLinks())
             .providing(Set.of(NodeProvision.OWN_DISKS));
     Optional<String> unsupportedReason =

@@ -42,7 +42,7 @@ final class KernelCutTest {
   }
 
   private ProcessOptions options() {
-    return ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"));
+    return ProcessOptions.of(folder.resolve("run"), 3);
   }
 
   @Test

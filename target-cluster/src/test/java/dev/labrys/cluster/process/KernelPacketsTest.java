@@ -41,7 +41,7 @@ final class KernelPacketsTest {
 
   private ProcessCluster start(KernelLinks links) throws IOException {
     return ProcessCluster.start(
-        ProcessOptions.of(folder.resolve("run"), 2, folder.resolve("registry"))
+        ProcessOptions.of(folder.resolve("run"), 2)
             .withLinks(links)
             .in(ProcessOptions.Network.NAMESPACES),
         new PingProgram());

@@ -8,12 +8,12 @@ final class KillableRunner {
 
   private KillableRunner() {}
 
-  /// Takes the run folder, the registry, the network mode and the node script as arguments.
+  /// Takes the run folder, the network mode and the node script as arguments.
   public static void main(String... arguments) throws IOException {
     ProcessCluster.start(
-        ProcessOptions.of(Path.of(arguments[0]), 2, Path.of(arguments[1]))
-            .in(ProcessOptions.Network.valueOf(arguments[2])),
-        new Sleeper(arguments[3]));
+        ProcessOptions.of(Path.of(arguments[0]), 2)
+            .in(ProcessOptions.Network.valueOf(arguments[1])),
+        new Sleeper(arguments[2]));
     System.out.println("RUNNING");
     System.out.flush();
     if (System.in.read() >= 0) {
@@ -22,32 +22,32 @@ final class KillableRunner {
   }
 
   /// Starts a runner in a separate process, and returns once its nodes are ready.
-  static Process start(Path folder, Path registry, ProcessOptions.Network network)
-      throws IOException {
-    return start(folder, registry, network, Sleeper.GOOD);
+  static Process start(Path folder, ProcessOptions.Network network) throws IOException {
+    return start(folder, network, Sleeper.GOOD);
   }
 
   /// Starts a runner whose nodes run the given script.
-  static Process start(Path folder, Path registry, ProcessOptions.Network network, Sleeper program)
+  static Process start(Path folder, ProcessOptions.Network network, Sleeper program)
       throws IOException {
-    Process runner =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElseThrow(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                KillableRunner.class.getName(),
-                folder.toString(),
-                registry.toString(),
-                network.name(),
-                program.script())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+    Process runner = builder(folder, network, program).start();
     String said = runner.inputReader().readLine();
     if (!"RUNNING".equals(said)) {
       runner.destroyForcibly();
       throw new IOException("the runner did not start: " + said);
     }
     return runner;
+  }
+
+  static ProcessBuilder builder(Path folder, ProcessOptions.Network network, Sleeper program) {
+    return new ProcessBuilder(
+            ProcessHandle.current().info().command().orElseThrow(),
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            KillableRunner.class.getName(),
+            folder.toString(),
+            network.name(),
+            program.script())
+        .redirectError(ProcessBuilder.Redirect.INHERIT);
   }
 }

@@ -7,11 +7,16 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,10 +24,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Skipped where network namespaces cannot be created.
 @Tag("full")
 @Timeout(120)
+@Isolated("It looks for the only network of this JVM.")
 final class NamespacesTest {
   private static final NodeId N1 = NodeId.numbered(1);
   private static final NodeId N2 = NodeId.numbered(2);
@@ -34,43 +41,33 @@ final class NamespacesTest {
     Namespaces.unavailableReason().ifPresent(Assumptions::abort);
   }
 
-  private Path registry() {
-    return folder.resolve("registry");
-  }
-
-  private List<String> notes() throws IOException {
-    try (Stream<Path> files = Files.list(registry())) {
-      return files.map(file -> file.getFileName().toString()).toList();
-    }
-  }
-
-  /// Returns the names of all namespaces and links that belong to the only network in the registry.
-  private static List<String> remains(String id) throws IOException {
+  /// Returns the names of all namespaces and links that belong to a network.
+  private static List<String> remains(RunTag id) throws IOException {
     try (Stream<Path> namespaces = Files.list(Path.of("/var/run/netns"));
         Stream<Path> links = Files.list(Path.of("/sys/class/net"))) {
       return Stream.concat(namespaces, links)
           .map(file -> file.getFileName().toString())
-          .filter(name -> name.contains(id))
+          .filter(name -> name.contains(id.text()) || name.contains(id.shortId()))
           .toList();
     }
   }
 
-  private String id() throws IOException {
-    String note =
-        notes().stream().filter(name -> name.startsWith("network-")).findFirst().orElseThrow();
-    return note.substring("network-".length(), note.indexOf('.'));
+  private static RunTag networkOf(ProcessHandle runner) throws IOException {
+    return Namespaces.owners().stream()
+        .filter(owner -> owner.runner().equals(Optional.of(runner)))
+        .findAny()
+        .orElseThrow();
   }
 
   private ProcessOptions options() {
-    return ProcessOptions.of(folder.resolve("run"), 2, registry())
-        .in(ProcessOptions.Network.NAMESPACES);
+    return ProcessOptions.of(folder.resolve("run"), 2).in(ProcessOptions.Network.NAMESPACES);
   }
 
   @Test
   void assignsAddressToEachNode() throws IOException {
-    String id;
+    RunTag id;
     try (ProcessCluster cluster = ProcessCluster.start(options(), Sleeper.PRINTS_INTERFACES)) {
-      id = id();
+      id = networkOf(ProcessHandle.current());
       Address first = cluster.address(N1, new Party.Clients());
       Address second = cluster.address(N2, new Party.Clients());
       assertThat(first.host()).isNotEqualTo(second.host());
@@ -88,42 +85,65 @@ final class NamespacesTest {
     }
 
     assertThat(remains(id)).isEmpty();
-    assertThat(notes()).isEmpty();
   }
 
   @Test
   void removesLeftoversOfKilledRunner() throws IOException {
-    Process runner =
-        KillableRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
-    String id = id();
-    ProcessLeftovers leftovers = new ProcessLeftovers(registry());
+    Process runner = KillableRunner.start(folder.resolve("run"), ProcessOptions.Network.NAMESPACES);
+    RunTag id = networkOf(runner.toHandle());
+    NetworkLeftovers leftovers = new NetworkLeftovers();
     try {
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
+      assertThat(leftovers.find(CleanupScope.ORPHANS)).doesNotContain("network labrys-" + id);
     } finally {
       runner.destroyForcibly().onExit().join();
     }
 
     assertThat(remains(id)).hasSize(4);
-    assertThat(leftovers.find(CleanupScope.ORPHANS))
-        .contains("network labrys-%s of %s".formatted(id, folder.resolve("run")));
-    assertThat(leftovers.remove(CleanupScope.ORPHANS)).hasSize(3);
+    assertThat(leftovers.remove(CleanupScope.ORPHANS)).contains("network labrys-" + id);
     assertThat(remains(id)).isEmpty();
-    assertThat(notes()).isEmpty();
   }
 
   @Test
   void terminatedRunnerLeavesNoNetwork() throws IOException {
-    Process runner =
-        KillableRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.NAMESPACES);
-    String id;
+    Process runner = KillableRunner.start(folder.resolve("run"), ProcessOptions.Network.NAMESPACES);
+    RunTag id;
     try {
-      id = id();
+      id = networkOf(runner.toHandle());
     } finally {
       runner.destroy();
       runner.onExit().join();
     }
 
     assertThat(remains(id)).isEmpty();
-    assertThat(notes()).noneMatch(note -> note.startsWith("network-"));
+  }
+
+  @Test
+  void removesProbeOfRunnerThatIsKilledWhileProbing() throws IOException {
+    Path reached = folder.resolve("reached");
+    Path nsenter =
+        Files.writeString(
+            folder.resolve("nsenter"), "#!/bin/sh\n: >'%s'\nexec sleep 1000\n".formatted(reached));
+    assertThat(nsenter.toFile().setExecutable(true)).isTrue();
+    ProcessBuilder builder =
+        KillableRunner.builder(
+            folder.resolve("run"), ProcessOptions.Network.NAMESPACES, Sleeper.GOOD);
+    builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+    Process runner = builder.start();
+    RunTag id;
+    ProcessIdentity command;
+    try {
+      assertThat(Await.until(Duration.ofMinutes(1), () -> Files.exists(reached))).isTrue();
+      id = networkOf(runner.toHandle());
+      command = ProcessIdentity.of(runner.children().findAny().orElseThrow());
+    } finally {
+      runner.destroyForcibly().onExit().join();
+    }
+    assertThat(remains(id)).hasSize(3);
+
+    new ProcessLeftovers().remove(CleanupScope.ORPHANS);
+    new NetworkLeftovers().remove(CleanupScope.ORPHANS);
+
+    assertThat(remains(id)).isEmpty();
+    assertThat(command.isGone()).isTrue();
   }
 }

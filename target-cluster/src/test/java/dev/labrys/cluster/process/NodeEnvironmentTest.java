@@ -2,6 +2,7 @@ package dev.labrys.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,8 +44,7 @@ final class NodeEnvironmentTest {
   void nodeInheritsNoOtherVariables() throws IOException {
     Sleeper envPrinter = new Sleeper("env >environment; echo READY; exec sleep 1000");
     try (ProcessCluster _ =
-        ProcessCluster.start(
-            ProcessOptions.of(folder.resolve("run"), 1, folder.resolve("registry")), envPrinter)) {
+        ProcessCluster.start(ProcessOptions.of(folder.resolve("run"), 1), envPrinter)) {
       assertThat(folder.resolve("run/n1/environment"))
           .content()
           .satisfies(text ->
@@ -53,7 +53,7 @@ final class NodeEnvironmentTest {
                   .contains("PATH")
                   .allMatch(name ->
                       NodeEnvironment.isDefault(name)
-                          || name.equals(Daemons.VARIABLE)
+                          || name.equals(RunTag.VARIABLE)
                           || SHELL_VARIABLES.contains(name)));
     }
   }

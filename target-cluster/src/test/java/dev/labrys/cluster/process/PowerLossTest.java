@@ -41,8 +41,7 @@ final class PowerLossTest {
   private ProcessCluster start() throws IOException {
     ProcessCluster cluster =
         ProcessCluster.start(
-            ProcessOptions.of(folder.resolve("run"), 2, folder.resolve("registry"))
-                .providing(Set.of(NodeProvision.OWN_DISKS)),
+            ProcessOptions.of(folder.resolve("run"), 2).providing(Set.of(NodeProvision.OWN_DISKS)),
             WRITER);
     Optional<String> reason =
         cluster.capabilities().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);

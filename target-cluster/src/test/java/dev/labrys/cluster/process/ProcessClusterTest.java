@@ -11,6 +11,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.watch.NodeLog;
@@ -20,7 +21,7 @@ import dev.labrys.record.UnexpectedExit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,19 +39,13 @@ final class ProcessClusterTest {
   private static final NodeId N2 = NodeId.numbered(2);
 
   @TempDir private Path folder;
-  private Path registry = Path.of("");
-
-  @BeforeEach
-  void setUp() {
-    registry = folder.resolve("registry");
-  }
 
   private ProcessOptions with(ClusterOptions cluster) {
-    return new ProcessOptions(cluster, registry, ProcessOptions.Network.LOOPBACK);
+    return new ProcessOptions(cluster, ProcessOptions.Network.LOOPBACK);
   }
 
   private ProcessOptions options(int nodes) {
-    return ProcessOptions.of(folder.resolve("run"), nodes, registry);
+    return ProcessOptions.of(folder.resolve("run"), nodes);
   }
 
   @Test
@@ -74,7 +68,7 @@ final class ProcessClusterTest {
     }
 
     assertThat(folder.resolve("run/n1/starts")).hasContent("started\nstarted");
-    assertThat(registered()).isEmpty();
+    assertThat(Processes.below(folder)).isEmpty();
   }
 
   @Test
@@ -103,25 +97,12 @@ final class ProcessClusterTest {
   /// Returns the kernel's state codes for the node processes.
   private String stateOfProcess() throws IOException {
     StringBuilder states = new StringBuilder();
-    for (Path note : registered()) {
-      long pid = node(note).pid();
+    for (ProcessHandle node : Processes.below(folder)) {
+      long pid = node.pid();
       Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", Long.toString(pid)).start();
       states.append(new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
     }
     return states.toString();
-  }
-
-  static ProcessIdentity node(Path note) {
-    return switch (Registration.read(note).orElseThrow().owned()) {
-      case Registration.Owned.NodeProcess(NodeId _, ProcessIdentity process) -> process;
-      case Registration.Owned.Network network -> throw new AssertionError(network);
-    };
-  }
-
-  private List<Path> registered() throws IOException {
-    try (Stream<Path> files = Files.list(registry)) {
-      return files.toList();
-    }
   }
 
   @Test
@@ -193,7 +174,7 @@ final class ProcessClusterTest {
         .isInstanceOf(IOException.class)
         .hasMessageContaining("n1 exited with code 3")
         .hasMessageContaining("no disk space");
-    assertThat(registered()).isEmpty();
+    assertThat(Processes.below(folder)).isEmpty();
   }
 
   @Test
@@ -205,7 +186,7 @@ final class ProcessClusterTest {
     assertThatThrownBy(() -> ProcessCluster.start(shortTimeout, silent))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("did not start within 50ms");
-    assertThat(registered()).isEmpty();
+    assertThat(Processes.below(folder)).isEmpty();
   }
 
   @Test
@@ -227,7 +208,7 @@ final class ProcessClusterTest {
     } finally {
       assertThat(Thread.interrupted()).isTrue();
     }
-    assertThat(registered()).isEmpty();
+    assertThat(Processes.below(folder)).isEmpty();
   }
 
   /// A program that never answers its HTTP readiness check.
@@ -252,15 +233,23 @@ final class ProcessClusterTest {
   @Test
   void closeContinuesAfterFailure() throws IOException {
     ProcessCluster cluster = ProcessCluster.start(options(2), Sleeper.GOOD);
-    List<ProcessIdentity> nodes = registered().stream().map(ProcessClusterTest::node).toList();
-    for (Path note : registered()) {
-      Files.delete(note);
-      Files.createDirectories(note.resolve("something"));
+    List<ProcessIdentity> nodes =
+        Processes.below(folder).stream().map(ProcessIdentity::of).toList();
+    // The last trim of each log fails, because nobody may write to a running program.
+    Path program = folder.resolve("sh");
+    ExternalCommand.run(
+        "sh", "-c", "cp /bin/sh $0 && truncate -s +$1 $0", "" + program, "" + NodeLog.MAX_BYTES);
+    Process running = new ProcessBuilder(program.toString()).start();
+    for (NodeId node : cluster.nodes()) {
+      Path log = cluster.log(node).orElseThrow();
+      Files.delete(log);
+      Files.createSymbolicLink(log, program);
     }
 
     assertThatThrownBy(cluster::close)
-        .isInstanceOf(DirectoryNotEmptyException.class)
+        .isInstanceOf(FileSystemException.class)
         .satisfies(failure -> assertThat(failure.getSuppressed()).hasSize(1));
+    running.destroyForcibly();
     assertThat(nodes).hasSize(2).allMatch(ProcessIdentity::isGone);
   }
 

@@ -6,16 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.CleanupScope;
-import dev.labrys.cluster.host.ProcessIdentity;
-import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +30,7 @@ final class ProcessGroupTest {
   @TempDir private Path folder;
 
   private ProcessCluster start(Sleeper program) throws IOException {
-    return ProcessCluster.start(
-        ProcessOptions.of(folder.resolve("run"), 1, folder.resolve("registry")), program);
+    return ProcessCluster.start(ProcessOptions.of(folder.resolve("run"), 1), program);
   }
 
   private ProcessHandle program() throws IOException {
@@ -42,10 +38,8 @@ final class ProcessGroupTest {
     return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
   }
 
-  private ProcessIdentity node() throws IOException {
-    try (Stream<Path> notes = Files.list(folder.resolve("registry"))) {
-      return ProcessClusterTest.node(notes.findFirst().orElseThrow());
-    }
+  private ProcessHandle node() {
+    return Processes.below(folder).getFirst();
   }
 
   @Test
@@ -141,19 +135,13 @@ final class ProcessGroupTest {
 
   /// Returns the kernel's state codes for the node and its descendants.
   private List<String> statesOfAll() throws IOException {
-    return ExternalCommand.run(List.of("ps", "-o", "stat=", "-s", "" + node().pid()), "")
-        .lines()
-        .toList();
+    return ExternalCommand.run("ps", "-o", "stat=", "-s", "" + node().pid()).lines().toList();
   }
 
   @Test
   void killingRunnerKillsAllDescendants() throws IOException {
     Process runner =
-        KillableRunner.start(
-            folder.resolve("run"),
-            folder.resolve("registry"),
-            ProcessOptions.Network.LOOPBACK,
-            LAUNCHER);
+        KillableRunner.start(folder.resolve("run"), ProcessOptions.Network.LOOPBACK, LAUNCHER);
     ProcessHandle program = program();
 
     runner.destroyForcibly().onExit().join();
@@ -179,19 +167,5 @@ final class ProcessGroupTest {
   @Test
   void neverSignalsAllProcesses() {
     assertThatIllegalArgumentException().isThrownBy(() -> new ProcessGroup(new ExitedProcess(1)));
-  }
-
-  @Test
-  void cleanupKillsLeftoversAndTheirChildren() throws IOException {
-    try (ProcessCluster cluster = start(LAUNCHER)) {
-      ProcessHandle program = program();
-      ProcessIdentity node = node();
-
-      new ProcessLeftovers(folder.resolve("registry")).remove(CleanupScope.ALL);
-
-      program.onExit().join();
-      assertThat(node.find()).isEmpty();
-      assertThat(cluster.nodes()).containsExactly(N1);
-    }
   }
 }

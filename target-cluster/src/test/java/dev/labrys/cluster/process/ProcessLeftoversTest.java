@@ -2,132 +2,95 @@ package dev.labrys.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 final class ProcessLeftoversTest {
-  private static final NodeId N1 = NodeId.numbered(1);
   private static final ProcessIdentity SELF = ProcessIdentity.self();
-  private static final ProcessIdentity GONE = new ProcessIdentity(SELF.place(), 999_999_999, "0");
-  private static final ProcessIdentity ELSEWHERE =
-      new ProcessIdentity("another machine", SELF.pid(), SELF.started());
+  private static final RunTag GONE =
+      RunTag.of(new ProcessIdentity(SELF.place(), SELF.pid(), "earlier"), 1);
+  private static final RunTag ELSEWHERE =
+      RunTag.of(new ProcessIdentity("another machine", SELF.pid(), "earlier"), 1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  private final List<Process> started = new ArrayList<>();
 
   @TempDir private Path folder;
 
-  private Path registry() {
-    return folder.resolve("registry");
-  }
-
-  private ProcessLeftovers leftovers() {
-    return new ProcessLeftovers(registry());
-  }
-
-  private Registration note(ProcessIdentity node, ProcessIdentity runner) throws IOException {
-    return Registration.write(
-        registry(), new Registration.Owned.NodeProcess(N1, node), Path.of("/runs/5"), runner);
-  }
-
-  private List<Path> notes() throws IOException {
-    try (Stream<Path> files = Files.list(registry())) {
-      return files.toList();
-    }
-  }
-
-  private static Process asleep() throws IOException {
-    return new ProcessBuilder("sleep", "1000").start();
-  }
-
-  @Test
-  void findsNothingInEmptyRegistry() throws IOException {
-    assertThat(leftovers().find(CleanupScope.ORPHANS)).isEmpty();
-    assertThat(leftovers().remove(CleanupScope.ALL)).isEmpty();
+  @AfterEach
+  void killProcesses() {
+    started.forEach(Process::destroyForcibly);
   }
 
   @Test
   void killsOnlyOrphans() throws IOException {
-    Process orphan = asleep();
-    Process bystander = asleep();
-    try {
-      note(ProcessIdentity.of(orphan.toHandle()), GONE);
-      Registration living = note(ProcessIdentity.of(bystander.toHandle()), SELF);
-      Registration hidden =
-          note(ProcessIdentity.of(bystander.toHandle().parent().orElseThrow()), ELSEWHERE);
-      Path foreign = Files.writeString(registry().resolve("somebody.note"), "not ours");
-      String name = "process %d, n1 of /runs/5".formatted(orphan.pid());
+    Process orphan = start(GONE.text(), "echo; read _");
+    Process used = start(RunTag.next().text(), "echo; read _");
+    Process remote = start(ELSEWHERE.text(), "echo; read _");
+    Process foreign = start("somebody", "echo; read _");
 
-      assertThat(leftovers().find(CleanupScope.ORPHANS)).containsExactly(name);
-      assertThat(orphan.isAlive()).isTrue();
-      assertThat(leftovers().remove(CleanupScope.ORPHANS)).containsExactly(name);
+    assertThat(new ProcessLeftovers().find(CleanupScope.ALL))
+        .anyMatch(names(orphan))
+        .anyMatch(names(used))
+        .noneMatch(names(remote).or(names(foreign)));
+    assertThat(new ProcessLeftovers().remove(CleanupScope.ORPHANS)).anyMatch(names(orphan));
 
-      orphan.onExit().join();
-      assertThat(bystander.isAlive()).isTrue();
-      assertThat(notes()).containsExactlyInAnyOrder(living.file(), hidden.file(), foreign);
-    } finally {
-      orphan.destroyForcibly();
-      bystander.destroyForcibly();
-    }
+    assertThat(orphan.onExit()).succeedsWithin(TIMEOUT);
+    assertThat(List.of(used, remote, foreign)).allMatch(Process::isAlive);
   }
 
   @Test
-  void ignoresProcessWithReusedPid() throws IOException {
-    Process other = asleep();
-    try {
-      note(new ProcessIdentity(SELF.place(), other.pid(), "the day before"), GONE);
+  void killsMemberOfGroupThatHasClearedItsEnvironment() throws IOException {
+    Process leader = start(GONE.text(), "env -i /bin/sh -c 'echo; exec sleep 1000' & wait");
+    ProcessIdentity member = ProcessIdentity.of(leader.children().findAny().orElseThrow());
 
-      assertThat(leftovers().remove(CleanupScope.ORPHANS))
-          .containsExactly("registry entry of exited node n1 of /runs/5");
+    new ProcessLeftovers().remove(CleanupScope.ORPHANS);
 
-      assertThat(other.isAlive()).isTrue();
-      assertThat(notes()).isEmpty();
-    } finally {
-      other.destroyForcibly();
-    }
+    assertThat(member.isGone()).isTrue();
   }
 
   @Test
-  void allIncludesNodesOfLiveRunners() throws IOException {
-    Process node = asleep();
-    try {
-      note(ProcessIdentity.of(node.toHandle()), SELF);
-      Registration hidden = note(ELSEWHERE, ELSEWHERE);
+  void daemonOutlivesItsNodeButNotItsCluster() throws IOException {
+    Sleeper program =
+        new Sleeper(
+            "(setsid sh -c 'echo $$ >daemon; echo READY; exec sleep 100' &); exec sleep 100");
+    ProcessIdentity daemon;
+    try (ProcessCluster cluster = ProcessCluster.start(ProcessOptions.of(folder, 1), program)) {
+      long pid = Long.parseLong(Files.readString(folder.resolve("n1/daemon")).strip());
+      daemon = ProcessIdentity.of(ProcessHandle.of(pid).orElseThrow());
 
-      assertThat(leftovers().remove(CleanupScope.ALL))
-          .containsExactly("process %d, n1 of /runs/5".formatted(node.pid()));
-
-      node.onExit().join();
-      assertThat(notes()).containsExactly(hidden.file());
-    } finally {
-      node.destroyForcibly();
+      cluster.act(NodeAction.KILL, NodeId.numbered(1));
+      assertThat(daemon.isGone()).isFalse();
     }
+    assertThat(Await.until(TIMEOUT, daemon::isGone)).isTrue();
   }
 
-  @Test
-  void nodesExitWithKilledRunnerAndAreUnregistered() throws IOException {
-    Process runner =
-        KillableRunner.start(folder.resolve("run"), registry(), ProcessOptions.Network.LOOPBACK);
-    List<ProcessHandle> nodes;
-    try {
-      nodes =
-          notes().stream().map(note -> ProcessClusterTest.node(note).find().orElseThrow()).toList();
-      assertThat(nodes).hasSize(2);
-      assertThat(leftovers().remove(CleanupScope.ORPHANS)).isEmpty();
-      assertThat(nodes).allMatch(ProcessHandle::isAlive);
-    } finally {
-      runner.destroyForcibly().onExit().join();
-    }
+  /// Starts a script in its own process group, and waits for its first line.
+  private Process start(String tag, String script) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("setsid", "sh", "-c", script);
+    builder.environment().put(RunTag.VARIABLE, tag);
+    started.add(builder.start());
+    assertThat(started.getLast().getInputStream().read()).isEqualTo('\n');
+    return started.getLast();
+  }
 
-    nodes.forEach(node -> node.onExit().join());
-    assertThat(leftovers().remove(CleanupScope.ORPHANS)).hasSize(2);
-    assertThat(notes()).isEmpty();
+  private static Predicate<String> names(Process process) {
+    return name -> name.startsWith("process " + process.pid() + " ");
   }
 }

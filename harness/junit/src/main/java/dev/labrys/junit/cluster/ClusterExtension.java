@@ -1,7 +1,6 @@
 package dev.labrys.junit.cluster;
 
 import dev.labrys.checker.Status;
-import dev.labrys.cluster.process.Registry;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.ManualRun;
 import dev.labrys.experiment.Run;
@@ -54,7 +53,7 @@ final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, P
     // JUnit closes them after the last test, so each system is built once.
     Drivers drivers =
         store(context.getRoot())
-            .computeIfAbsent(Drivers.class, key -> new Drivers(Registry.ofUser()), Drivers.class);
+            .computeIfAbsent(Drivers.class, key -> new Drivers(), Drivers.class);
     Run.check(experiment, drivers);
     RunFolder folder = RunFolder.create(TestResults.folder(), test, Instant.now());
     store(context)

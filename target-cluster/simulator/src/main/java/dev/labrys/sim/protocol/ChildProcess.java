@@ -1,6 +1,7 @@
 package dev.labrys.sim.protocol;
 
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.record.Shortage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -66,7 +67,7 @@ final class ChildProcess {
     SETSID.stream().filter(path -> Files.isExecutable(Path.of(path))).limit(1).forEach(words::add);
     words.addAll(List.of("/bin/sh", "-c", SUPERVISOR, "sh"));
     words.addAll(command);
-    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    ProcessBuilder builder = ExternalCommand.builder(words).redirectErrorStream(true);
     builder.environment().putAll(environment);
     process = builder.start();
     outputReader = Thread.ofPlatform().daemon().name("simulator-output").start(this::readOutput);

@@ -3,12 +3,12 @@ package dev.labrys.sim.protocol;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.sdk.internal.NodeHost;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,12 +32,7 @@ final class Pipes implements Closeable {
   Pipes(Path folder) throws IOException {
     Path input = folder.resolve("input").toAbsolutePath();
     Path output = folder.resolve("output").toAbsolutePath();
-    Process mkfifo =
-        new ProcessBuilder("mkfifo", "-m", "600", input.toString(), output.toString()).start();
-    String error = new String(mkfifo.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (mkfifo.onExit().join().exitValue() != 0) {
-      throw new IOException("cannot create the pipes to the nodes: " + error.strip());
-    }
+    ExternalCommand.run("mkfifo", "-m", "600", input.toString(), output.toString());
     environment =
         Map.of(
             NodeHost.INPUT_VARIABLE, input.toString(), NodeHost.OUTPUT_VARIABLE, output.toString());

@@ -2,7 +2,7 @@ package dev.labrys.sim.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.machine.ExternalCommand;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.history.Seed;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
@@ -40,15 +40,10 @@ final class LinuxConformanceTest {
 
   @Test
   void holdsOnTheModelAndRepeats(@TempDir Path stub) throws IOException {
-    assertThat(
-            ExternalCommand.run(
-                "env",
-                "-C",
-                stub.toString(),
-                "sh",
-                Path.of("stub/build.sh").toAbsolutePath().toString()))
-        .as("warnings of the compiler")
-        .isEmpty();
+    List<String> command = List.of("sh", Path.of("stub/build.sh").toAbsolutePath().toString());
+    ProcessBuilder build =
+        ExternalCommand.builder(command).directory(stub.toFile()).redirectErrorStream(true);
+    assertThat(new ExternalCommand(build).output()).as("warnings of the compiler").isEmpty();
 
     assertThat(simulate(stub, 1)).isEqualTo(simulate(stub, 1)).isNotEqualTo(simulate(stub, 2));
   }

@@ -6,7 +6,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.cluster.host.TemporaryFolders;
-import dev.labrys.cluster.process.Registry;
+import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.sim.jvm.JavaCommand;
 import dev.labrys.sim.jvm.JvmRuntime;
@@ -398,7 +398,7 @@ final class Builds implements AutoCloseable {
   }
 
   private static Path cacheFolder() throws IOException {
-    File folder = Registry.cacheOfUser().toFile();
+    File folder = UserCache.folder().toFile();
     if (folder.mkdirs() || folder.canWrite()) {
       return folder.toPath();
     }

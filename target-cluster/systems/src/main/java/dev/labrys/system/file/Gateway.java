@@ -4,6 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.TemporaryFolders;
@@ -53,7 +54,7 @@ record Gateway(Process process, Address address, Path folder) implements Closeab
     Address address = new Address("127.0.0.1", FreePorts.take(1).getFirst());
     List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "gateway"));
     arguments.addAll(command.apply(address));
-    ProcessBuilder builder = new ProcessBuilder(arguments).redirectErrorStream(true);
+    ProcessBuilder builder = ExternalCommand.builder(arguments).redirectErrorStream(true);
     credentials.export(builder.environment());
     Path folder = new TemporaryFolders().create("gateway");
     Gateway gateway =

@@ -5,7 +5,7 @@ import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
-import dev.labrys.cluster.process.Registry;
+import dev.labrys.cluster.host.UserCache;
 import dev.labrys.history.Seed;
 import dev.labrys.keyvalue.line.Dialer;
 import dev.labrys.record.node.AdapterException;
@@ -153,7 +153,7 @@ record SimulatedBinaries(
         () -> {
           SequencedMap<Path, Path> mounts = new LinkedHashMap<>();
           mounts.put(Path.of("/labrys-build"), build);
-          mounts.put(Path.of("/labrys-cache"), Registry.cacheOfUser());
+          mounts.put(Path.of("/labrys-cache"), UserCache.folder());
           Traits first =
               new Traits(
                   new Installation(stub, mounts, system.recipe().refusedCalls()),

@@ -46,10 +46,7 @@ final class EtcdInProcessesTest {
     proxies = Toxiproxy.start(seed::stream);
     links = LinkProxies.in(proxies, "test");
     cluster =
-        ProcessCluster.start(
-            ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
-                .withLinks(links),
-            etcd);
+        ProcessCluster.start(ProcessOptions.of(folder.resolve("run"), 3).withLinks(links), etcd);
     servers = new Servers(etcd, cluster);
   }
 

@@ -257,6 +257,6 @@ final class OperatorFieldsTest {
   }
 
   private ProcessCluster start(Program program) throws IOException {
-    return ProcessCluster.start(ProcessOptions.of(folder, 1, folder.resolve("registry")), program);
+    return ProcessCluster.start(ProcessOptions.of(folder, 1), program);
   }
 }

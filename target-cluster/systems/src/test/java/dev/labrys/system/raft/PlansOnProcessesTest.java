@@ -50,8 +50,7 @@ final class PlansOnProcessesTest {
     LinkProxies links = NemesisDriver.links(proxies);
     cluster =
         ProcessCluster.start(
-            ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
-                .withLinks(links),
+            ProcessOptions.of(folder.resolve("run"), 3).withLinks(links),
             // An isolated leader does not step down, so that it can be observed,
             // and a busy machine causes no election.
             RaftNodes.program("check-quorum=false", "election-min=2s", "election-max=3s"));

@@ -23,8 +23,7 @@ final class RaftInNamespacesTest {
 
   private ProcessCluster start() throws IOException {
     ProcessOptions options =
-        ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
-            .in(ProcessOptions.Network.NAMESPACES);
+        ProcessOptions.of(folder.resolve("run"), 3).in(ProcessOptions.Network.NAMESPACES);
     try {
       return ProcessCluster.start(options, RaftNodes.program());
     } catch (UnsupportedOperationException reason) {

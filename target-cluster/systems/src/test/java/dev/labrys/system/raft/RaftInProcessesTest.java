@@ -58,8 +58,7 @@ final class RaftInProcessesTest {
     assertThat(processes).hasSize(6);
     processes.forEach(RaftInProcessesTest::awaitEnd);
     assertFree(ports);
-    assertThat(names(folder)).containsExactly("registry", "run");
-    assertThat(names(folder.resolve("registry"))).isEmpty();
+    assertThat(names(folder)).containsExactly("run");
     assertThat(names(folder.resolve("run")))
         .containsExactly(
             "n1", "n1.events", "n1.log", "n2", "n2.events", "n2.log", "n3", "n3.events", "n3.log");
@@ -100,7 +99,7 @@ final class RaftInProcessesTest {
   }
 
   static ProcessOptions options(Path folder, int nodes) {
-    return ProcessOptions.of(folder.resolve("run"), nodes, folder.resolve("registry"));
+    return ProcessOptions.of(folder.resolve("run"), nodes);
   }
 
   static ProcessCluster start(ProcessOptions options) throws IOException {

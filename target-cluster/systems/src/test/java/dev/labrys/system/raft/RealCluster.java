@@ -55,9 +55,7 @@ record RealCluster(MachineCluster<?> cluster, RaftNodes raft) implements AutoClo
       case PROCESSES -> {
         ProcessCluster processes =
             ProcessCluster.start(
-                ProcessOptions.of(folder.resolve("run"), 3, folder.resolve("registry"))
-                    .withLinks(links)
-                    .providing(provisions),
+                ProcessOptions.of(folder.resolve("run"), 3).withLinks(links).providing(provisions),
                 RaftProgram.ofThisJvm("test", options));
         yield new RealCluster(
             processes,
