@@ -44,7 +44,9 @@ public record AccessCheck(Optional<String> problem, Optional<NodeStatus> status)
     SequencedMap<NodeId, Address> nodes = new LinkedHashMap<>(all);
     nodes.putFirst(node, address);
     try (Client client = program.client(nodes, Client.Routing.LEADER)) {
-      program.checkAccess(node, address);
+      if (program instanceof Program.KeyPrefix keys) {
+        keys.checkAccess(node, address);
+      }
       if (isLockable) {
         ClusterLock.read(client);
       }

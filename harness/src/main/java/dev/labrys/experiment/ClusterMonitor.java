@@ -52,21 +52,25 @@ final class ClusterMonitor implements AutoCloseable {
   }
 
   void start() {
-    Runbook runbook = cluster.runbook();
+    Runbook runbook = Runbook.of(cluster);
     runbook
         .startTimeout()
         .ifPresent(limit -> recorder.record(new Entry.StartTimeout(limit.toNanos())));
     if (!runbook.versions().isEmpty()) {
       cluster.nodes().forEach(node -> recordVersion(node, runbook.initial()));
-      cluster.onReleaseChange(this::recordVersion);
+      cluster.as(Cluster.Operated.class).onReleaseChange(this::recordVersion);
     }
-    cluster.onTriggeredCrash(node -> recorder.record(new Entry.TriggerFired(node.name())));
-    cluster.onDamage((node, effect) -> recorder.record(new Entry.Damaged(node.name(), effect)));
-    cluster.onRepair(node -> {
-      // The failed start must precede the repair in the record.
-      recordFailures(node);
-      recorder.record(new Entry.Repaired(node.name()));
-    });
+    if (cluster instanceof Cluster.Triggers triggers) {
+      triggers.onTriggeredCrash(node -> recorder.record(new Entry.TriggerFired(node.name())));
+    }
+    if (cluster instanceof Cluster.Storage storage) {
+      storage.onDamage((node, effect) -> recorder.record(new Entry.Damaged(node.name(), effect)));
+      storage.onRepair(node -> {
+        // The failed start must precede the repair in the record.
+        recordFailures(node);
+        recorder.record(new Entry.Repaired(node.name()));
+      });
+    }
     cluster.nodes().forEach(node -> poll(node, timeline.nowNanos()));
   }
 
@@ -74,7 +78,7 @@ final class ClusterMonitor implements AutoCloseable {
     // An exit of the previous version must precede this in the record.
     recordFailures(node);
     recorder.record(
-        new Entry.VersionStarted(node.name(), cluster.runbook().version(release).name()));
+        new Entry.VersionStarted(node.name(), Runbook.of(cluster).version(release).name()));
   }
 
   private void poll(NodeId node, long dueNanos) {
@@ -90,7 +94,7 @@ final class ClusterMonitor implements AutoCloseable {
           observe(node);
         },
         failure -> {
-          long next = timeline.nowNanos() + cluster.pollInterval().toNanos();
+          long next = timeline.nowNanos() + cluster.constraints().pollInterval().toNanos();
           timeline.at(next, () -> poll(node, next));
           if (failure.orElse(null) instanceof RuntimeException bug) {
             throw bug;
@@ -118,9 +122,12 @@ final class ClusterMonitor implements AutoCloseable {
   }
 
   private void recordFailures(NodeId node) {
+    if (!(cluster instanceof Cluster.Supervised supervised)) {
+      return;
+    }
     Watch watch = watch(node);
     synchronized (watch) {
-      for (UnexpectedExit exit : cluster.takeUnexpectedExits(node)) {
+      for (UnexpectedExit exit : supervised.takeUnexpectedExits(node)) {
         String excerpt = CrashPatterns.excerpt(exit.output());
         recorder.record(
             new Entry.Exited(
@@ -128,14 +135,14 @@ final class ClusterMonitor implements AutoCloseable {
                 new UnexpectedExit(exit.code(), exit.isMemoryKill(), excerpt, exit.start())));
       }
       long nowNanos = timeline.nowNanos();
-      takeCrashLine(node)
+      takeCrashLine(supervised, node)
           .ifPresent(line ->
               recorder.record(new Entry.CrashLogged(node.name(), line, watch.searchedNanos)));
       watch.searchedNanos = nowNanos;
     }
   }
 
-  private Optional<String> takeCrashLine(NodeId node) {
+  private static Optional<String> takeCrashLine(Cluster.Supervised cluster, NodeId node) {
     try {
       return cluster.takeCrashLine(node).map(LogTail::truncateLine);
     } catch (IOException e) {

@@ -47,20 +47,24 @@ record ProgramConnector(Program program, Cluster cluster, Duration timeout, Time
 
   @Override
   public boolean readsLocally(String model) {
-    return program.readsLocally(model);
+    return program instanceof Program.Replicas replicas && replicas.readsLocally(model);
   }
 
   @Override
   public ClientPool connectLocally(
       List<NodeId> nodes, OperationRecorder recorder, ClientPool.Listener listener) {
     List<Client> clients =
-        nodes.stream().map(node -> program.localClient(node, address(node))).toList();
+        nodes.stream()
+            .map(node -> program.as(Program.Replicas.class).localClient(node, address(node)))
+            .toList();
     return pool(clients, recorder, listener);
   }
 
   @Override
   public Optional<ReplicaHash> hash(NodeId node) throws IOException {
-    return program.hash(node, _ -> address(node));
+    return program instanceof Program.Replicas replicas
+        ? replicas.hash(node, _ -> address(node))
+        : Optional.empty();
   }
 
   private ClientPool pool(
@@ -80,6 +84,6 @@ record ProgramConnector(Program program, Cluster cluster, Duration timeout, Time
   }
 
   private Address address(NodeId node) {
-    return cluster.address(node, new Party.Clients());
+    return cluster.as(Cluster.Addressable.class).address(node, new Party.Clients());
   }
 }

@@ -5,6 +5,7 @@ import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.RealTimeline;
 import dev.labrys.experiment.audit.Connector;
 import dev.labrys.experiment.host.HostMonitor;
@@ -267,10 +268,11 @@ final class RealRun {
       started.recordMilestones(experiment.cluster().tested().logPatterns(), recorder);
       remarkOnMissingStatuses(recorder);
       started.trimmedLogs().forEach(remark -> recorder.record(new Entry.Remark(remark)));
-      started
-          .program()
-          .malformedStatuses()
-          .forEach(reason -> recorder.record(new Entry.Deviation(reason)));
+      if (started.program() instanceof Program.Diagnostics diagnostics) {
+        diagnostics
+            .malformedStatuses()
+            .forEach(reason -> recorder.record(new Entry.Deviation(reason)));
+      }
       if (bug.get() != null) {
         recorder.record(new Entry.Deviation("the harness failed: " + bug.get()));
       }

@@ -203,7 +203,7 @@ final class RunPhases implements ClientPool.Listener {
     finish(load);
     if (!plan.ending().permanent().isEmpty()) {
       // The record must show that those nodes are back before the audit ends.
-      clock.advance(cluster.pollInterval().toNanos());
+      clock.advance(cluster.constraints().pollInterval().toNanos());
     }
   }
 
@@ -230,7 +230,8 @@ final class RunPhases implements ClientPool.Listener {
 
   private boolean mayEndEarly() {
     return experiment.nemesis().plan().ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED
-        && quiet.hasRecovered(timeline.nowNanos() - 2 * cluster.pollInterval().toNanos());
+        && quiet.hasRecovered(
+            timeline.nowNanos() - 2 * cluster.constraints().pollInterval().toNanos());
   }
 
   private void onPlanFinished() {
@@ -269,7 +270,9 @@ final class RunPhases implements ClientPool.Listener {
               }
             }));
     long deadlineNanos =
-        timeline.nowNanos() + HEAL_TIMEOUT_NANOS + cluster.maxRestartDelay().toNanos();
+        timeline.nowNanos()
+            + HEAL_TIMEOUT_NANOS
+            + cluster.constraints().maxRestartDelay().toNanos();
     await(() -> healing.isDone() || timeline.nowNanos() > deadlineNanos);
     if (!healing.isDone()) {
       throw new IOException("the faults were not healed within five minutes");

@@ -103,7 +103,10 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
   private static void requireAccess(Program program, Cluster cluster) throws IOException {
     for (NodeId node : cluster.nodes()) {
       try {
-        program.checkAccess(node, cluster.address(node, new Party.Clients()));
+        if (program instanceof Program.KeyPrefix keys) {
+          keys.checkAccess(
+              node, cluster.as(Cluster.Addressable.class).address(node, new Party.Clients()));
+        }
       } catch (IOException e) {
         throw new IOException("cannot use %s: %s".formatted(node, e.getMessage()), e);
       }
@@ -143,7 +146,8 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
     IOException lastFailure = new IOException("the cluster has no nodes");
     for (Map.Entry<NodeId, Address> node : nodes.entrySet()) {
       try {
-        return program.removeKeys(node.getKey(), node.getValue());
+        return program instanceof Program.KeyPrefix keys
+            && keys.removeKeys(node.getKey(), node.getValue());
       } catch (IOException e) {
         lastFailure = e;
       }

@@ -9,6 +9,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.Tolerance;
@@ -262,6 +263,7 @@ final class SimulatedRun {
                   cluster.program(), cluster, experiment.load().timeout(), cluster.fibers()));
       cluster
           .program()
+          .as(Program.Diagnostics.class)
           .malformedStatuses()
           .forEach(reason -> recorder.record(new Entry.AdapterFailed(reason)));
     }

@@ -91,7 +91,7 @@ public final class StartedCluster implements AutoCloseable {
     if (!runbook.setup().isEmpty()) {
       // Creating a client starts the gateways.
       try (Client _ = client(program, cluster, 0, Routing.LEADER)) {
-        runbook.perform(runbook.setup(), cluster.nodes().stream().map(cluster::access).toList());
+        runbook.perform(runbook.setup(), Runbook.nodesOf(cluster));
       }
     }
   }
@@ -107,9 +107,15 @@ public final class StartedCluster implements AutoCloseable {
 
   /// Returns the version that the system reports and the identity of its image, if there are any.
   Optional<String> version() {
-    NodeId first = cluster.nodes().getFirst();
+    Address first =
+        cluster
+            .as(Cluster.Addressable.class)
+            .address(cluster.nodes().getFirst(), new Party.Clients());
     Optional<String> reported =
-        program.version(_ -> cluster.address(first, new Party.Clients())).map(String::strip);
+        program
+            .find(Program.Diagnostics.class)
+            .flatMap(diagnostics -> diagnostics.version(_ -> first))
+            .map(String::strip);
     return Stream.concat(reported.stream(), image.map(name -> "image " + name).stream())
         .reduce((version, name) -> version + ", " + name);
   }
@@ -117,8 +123,8 @@ public final class StartedCluster implements AutoCloseable {
   /// Records the first crash message in each log that could not be followed during the run.
   void recordLoggedCrashes(RunRecorder recorder) throws IOException {
     for (NodeId node : cluster.nodes()) {
-      if (!program.crashMessages().isEmpty() && cluster.liveLog(node).isEmpty()) {
-        Optional<Path> file = cluster.log(node);
+      if (!program.crashMessages().isEmpty() && !(cluster instanceof Cluster.Supervised)) {
+        Optional<Path> file = cluster.as(Cluster.Logs.class).log(node);
         if (file.isPresent()) {
           new NodeLog(file.get(), program.crashMessages())
               .takeCrashLine()
@@ -136,7 +142,7 @@ public final class StartedCluster implements AutoCloseable {
       return;
     }
     for (NodeId node : cluster.nodes()) {
-      Optional<Path> log = cluster.log(node).filter(Files::exists);
+      Optional<Path> log = cluster.as(Cluster.Logs.class).log(node).filter(Files::exists);
       if (log.isPresent()) {
         patterns
             .count(log.get())
@@ -154,7 +160,8 @@ public final class StartedCluster implements AutoCloseable {
   List<String> trimmedLogs() {
     List<String> remarks = new ArrayList<>();
     for (NodeId node : cluster.nodes()) {
-      long removed = cluster.liveLog(node).map(NodeLog::removedBytes).orElse(0L);
+      long removed =
+          cluster instanceof Cluster.Local local ? local.liveLog(node).removedBytes() : 0;
       if (removed > 0) {
         remarks.add(
             "the log of %s exceeded %d MiB: %d MiB were removed from its middle"
@@ -173,7 +180,9 @@ public final class StartedCluster implements AutoCloseable {
     List<NodeId> nodes = new ArrayList<>(cluster.nodes());
     Collections.rotate(nodes, -(number % nodes.size()));
     SequencedMap<NodeId, Address> addresses = new LinkedHashMap<>();
-    nodes.forEach(node -> addresses.put(node, cluster.address(node, new Party.Clients())));
+    nodes.forEach(node ->
+        addresses.put(
+            node, cluster.as(Cluster.Addressable.class).address(node, new Party.Clients())));
     return program.client(addresses, routing);
   }
 

@@ -8,6 +8,7 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.container.ComposeCluster;
 import dev.labrys.cluster.host.Await;
@@ -74,7 +75,8 @@ final class WipeCheck {
       for (Action action : write(Workloads.named(workload))) {
         for (NodeId node : cluster.nodes()) {
           reads.add(new Read(action, node, false));
-          if (started.program().readsLocally(action.model())) {
+          if (started.program() instanceof Program.Replicas replicas
+              && replicas.readsLocally(action.model())) {
             reads.add(new Read(action, node, true));
           }
         }
@@ -209,7 +211,10 @@ final class WipeCheck {
     return read.isLocal()
         ? started
             .program()
-            .localClient(read.node(), cluster.address(read.node(), new Party.Clients()))
+            .as(Program.Replicas.class)
+            .localClient(
+                read.node(),
+                cluster.as(Cluster.Addressable.class).address(read.node(), new Party.Clients()))
         : started.client(cluster.nodes().indexOf(read.node()), Client.Routing.LEADER);
   }
 

@@ -188,10 +188,10 @@ final class SecuredClusterTest {
     Path log = secrets.resolve("n3.log");
 
     try (Closeable _ = (Closeable) program) {
-      program.checkAccess(NodeId.numbered(3), node);
+      program.as(Program.KeyPrefix.class).checkAccess(NodeId.numbered(3), node);
       // Any request with the token would extend its lifetime.
       Thread.sleep(Duration.ofMillis(3_200));
-      program.checkAccess(NodeId.numbered(3), node);
+      program.as(Program.KeyPrefix.class).checkAccess(NodeId.numbered(3), node);
     }
 
     assertThat(log).content().contains("invalid auth token");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
@@ -78,6 +79,7 @@ final class ComposeRunTest {
       Path etcd =
           workspace
               .program(Systems.named("etcd"), SystemSettings.of(Deployment.CONTAINERS))
+              .as(Program.Portable.class)
               .hostPaths()
               .stream()
               .filter(path -> Files.exists(path.resolve("bin/etcd")))

@@ -90,7 +90,7 @@ final class CommandFaults {
   private Runbook.Command draw(Runbook.Declaration name, TargetResolver random)
       throws MissedException {
     Map<String, List<Runbook.Command>> families =
-        cluster.runbook().commands().stream()
+        Runbook.of(cluster).commands().stream()
             .filter(command -> name.selects(command.declared()))
             .collect(
                 Collectors.groupingBy(
@@ -105,12 +105,12 @@ final class CommandFaults {
     timeline.perform(
         "%s on %s".formatted(own.command.declared(), own.node),
         Reconciler.TIMEOUT + timeoutNanos(),
-        () -> task.perform(cluster.access(own.node)),
+        () -> task.perform(cluster.as(Cluster.Operated.class).access(own.node)),
         onDone);
   }
 
   private long timeoutNanos() {
-    return cluster.runbook().timeout().toNanos();
+    return Runbook.of(cluster).timeout().toNanos();
   }
 
   private void afterCommand(Active own, Optional<Exception> failure) {

@@ -101,7 +101,8 @@ final class ConditionWatcher implements PlanEnvironment.Watch {
     }
     return Observation.of(
         statuses,
-        statuses.size() == nodes.size() && !cluster.owesReplies(),
+        statuses.size() == nodes.size()
+            && !(cluster instanceof Cluster.Stepping steps && steps.owesReplies()),
         operations.getAsLong());
   }
 }

@@ -26,14 +26,14 @@ final class EvidenceRecorder {
 
   /// Records that `node` is about to run.
   void beforeStart(NodeId node) {
-    if (cluster.observesProcesses()) {
+    if (cluster.constraints().observesProcesses()) {
       record(node, NodeState.RUNNING);
     }
   }
 
   /// Records the actual state of `node` after an attempt to stop or pause it.
   void afterHalt(NodeId node) throws IOException {
-    if (cluster.observesProcesses()) {
+    if (cluster.constraints().observesProcesses()) {
       try {
         record(node, cluster.state(node));
       } catch (UncheckedIOException e) {

@@ -312,7 +312,8 @@ public enum FaultKind {
           .needs(Capability.TRANSFER_LEADERSHIP)
           .effects(FaultEffect.TRANSFERS_LEADERSHIP)
           .resolvedBy(TargetResolver::follower)
-          .request((cluster, targets) -> cluster.transfer(targets.iterator().next()))
+          .request((cluster, targets) ->
+              cluster.as(Cluster.Leadership.class).transfer(targets.iterator().next()))
           .phrases("the leader is asked to transfer leadership to %s", "")),
   SNAPSHOT(
       define("Makes the target take a snapshot and compact its log")
@@ -561,7 +562,7 @@ public enum FaultKind {
 
   private static void campaign(Cluster cluster, Set<NodeId> targets) throws IOException {
     for (NodeId node : targets) {
-      cluster.campaign(node);
+      cluster.as(Cluster.Stepping.class).campaign(node);
     }
   }
 
@@ -573,7 +574,7 @@ public enum FaultKind {
     List<IOException> refusals = new ArrayList<>();
     for (NodeId node : targets) {
       try {
-        cluster.takeSnapshot(node);
+        cluster.as(Cluster.Snapshots.class).takeSnapshot(node);
       } catch (IOException e) {
         refusals.add(e);
       }

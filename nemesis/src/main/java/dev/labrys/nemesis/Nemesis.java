@@ -306,11 +306,13 @@ public final class Nemesis {
   }
 
   private void begin(int entry, Fault fault) throws MissedException {
-    if (cluster.maxRestartDelay().isPositive() && isAwaitingRestart(fault)) {
+    if (cluster.constraints().maxRestartDelay().isPositive() && isAwaitingRestart(fault)) {
       throw new MissedException("the target has not been restarted yet");
     }
     // Removals that can't be superseded would queue up faster than a server accepts them.
-    if (fault.changesMembers() && cluster.completesRemovals() && reconciler.isChangingMembers()) {
+    if (fault.changesMembers()
+        && cluster.as(Cluster.Membership.class).completesRemovals()
+        && reconciler.isChangingMembers()) {
       throw new MissedException("an earlier membership change is still in progress");
     }
     if (!fault.changesMembers() && isBacklogged(fault)) {
@@ -322,10 +324,11 @@ public final class Nemesis {
     if (combined.members().isEmpty()) {
       throw new MissedException("no member would be left");
     }
-    if (cluster.minUntouched() > 0 && untouchedWith(all) < cluster.minUntouched()) {
+    if (cluster.constraints().minUntouched() > 0
+        && untouchedWith(all) < cluster.constraints().minUntouched()) {
       throw new MissedException(
           "together with the other faults, it would leave fewer than %d healthy nodes"
-              .formatted(cluster.minUntouched()));
+              .formatted(cluster.constraints().minUntouched()));
     }
     inForce.put(entry, fault);
     report(entry, FaultPhase.BEGINS, fault, "");
@@ -361,7 +364,8 @@ public final class Nemesis {
   private void afterInjection(int entry, Fault fault, List<String> failures) {
     boolean isOnTime = inForce.containsKey(entry);
     String reason = String.join("; ", failures);
-    boolean mayBeSuperseded = fault.changesMembers() && !cluster.completesRemovals();
+    boolean mayBeSuperseded =
+        fault.changesMembers() && !cluster.as(Cluster.Membership.class).completesRemovals();
     if (!isOnTime && (mayBeSuperseded || !failures.isEmpty())) {
       report(
           entry,
@@ -403,7 +407,8 @@ public final class Nemesis {
   private void afterHealing(int entry, Fault healed, List<String> failures) {
     healing.remove(entry);
     if (failures.isEmpty()) {
-      String remarks = String.join("; ", cluster.takeRemarks());
+      String remarks =
+          cluster instanceof Cluster.Remarks notes ? String.join("; ", notes.takeRemarks()) : "";
       report(entry, FaultPhase.HEALED, healed, remarks);
     } else {
       unhealed.put(entry, healed);

@@ -3,6 +3,7 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.record.Entry.AdminOperation;
 import dev.labrys.record.FaultEffect;
@@ -141,7 +142,7 @@ final class Reconciler {
       if (!state.equals(before.nodes().get(node))) {
         if (state.process() != DesiredState.ProcessState.RUNNING
             && state.process() != DesiredState.ProcessState.PAUSED) {
-          cluster.expectHalt(node);
+          cluster.find(Cluster.AbortableStart.class).ifPresent(start -> start.expectHalt(node));
         }
         set(node, () -> reconcile(node, state), tally.expect(node.name()));
       } else if (dirtyNodes.contains(node)) {
@@ -204,8 +205,8 @@ final class Reconciler {
 
   private long nodeTimeout() {
     return TIMEOUT
-        + cluster.maxRestartDelay().toNanos()
-        + cluster.runbook().startTimeout().map(Duration::toNanos).orElse(0L);
+        + cluster.constraints().maxRestartDelay().toNanos()
+        + Runbook.of(cluster).startTimeout().map(Duration::toNanos).orElse(0L);
   }
 
   private DesiredState.Node state(NodeId node) {
@@ -220,7 +221,9 @@ final class Reconciler {
         TIMEOUT,
         () -> {
           cluster.network(state.links());
-          cluster.setTactics(state.tactics());
+          if (cluster instanceof Cluster.Stepping || !state.tactics().isEmpty()) {
+            cluster.as(Cluster.Stepping.class).setTactics(state.tactics());
+          }
           evidence.afterNetworkChange();
         },
         failure -> {
@@ -253,7 +256,7 @@ final class Reconciler {
         TIMEOUT,
         () -> {
           hasLeader.set(cluster.leader().isPresent());
-          isConfirmed.set(cluster.members(members, state.learners()));
+          isConfirmed.set(cluster.as(Cluster.Membership.class).members(members, state.learners()));
         },
         failure -> {
           if (hasLeader.get()) {
@@ -275,7 +278,8 @@ final class Reconciler {
                         new TimeoutException("timed out changing the membership to " + members))));
           } else {
             timeline.at(
-                timeline.nowNanos() + cluster.pollInterval().toNanos(), this::requestMembers);
+                timeline.nowNanos() + cluster.constraints().pollInterval().toNanos(),
+                this::requestMembers);
           }
         });
   }
@@ -333,7 +337,9 @@ final class Reconciler {
   /// After a failed write, some servers log a crash and stop serving instead of exiting. They are
   /// restarted like those that exit.
   private boolean hasDisabledItself(NodeId node) throws IOException {
-    return nodesWithFailedWrites.contains(node) && cluster.mayHaveDisabledItself(node);
+    return nodesWithFailedWrites.contains(node)
+        && cluster instanceof Cluster.Storage storage
+        && storage.mayHaveDisabledItself(node);
   }
 
   private void halt(NodeId node, NodeAction action, DesiredState.Node state) throws IOException {

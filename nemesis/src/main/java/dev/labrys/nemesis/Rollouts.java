@@ -66,7 +66,7 @@ final class Rollouts {
     this.nemesis = nemesis;
     this.cluster = cluster;
     this.timeline = timeline;
-    this.common = cluster.runbook().initial();
+    this.common = Runbook.of(cluster).initial();
   }
 
   void add(Request request) {
@@ -104,13 +104,13 @@ final class Rollouts {
     } else {
       boolean isFirst = obstacle.isEmpty() && allHave(release.other());
       perform(
-          isFirst ? cluster.runbook().version(release).before() : List.of(),
+          isFirst ? Runbook.of(cluster).version(release).before() : List.of(),
           () -> restart(request, request.entry(), pending));
     }
   }
 
   private Release releaseOf(NodeId node) {
-    Release initial = cluster.runbook().initial();
+    Release initial = Runbook.of(cluster).initial();
     return changed.contains(node) ? initial.other() : initial;
   }
 
@@ -121,7 +121,7 @@ final class Rollouts {
   /// Performs the vendor's steps. Going on without them would blame the system for an unsupported
   /// procedure.
   private void perform(List<Runbook.Step> steps, Runnable next) {
-    Runbook runbook = cluster.runbook();
+    Runbook runbook = Runbook.of(cluster);
     timeline.perform(
         LANE,
         Reconciler.TIMEOUT + 2 * runbook.timeout().toNanos(),
@@ -129,7 +129,7 @@ final class Rollouts {
           hasStatus =
               hasStatus
                   || cluster.nodes().stream().anyMatch(node -> cluster.status(node).isPresent());
-          runbook.perform(steps, cluster.nodes().stream().map(cluster::access).toList());
+          runbook.perform(steps, Runbook.nodesOf(cluster));
         },
         failure -> {
           if (failure.isPresent()) {
@@ -159,7 +159,7 @@ final class Rollouts {
     if (!changed.remove(node)) {
       changed.add(node);
     }
-    cluster.select(node, request.release());
+    cluster.as(Cluster.Operated.class).select(node, request.release());
     Runnable next =
         pending.size() == 1
             ? () -> complete(request.release())
@@ -171,7 +171,7 @@ final class Rollouts {
           if (!failures.isEmpty()) {
             fail(node + " could not be restarted");
           }
-          long startNanos = cluster.runbook().startTimeout().orElse(Duration.ZERO).toNanos();
+          long startNanos = Runbook.of(cluster).startTimeout().orElse(Duration.ZERO).toNanos();
           awaitRejoin(node, timeline.nowNanos() + Math.max(MAX_REJOIN_NANOS, startNanos), next);
         });
   }
@@ -186,7 +186,7 @@ final class Rollouts {
                 cluster.state(node) == NodeState.RUNNING
                     && (hasStatus
                         ? cluster.status(node).isPresent() && cluster.leader().isPresent()
-                        : cluster.access(node).acceptsClients())),
+                        : cluster.as(Cluster.Operated.class).access(node).acceptsClients())),
         _ -> {
           if (hasRejoined.get() || obstacle.isPresent() || timeline.nowNanos() >= deadlineNanos) {
             next.run();
@@ -203,7 +203,7 @@ final class Rollouts {
     boolean hasMoved = obstacle.isEmpty() && common != release && allHave(release);
     if (hasMoved) {
       common = release;
-      steps.addAll(cluster.runbook().version(release).after());
+      steps.addAll(Runbook.of(cluster).version(release).after());
     }
     if (!steps.isEmpty()) {
       steps.addFirst(

@@ -26,23 +26,25 @@ final class StepWatcher implements PlanEnvironment.Watch {
   @Override
   public void await(long deadlineNanos, Consumer<Boolean> onDone) {
     AtomicBoolean isDone = new AtomicBoolean();
-    cluster.afterNext(
-        condition.situation(),
-        (actor, peer) ->
-            environment.at(
-                environment.nowNanos(),
-                () -> {
-                  if (!isDone.getAndSet(true)) {
-                    bindings =
-                        Map.of(
-                            Target.Role.ACTOR,
-                            Target.of(List.of(actor)),
-                            Target.Role.PEER,
-                            Target.of(List.of(peer)));
-                    recorder.accept(new Entry.ConditionMet(condition.toString()));
-                    onDone.accept(true);
-                  }
-                }));
+    cluster
+        .as(Cluster.Stepping.class)
+        .afterNext(
+            condition.situation(),
+            (actor, peer) ->
+                environment.at(
+                    environment.nowNanos(),
+                    () -> {
+                      if (!isDone.getAndSet(true)) {
+                        bindings =
+                            Map.of(
+                                Target.Role.ACTOR,
+                                Target.of(List.of(actor)),
+                                Target.Role.PEER,
+                                Target.of(List.of(peer)));
+                        recorder.accept(new Entry.ConditionMet(condition.toString()));
+                        onDone.accept(true);
+                      }
+                    }));
     environment.at(
         deadlineNanos,
         () -> {

@@ -9,14 +9,13 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
-import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.node.Situation;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// A cluster that fails some operations on demand.
-final class UnreliableCluster implements Cluster {
+final class UnreliableCluster
+    implements Cluster, Cluster.Leadership, Cluster.Membership, Cluster.Operated, Cluster.Stepping {
   private final Cluster cluster;
   private Map<DirectedLink, LinkState> links = Map.of();
   private int refusals;
@@ -156,13 +156,13 @@ final class UnreliableCluster implements Cluster {
   @Override
   public void transfer(NodeId node) throws IOException {
     maybeFail();
-    cluster.transfer(node);
+    cluster.as(Leadership.class).transfer(node);
   }
 
   @Override
-  public boolean members(SortedSet<NodeId> members) throws IOException {
+  public boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException {
     maybeFail();
-    return cluster.members(members);
+    return cluster.as(Membership.class).members(voters, learners);
   }
 
   @Override
@@ -180,22 +180,30 @@ final class UnreliableCluster implements Cluster {
   }
 
   @Override
-  public Address address(NodeId node, Party viewer) {
-    return cluster.address(node, viewer);
-  }
-
-  @Override
-  public Optional<Path> log(NodeId node) {
-    return cluster.log(node);
-  }
-
-  @Override
   public void close() throws IOException {
     cluster.close();
   }
 
   @Override
   public void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
-    cluster.afterNext(situation, listener);
+    cluster.as(Stepping.class).afterNext(situation, listener);
   }
+
+  @Override
+  public void setTactics(List<Tactic> tactics) {
+    cluster.as(Stepping.class).setTactics(tactics);
+  }
+
+  @Override
+  public void campaign(NodeId node) throws IOException {
+    cluster.as(Stepping.class).campaign(node);
+  }
+
+  @Override
+  public boolean owesReplies() {
+    return cluster.as(Stepping.class).owesReplies();
+  }
+
+  @Override
+  public void onReleaseChange(BiConsumer<NodeId, Release> listener) {}
 }

@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The nodes of one system, and the operations on them: the common interface of simulated clusters,
-/// local processes and containers.
+/// local processes and containers. What only some clusters can do is in the nested interfaces.
 ///
 /// A cluster is used by a single thread, except that actions on different nodes and network changes
 /// may run concurrently. Closing it terminates all nodes and removes everything that the cluster
 /// created outside its data folders; closing it again has no effect.
-public interface Cluster extends AutoCloseable {
+public interface Cluster extends Extensible, AutoCloseable {
 
   /// Returns all nodes in order, regardless of their state.
   List<NodeId> nodes();
@@ -32,29 +32,13 @@ public interface Cluster extends AutoCloseable {
   /// Returns the capabilities found on this machine when the cluster was created.
   Capabilities capabilities();
 
-  /// Returns the number of nodes that must remain unaffected by faults and connected to each other.
-  default int minUntouched() {
-    return 0;
+  /// Returns the constraints under which this cluster is operated.
+  default Constraints constraints() {
+    return Constraints.DEFAULT;
   }
 
   /// Returns the state of `node`. A node that exited on its own is [NodeState#STOPPED].
   NodeState state(NodeId node);
-
-  /// Returns whether [#state] is observed, and not merely inferred from commands that succeeded.
-  default boolean observesProcesses() {
-    return true;
-  }
-
-  /// Returns how long a supervisor, such as Kubernetes, may delay the start of a node. This time is
-  /// added to the timeouts for healing.
-  default Duration maxRestartDelay() {
-    return Duration.ZERO;
-  }
-
-  /// Returns the unexpected exits of `node` since the last call. Thread-safe.
-  default List<UnexpectedExit> takeUnexpectedExits(NodeId node) {
-    return List.of();
-  }
 
   /// Performs `action` on `node`, and returns once the node is in the state given by
   /// [NodeAction#after].
@@ -88,115 +72,8 @@ public interface Cluster extends AutoCloseable {
   /// @throws UnsupportedOperationException if a required capability is missing
   void setConditions(NodeId node, NodeConditions conditions) throws IOException;
 
-  /// Sets the listener for each node that a [CrashTrigger] crashes. It may be called on any thread.
-  default void onTriggeredCrash(Consumer<NodeId> listener) {}
-
-  /// Sets the listener for each node whose files a fault has changed. It is called on any thread,
-  /// before the node is started again.
-  default void onDamage(BiConsumer<NodeId, FaultEffect> listener) {}
-
-  /// Sets the listener for each node that has refused to start with damaged files. It is called on
-  /// any thread, after they have been restored and before the node is started again.
-  default void onRepair(Consumer<NodeId> listener) {}
-
-  /// Returns the notes for the user that have accumulated since the last call. They describe events
-  /// other than injected faults, for example that a node rejected corrupted files and had them
-  /// restored.
-  default List<String> takeRemarks() {
-    return List.of();
-  }
-
-  /// Asks the cluster to make `node` the leader. Returns once it is the leader or the request has
-  /// been sent.
-  ///
-  /// @throws IOException if no node is reachable or the cluster rejects the request
-  /// @throws UnsupportedOperationException if leadership transfer is not supported
-  default void transfer(NodeId node) throws IOException {
-    capabilities().require(Capability.TRANSFER_LEADERSHIP);
-  }
-
-  /// Asks `node` to take a snapshot and compact its log. Returns once the request has been sent.
-  ///
-  /// @throws IOException if the node has certainly not begun a snapshot
-  /// @throws UnsupportedOperationException if such requests are not supported
-  default void takeSnapshot(NodeId node) throws IOException {
-    capabilities().require(Capability.TAKE_SNAPSHOTS);
-  }
-
-  /// Requests a membership change to exactly the given nodes. The caller retries until this returns
-  /// `true`.
-  ///
-  /// @return whether the membership change is complete
-  /// @throws IOException if no node is reachable
-  /// @throws UnsupportedOperationException if membership changes are not supported
-  default boolean members(SortedSet<NodeId> members) throws IOException {
-    capabilities().require(Capability.CHANGE_MEMBERS);
-    return false;
-  }
-
-  /// Requests a membership change like [#members(SortedSet)], in which some other nodes stay as
-  /// learners.
-  default boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException {
-    if (!learners.isEmpty()) {
-      capabilities().require(Capability.DEMOTE_VOTERS);
-    }
-    return members(voters);
-  }
-
-  /// Returns whether a removal that has been requested is completed even if a later request asks
-  /// for the node again.
-  default boolean completesRemovals() {
-    return false;
-  }
-
-  /// Asks `node` to start an election. Returns once the request has been sent.
-  ///
-  /// @throws IOException if the node is down
-  default void campaign(NodeId node) throws IOException {
-    capabilities().require(Capability.START_ELECTIONS);
-  }
-
-  /// Returns what operators can do to this cluster.
-  default Runbook runbook() {
-    return Runbook.NONE;
-  }
-
-  /// Returns `node` as the tasks of the [#runbook] reach it.
-  default Runbook.Node access(NodeId node) {
-    return new Runbook.RemoteNode(this, node);
-  }
-
-  /// Selects the release that `node` runs from its next start. Does not block.
-  default void select(NodeId node, Release release) {
-    capabilities().require(Capability.CHANGE_VERSIONS);
-  }
-
-  /// Sets the listener for each node that starts with another release than before. It may be called
-  /// on any thread.
-  default void onReleaseChange(BiConsumer<NodeId, Release> listener) {}
-
-  /// Sets the tactics of the adversary, replacing those set before.
-  default void setTactics(List<Tactic> tactics) {
-    if (!tactics.isEmpty()) {
-      capabilities().require(Capability.OBSERVE_STEPS);
-    }
-  }
-
-  /// Calls `listener` once, right after the next step that reaches a situation, with the two nodes
-  /// that it concerns most.
-  ///
-  /// @param situation empty for any step that handles a message
-  default void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
-    capabilities().require(Capability.OBSERVE_STEPS);
-  }
-
   /// Returns the status that `node` reports; empty if the request times out or is not supported.
   Optional<NodeStatus> status(NodeId node);
-
-  /// Returns how often a run should ask for the [#status] of each node.
-  default Duration pollInterval() {
-    return Duration.ofMillis(100);
-  }
 
   /// Returns the leader. If several nodes claim leadership, returns the one with the highest term.
   default Optional<NodeId> leader() {
@@ -212,48 +89,165 @@ public interface Cluster extends AutoCloseable {
     return leader;
   }
 
-  /// Returns the address at which `viewer` reaches `node`. It is stable until the cluster is
-  /// closed.
-  ///
-  /// @throws UnsupportedOperationException if nodes have no addresses, as in a simulation
-  Address address(NodeId node, Party viewer);
-
-  /// Returns the locally visible processes of all running nodes. Defaults to all descendants of
-  /// this JVM.
-  default Stream<ProcessHandle> processes() {
-    return ProcessHandle.current().descendants();
-  }
-
-  /// Returns the log file of `node`, if there is one.
-  Optional<Path> log(NodeId node);
-
-  /// Returns the log of `node` if this cluster captures and trims it while the node runs.
-  default Optional<NodeLog> liveLog(NodeId node) {
-    return Optional.empty();
-  }
-
-  /// Returns the next line with one of the [Program#crashMessages] that `node` has logged.
-  default Optional<String> takeCrashLine(NodeId node) throws IOException {
-    Optional<NodeLog> log = liveLog(node);
-    return log.isPresent() ? log.get().takeCrashLine() : Optional.empty();
-  }
-
-  /// Announces that `node` will be stopped, so that an earlier start need not wait until it is
-  /// ready. Some servers are ready only once they reach a quorum. This method must not block.
-  default void expectHalt(NodeId node) {}
-
-  /// Returns whether a node that promises to answer every request is known to have one pending.
-  default boolean owesReplies() {
-    return false;
-  }
-
-  /// Returns whether a node whose writes were made to fail may have stopped serving without an
-  /// exit.
-  default boolean mayHaveDisabledItself(NodeId node) throws IOException {
-    Optional<NodeLog> log = liveLog(node);
-    return log.isPresent() && log.get().hasCrashLine();
-  }
-
   @Override
   void close() throws IOException;
+
+  /// What a run must take into account when it operates a cluster.
+  ///
+  /// @param minUntouched the number of nodes that must remain unaffected by faults and connected
+  /// @param observesProcesses whether [#state] is observed, and not merely inferred from commands
+  ///   that succeeded
+  /// @param maxRestartDelay how long a supervisor, such as Kubernetes, may delay the start of a
+  ///   node
+  /// @param pollInterval how often to ask for the [#status] of each node
+  record Constraints(
+      int minUntouched,
+      boolean observesProcesses,
+      Duration maxRestartDelay,
+      Duration pollInterval) {
+    public static final Constraints DEFAULT = polledEvery(Duration.ofMillis(100));
+
+    /// Returns the constraints of a cluster that Labrys owns.
+    public static Constraints polledEvery(Duration interval) {
+      return new Constraints(0, true, Duration.ZERO, interval);
+    }
+  }
+
+  /// Nodes that clients reach through a network address.
+  interface Addressable {
+    /// Returns the address at which `viewer` reaches `node`. It is stable until the cluster is
+    /// closed.
+    Address address(NodeId node, Party viewer);
+  }
+
+  /// Hands over leadership on request.
+  interface Leadership {
+    /// Asks the cluster to make `node` the leader. Returns once it is the leader or the request has
+    /// been sent.
+    ///
+    /// @throws IOException if no node is reachable or the cluster rejects the request
+    /// @throws UnsupportedOperationException if leadership transfer is not supported
+    void transfer(NodeId node) throws IOException;
+  }
+
+  /// Removes and adds nodes.
+  interface Membership {
+    /// Requests a membership change to exactly the given voters and learners. The caller retries
+    /// until this returns `true`.
+    ///
+    /// @return whether the membership change is complete
+    /// @throws IOException if no node is reachable
+    /// @throws UnsupportedOperationException if membership changes are not supported
+    boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException;
+
+    /// Returns whether a removal that has been requested is completed even if a later request asks
+    /// for the node again.
+    boolean completesRemovals();
+  }
+
+  /// Takes snapshots on request.
+  interface Snapshots {
+    /// Asks `node` to take a snapshot and compact its log. Returns once the request has been sent.
+    ///
+    /// @throws IOException if the node has certainly not begun a snapshot
+    /// @throws UnsupportedOperationException if such requests are not supported
+    void takeSnapshot(NodeId node) throws IOException;
+  }
+
+  /// Runs the commands and upgrades of a system file.
+  interface Operated {
+    /// Returns what operators can do to this cluster.
+    Runbook runbook();
+
+    /// Returns `node` as the tasks of the [#runbook] reach it.
+    Runbook.Node access(NodeId node);
+
+    /// Selects the release that `node` runs from its next start. Does not block.
+    void select(NodeId node, Release release);
+
+    /// Sets the listener for each node that starts with another release than before. It may be
+    /// called on any thread.
+    void onReleaseChange(BiConsumer<NodeId, Release> listener);
+  }
+
+  /// Notices when a node fails on its own.
+  interface Supervised {
+    /// Returns the unexpected exits of `node` since the last call. Thread-safe.
+    List<UnexpectedExit> takeUnexpectedExits(NodeId node);
+
+    /// Returns the next line with one of the [Program#crashMessages] that `node` has logged.
+    Optional<String> takeCrashLine(NodeId node) throws IOException;
+  }
+
+  /// Reports the consequences of faults in files and disks.
+  interface Storage {
+    /// Sets the listener for each node whose files a fault has changed. It is called on any thread,
+    /// before the node is started again.
+    void onDamage(BiConsumer<NodeId, FaultEffect> listener);
+
+    /// Sets the listener for each node that has refused to start with damaged files. It is called
+    /// on any thread, after they have been restored and before the node is started again.
+    void onRepair(Consumer<NodeId> listener);
+
+    /// Returns whether a node whose writes were made to fail may have stopped serving without an
+    /// exit.
+    boolean mayHaveDisabledItself(NodeId node) throws IOException;
+  }
+
+  /// Crashes nodes right after a message or a file operation.
+  interface Triggers {
+    /// Sets the listener for each node that a [CrashTrigger] crashes. It may be called on any
+    /// thread.
+    void onTriggeredCrash(Consumer<NodeId> listener);
+  }
+
+  /// Sees and influences each step of the nodes.
+  interface Stepping {
+    /// Sets the tactics of the adversary, replacing those set before.
+    void setTactics(List<Tactic> tactics);
+
+    /// Calls `listener` once, right after the next step that reaches a situation, with the two
+    /// nodes that it concerns most.
+    ///
+    /// @param situation empty for any step that handles a message
+    void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener);
+
+    /// Asks `node` to start an election. Returns once the request has been sent.
+    ///
+    /// @throws IOException if the node is down
+    void campaign(NodeId node) throws IOException;
+
+    /// Returns whether a node that promises to answer every request is known to have one pending.
+    boolean owesReplies();
+  }
+
+  /// Can stop waiting for a node that is starting.
+  interface AbortableStart {
+    /// Announces that `node` will be stopped, so that an earlier start need not wait until it is
+    /// ready. Some servers are ready only once they reach a quorum. This method must not block.
+    void expectHalt(NodeId node);
+  }
+
+  /// Has notes for the user.
+  interface Remarks {
+    /// Returns the notes for the user that have accumulated since the last call. They describe
+    /// events other than injected faults, for example that a node rejected corrupted files and had
+    /// them restored.
+    List<String> takeRemarks();
+  }
+
+  /// Provides the output of the nodes as files.
+  interface Logs {
+    /// Returns the log file of `node`, if there is one.
+    Optional<Path> log(NodeId node);
+  }
+
+  /// Nodes that Labrys has started on this machine.
+  interface Local {
+    /// Returns the locally visible processes of all running nodes.
+    Stream<ProcessHandle> processes();
+
+    /// Returns the log of `node`, which this cluster captures and trims while the node runs.
+    NodeLog liveLog(NodeId node);
+  }
 }

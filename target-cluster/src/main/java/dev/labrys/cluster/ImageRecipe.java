@@ -26,7 +26,7 @@ public sealed interface ImageRecipe {
   record Dockerfile(Path file) implements ImageRecipe {}
 
   /// An empty image, into which the programs of this machine and the [files of the
-  /// program][Program#hostPaths] are mounted.
+  /// program][Program.Portable#hostPaths] are mounted.
   record Host() implements ImageRecipe {}
 
   /// An existing image, pulled if necessary.

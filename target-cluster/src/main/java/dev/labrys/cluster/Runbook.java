@@ -34,6 +34,21 @@ public record Runbook(
 
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
+  /// Returns what operators can do to `cluster`.
+  public static Runbook of(Cluster cluster) {
+    return cluster instanceof Cluster.Operated operated ? operated.runbook() : NONE;
+  }
+
+  /// Returns the nodes of `cluster` as tasks reach them.
+  public static List<Node> nodesOf(Cluster cluster) {
+    return cluster.nodes().stream()
+        .map(node ->
+            cluster instanceof Cluster.Operated operated
+                ? operated.access(node)
+                : new RemoteNode(cluster, node))
+        .toList();
+  }
+
   /// A node, as a [Task] reaches it.
   public interface Node {
     NodeId id();
@@ -69,12 +84,12 @@ public record Runbook(
 
     @Override
     public Address address(String port) {
-      return cluster.address(id, new Party.Clients());
+      return cluster.as(Cluster.Addressable.class).address(id, new Party.Clients());
     }
 
     @Override
     public Release release() {
-      return cluster.runbook().initial();
+      return NONE.initial();
     }
 
     @Override

@@ -311,7 +311,7 @@ public final class Audit {
       }
       if (timeline.nowNanos() >= nextRequestNanos) {
         try {
-          cluster.transfer(node);
+          cluster.as(Cluster.Leadership.class).transfer(node);
           error = "the transfer was requested";
           nextRequestNanos = timeline.nowNanos() + events.setup().electionNanos();
         } catch (IOException e) {

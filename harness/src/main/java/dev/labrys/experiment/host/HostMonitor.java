@@ -68,7 +68,12 @@ public final class HostMonitor implements AutoCloseable {
     report.stalls().stream()
         .filter(stall -> stall.startNanos() - recordedUntilNanos >= 0)
         .forEach(this::record);
-    wait.next(Stream.concat(Stream.of(ProcessHandle.current()), cluster.processes()))
+    wait.next(
+            Stream.concat(
+                Stream.of(ProcessHandle.current()),
+                cluster instanceof Cluster.Local local
+                    ? local.processes()
+                    : ProcessHandle.current().descendants()))
         .ifPresent(this::record);
     recordedUntilNanos = report.toNanos();
     recorder.record(

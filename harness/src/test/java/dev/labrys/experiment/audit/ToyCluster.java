@@ -1,7 +1,6 @@
 package dev.labrys.experiment.audit;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Address;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Client;
@@ -11,7 +10,6 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Outcome;
@@ -22,7 +20,6 @@ import dev.labrys.record.NodeStatus;
 import dev.labrys.record.ReplicaHash;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -37,7 +34,7 @@ import java.util.stream.IntStream;
 
 /// Three replicas of a map in virtual time, which tests damage. The leader serves all ordinary
 /// reads.
-final class ToyCluster implements Cluster, Connector, Timeline {
+final class ToyCluster implements Cluster, Cluster.Leadership, Connector, Timeline {
 
   private static final long MILLISECOND = 1_000_000;
 
@@ -202,16 +199,6 @@ final class ToyCluster implements Cluster, Connector, Timeline {
 
   @Override
   public void setConditions(NodeId node, NodeConditions conditions) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Address address(NodeId node, Party viewer) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public Optional<Path> log(NodeId node) {
     throw new UnsupportedOperationException();
   }
 

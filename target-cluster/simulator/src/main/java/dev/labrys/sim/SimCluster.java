@@ -1,6 +1,5 @@
 package dev.labrys.sim;
 
-import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -9,7 +8,6 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.NodeState;
@@ -19,9 +17,7 @@ import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +29,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// A [Simulation] behind the interface of a real cluster. Its methods take no virtual time.
-public final class SimCluster implements Cluster {
+public final class SimCluster
+    implements Cluster,
+        Cluster.Leadership,
+        Cluster.Membership,
+        Cluster.Snapshots,
+        Cluster.Storage,
+        Cluster.Triggers,
+        Cluster.Stepping,
+        Cluster.Remarks {
   static final String NO_PACKETS = "the simulated network carries messages, not packets";
 
   private final Simulation simulation;
@@ -267,8 +271,8 @@ public final class SimCluster implements Cluster {
   }
 
   @Override
-  public boolean members(SortedSet<NodeId> members) throws IOException {
-    return members(members, Collections.emptySortedSet());
+  public boolean completesRemovals() {
+    return false;
   }
 
   @Override
@@ -301,16 +305,6 @@ public final class SimCluster implements Cluster {
   @Override
   public Optional<NodeStatus> status(NodeId id) {
     return machine(id).node().status();
-  }
-
-  @Override
-  public Address address(NodeId node, Party viewer) {
-    throw new UnsupportedOperationException("simulated nodes have no network address");
-  }
-
-  @Override
-  public Optional<Path> log(NodeId node) {
-    return Optional.empty();
   }
 
   @Override

@@ -150,17 +150,17 @@ final class AdversaryTest {
     system.emit(1, new Event.State(1, 1, Event.Role.LEADER, 0));
     use(Tactic.Kind.LOST_CHANGES);
     SortedSet<NodeId> voters = new TreeSet<>(List.of(NodeId.numbered(1), NodeId.numbered(2)));
-    system.cluster.members(voters);
+    system.cluster.members(voters, new TreeSet<>());
     system.run(SECOND);
     send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "cut off");
     system.run(2 * SECOND);
     send(1, 2, Summary.Kind.APPEND_REQUEST, 1, "back");
-    system.cluster.members(voters);
+    system.cluster.members(voters, new TreeSet<>());
     assertThat(system.messages()).containsExactly("back");
     assertThat(system.received(Input.SetMembers.class)).hasSize(1);
 
     use();
-    system.cluster.members(voters);
+    system.cluster.members(voters, new TreeSet<>());
 
     assertThat(system.received(Input.SetMembers.class)).hasSize(2);
   }

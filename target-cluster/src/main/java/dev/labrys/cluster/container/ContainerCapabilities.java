@@ -5,6 +5,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.membership.Rejoins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ public final class ContainerCapabilities {
     if (!engine.isLocal() || !Files.isWritable(volumes)) {
       String reason = "this user has no write access to %s".formatted(volumes);
       all = all.probed(FILE_CAPABILITIES, Optional.of(reason));
-      if (program.rejoinsEmpty()) {
+      if (Rejoins.areNeeded(program)) {
         all = all.without(Capability.CHANGE_MEMBERS, reason);
       }
     }

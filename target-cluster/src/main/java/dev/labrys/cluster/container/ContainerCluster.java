@@ -141,7 +141,8 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
 
   /// Returns the host path for each path in the container of `node`.
   private Map<Path, Path> mounts(NodeId node) throws IOException {
-    Set<Path> paths = new TreeSet<>(program.hostPaths());
+    Set<Path> paths = new TreeSet<>();
+    program.find(Program.Portable.class).ifPresent(portable -> paths.addAll(portable.hostPaths()));
     if (!paths.isEmpty() && !engine.isLocal()) {
       throw new ContainersUnavailable(
           "the engine at %s is on another machine and can't mount %s: use paths in the image"

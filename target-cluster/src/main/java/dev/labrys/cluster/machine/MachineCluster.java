@@ -2,6 +2,7 @@ package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.LinkState;
@@ -45,7 +46,18 @@ import java.util.function.UnaryOperator;
 /// class starts them, routes their traffic and applies faults.
 ///
 /// @param <N> the kind of node
-public abstract class MachineCluster<N extends MachineNode> implements Rejoins.Host {
+public abstract class MachineCluster<N extends MachineNode>
+    implements Rejoins.Host,
+        Cluster.Addressable,
+        Cluster.Leadership,
+        Cluster.Membership,
+        Cluster.Snapshots,
+        Cluster.Operated,
+        Cluster.Supervised,
+        Cluster.Storage,
+        Cluster.Remarks,
+        Cluster.Logs,
+        Cluster.Local {
 
   protected static final String LOOPBACK = "127.0.0.1";
 
@@ -263,21 +275,18 @@ public abstract class MachineCluster<N extends MachineNode> implements Rejoins.H
   @Override
   public void transfer(NodeId node) throws IOException {
     capabilities().require(Capability.TRANSFER_LEADERSHIP);
-    program.transfer(nodes(), this::directAddress, node);
+    program.as(Program.Admin.class).transfer(nodes(), this::directAddress, node);
   }
 
   @Override
   public void takeSnapshot(NodeId node) throws IOException {
     capabilities().require(Capability.TAKE_SNAPSHOTS);
-    program.takeSnapshot(node, table.ports(node));
+    program.as(Program.Snapshots.class).takeSnapshot(node, table.ports(node));
   }
 
   @Override
-  public boolean members(SortedSet<NodeId> members) throws IOException {
-    capabilities().require(Capability.CHANGE_MEMBERS);
-    return program.rejoinsEmpty()
-        ? rejoins.change(this, members)
-        : program.members(nodes(), this::directAddress, members);
+  public boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException {
+    return rejoins.change(this, voters, learners);
   }
 
   @Override
@@ -292,7 +301,7 @@ public abstract class MachineCluster<N extends MachineNode> implements Rejoins.H
 
   @Override
   public boolean completesRemovals() {
-    return program.rejoinsEmpty();
+    return Rejoins.areNeeded(program);
   }
 
   @Override
@@ -321,9 +330,9 @@ public abstract class MachineCluster<N extends MachineNode> implements Rejoins.H
     onReleaseChange = listener;
   }
 
-  /// Returns the wall clock of `node`. See [Program#clockMillis].
+  /// Returns the wall clock of `node`. See [Program.ShiftableClock#clockMillis].
   public OptionalLong clockMillis(NodeId node) {
-    return program.clockMillis(table.ports(node));
+    return program.as(Program.ShiftableClock.class).clockMillis(table.ports(node));
   }
 
   @Override
@@ -357,12 +366,22 @@ public abstract class MachineCluster<N extends MachineNode> implements Rejoins.H
 
   @Override
   public Optional<Path> log(NodeId node) {
-    return liveLog(node).map(NodeLog::file);
+    return Optional.of(liveLog(node).file());
   }
 
   @Override
-  public Optional<NodeLog> liveLog(NodeId node) {
-    return Optional.of(node(node).log());
+  public NodeLog liveLog(NodeId node) {
+    return node(node).log();
+  }
+
+  @Override
+  public Optional<String> takeCrashLine(NodeId node) throws IOException {
+    return liveLog(node).takeCrashLine();
+  }
+
+  @Override
+  public boolean mayHaveDisabledItself(NodeId node) throws IOException {
+    return liveLog(node).hasCrashLine();
   }
 
   /// Returns the data folder of `node`, if it is locally accessible.

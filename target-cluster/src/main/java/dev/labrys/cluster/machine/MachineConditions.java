@@ -76,7 +76,8 @@ public final class MachineConditions implements Closeable {
       if (!provisions.contains(provision)) {
         return Optional.of("its nodes were started " + provision.absence());
       }
-      if (provision == NodeProvision.ADJUSTABLE_CLOCKS && !program.hasAdjustableClock()) {
+      if (provision == NodeProvision.ADJUSTABLE_CLOCKS
+          && !(program instanceof Program.ShiftableClock)) {
         return Optional.of(
             program.name() + " does not report its clock, so a shift can't be verified");
       }
@@ -221,7 +222,11 @@ public final class MachineConditions implements Closeable {
         disks.get().begin(node);
       }
       if (clocks.isPresent()) {
-        clocks.get().check(node, () -> program.clockMillis(nodes.ports(node)));
+        clocks
+            .get()
+            .check(
+                node,
+                () -> program.as(Program.ShiftableClock.class).clockMillis(nodes.ports(node)));
       }
     } catch (IOException e) {
       if (!awaitExit(node)) {

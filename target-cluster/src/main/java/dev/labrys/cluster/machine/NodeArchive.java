@@ -141,7 +141,8 @@ final class NodeArchive implements Closeable {
       case Whole.WIPED -> FileTrees.empty(data);
       case Whole.ROLLED_BACK -> copyDurably(startupBackup(node), data);
       case NodeFiles.Damaged(NodeFiles.Part part, NodeFiles.DamageType damage) -> {
-        for (Path targetFile : select(program.files(part, data), damage)) {
+        for (Path targetFile :
+            select(program.as(Program.DataFiles.class).files(part, data), damage)) {
           // The target of a symbolic link may not belong to the node, and has no backup.
           if (!targetFile.toRealPath().startsWith(data.toRealPath())) {
             throw new IOException(

@@ -43,15 +43,19 @@ final class SelfInjectedFaults {
     NodeConditions current = applied.getOrDefault(node, NodeConditions.DEFAULT);
     boolean areStalled = target.timers().areStalled();
     if (areStalled != current.timers().areStalled()) {
-      program.stallTimers(nodes.ports(node), areStalled ? MAX_STALL : Duration.ZERO);
+      program
+          .as(Program.SelfInjection.class)
+          .stallTimers(nodes.ports(node), areStalled ? MAX_STALL : Duration.ZERO);
     }
     long drift = target.timers().driftMillionths();
     if (drift != current.timers().driftMillionths()) {
-      program.driftTimers(nodes.ports(node), drift);
+      program.as(Program.SelfInjection.class).driftTimers(nodes.ports(node), drift);
     }
     if (diskDiffers(target, current)) {
-      program.setDiskFault(
-          nodes.ports(node), target.disk(), Duration.ofNanos(target.syncDelayNanos()));
+      program
+          .as(Program.SelfInjection.class)
+          .setDiskFault(
+              nodes.ports(node), target.disk(), Duration.ofNanos(target.syncDelayNanos()));
     }
     applied.put(node, target);
   }

@@ -1,6 +1,7 @@
 package dev.labrys.cluster.membership;
 
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
@@ -13,8 +14,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// Changes the membership of a system whose removed nodes exit, and [rejoin
-/// empty][Program#rejoinsEmpty].
+/// Changes the membership through a [Program], and restarts the nodes that can only [rejoin
+/// empty][Program.Rejoining].
 public final class Rejoins {
   /// The cluster operations that removing and adding a node require.
   public interface Host extends Cluster {
@@ -44,14 +45,28 @@ public final class Rejoins {
     this.program = program;
   }
 
+  /// Returns whether the removed nodes of `program` exit, and rejoin without their data.
+  public static boolean areNeeded(Program program) {
+    return program instanceof Program.Rejoining rejoining && rejoining.rejoinsEmpty();
+  }
+
   /// Returns whether a node must not be started, because it has been removed or may have been.
   public boolean isAbsent(NodeId node) {
     return absent.getOrDefault(node, Stage.ADDED).compareTo(Stage.ADDED) < 0;
   }
 
-  /// See [Cluster#members]. A removal that has begun is completed even if the node is wanted again,
-  /// because it is not known whether it has taken effect.
-  public boolean change(Host cluster, SortedSet<NodeId> members) throws IOException {
+  /// See [Cluster.Membership#members]. A removal that has begun is completed even if the node is
+  /// wanted again, because it is not known whether it has taken effect.
+  public boolean change(Host cluster, SortedSet<NodeId> members, Set<NodeId> learners)
+      throws IOException {
+    cluster
+        .capabilities()
+        .require(learners.isEmpty() ? Capability.CHANGE_MEMBERS : Capability.DEMOTE_VOTERS);
+    if (!areNeeded(program)) {
+      return program
+          .as(Program.Admin.class)
+          .members(cluster.nodes(), cluster::directAddress, members);
+    }
     for (NodeId node : cluster.nodes()) {
       if (!members.contains(node) && !isAbsent(node)) {
         cluster.expectExit(node);
@@ -80,7 +95,7 @@ public final class Rejoins {
         absent.put(node, Stage.STARTED);
       }
       if (absent.containsKey(node)) {
-        program.promote(cluster.nodes(), cluster::directAddress, node);
+        program.as(Program.Rejoining.class).promote(cluster.nodes(), cluster::directAddress, node);
         absent.remove(node);
       }
     }
@@ -90,6 +105,8 @@ public final class Rejoins {
   private boolean request(Host cluster, Set<NodeId> joining) throws IOException {
     SortedSet<NodeId> members = new TreeSet<>(cluster.nodes());
     members.removeIf(node -> isAbsent(node) && !joining.contains(node));
-    return program.members(cluster.nodes(), cluster::directAddress, members);
+    return program
+        .as(Program.Admin.class)
+        .members(cluster.nodes(), cluster::directAddress, members);
   }
 }

@@ -3,6 +3,7 @@ package dev.labrys.cluster.process;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Bridge;
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
@@ -26,12 +27,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A cluster of local processes, connected by the loopback interface or, when run as root, by
 /// network namespaces.
 ///
 /// The loopback mode needs neither root nor containers. The nodes terminate whenever the JVM does.
-public final class ProcessCluster extends MachineCluster<NodeProcess> {
+public final class ProcessCluster extends MachineCluster<NodeProcess> implements Cluster.Triggers {
 
   private final RunTag owner = RunTag.next();
   private final Capabilities capabilities;
@@ -174,6 +176,11 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> {
       super.setConditions(node, conditions);
       crashes.set(node, conditions.crash());
     }
+  }
+
+  @Override
+  public Stream<ProcessHandle> processes() {
+    return ProcessHandle.current().descendants();
   }
 
   @Override

@@ -40,7 +40,8 @@ import java.util.function.Function;
 /// injected with the commands in a [ClusterFile] and undone on close.
 ///
 /// If the runner is killed or disconnected, [timers][UndoTimer] on the nodes undo the faults.
-public final class RunningCluster implements Cluster {
+public final class RunningCluster
+    implements Cluster, Cluster.Addressable, Cluster.Leadership, Cluster.Remarks, Cluster.Logs {
   private static final String ONE_WAY_REASON =
       "dropping packets in one direction stalls TCP in both";
   private static final int HEARTBEATS_PER_TIMEOUT = 8;
@@ -214,8 +215,12 @@ public final class RunningCluster implements Cluster {
   }
 
   @Override
-  public int minUntouched() {
-    return file.allowMajorityLoss() ? 0 : nodes.size() / 2 + 1;
+  public Constraints constraints() {
+    return new Constraints(
+        file.allowMajorityLoss() ? 0 : nodes.size() / 2 + 1,
+        file.kubernetes().isPresent() && !file.allowMajorityLoss(),
+        file.kubernetes().isPresent() ? Pod.RESTART_TIMEOUT : Duration.ZERO,
+        Constraints.DEFAULT.pollInterval());
   }
 
   private RunningNode node(NodeId node) {
@@ -226,18 +231,6 @@ public final class RunningCluster implements Cluster {
   @Override
   public NodeState state(NodeId node) {
     return node(node).state();
-  }
-
-  /// Signals to pods are verified. Kubernetes may restart them early, though, so it cannot be known
-  /// that all are down at once.
-  @Override
-  public boolean observesProcesses() {
-    return file.kubernetes().isPresent() && !file.allowMajorityLoss();
-  }
-
-  @Override
-  public Duration maxRestartDelay() {
-    return file.kubernetes().isPresent() ? Pod.RESTART_TIMEOUT : Duration.ZERO;
   }
 
   @Override
@@ -315,7 +308,7 @@ public final class RunningCluster implements Cluster {
   @Override
   public void transfer(NodeId node) throws IOException {
     capabilities.require(Capability.TRANSFER_LEADERSHIP);
-    program.transfer(nodes(), (target, _) -> client(target), node);
+    program.as(Program.Admin.class).transfer(nodes(), (target, _) -> client(target), node);
   }
 
   @Override

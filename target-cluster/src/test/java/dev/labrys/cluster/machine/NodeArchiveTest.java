@@ -24,7 +24,7 @@ final class NodeArchiveTest {
   @TempDir private Path folder;
 
   /// A program whose files are all logs.
-  private record Logger() implements Program {
+  private record Logger() implements Program, Program.DataFiles {
     @Override
     public String name() {
       return "logger";

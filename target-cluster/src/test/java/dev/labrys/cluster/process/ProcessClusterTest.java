@@ -84,7 +84,7 @@ final class ProcessClusterTest {
                 .formatted(NodeLog.MAX_BYTES));
 
     try (ProcessCluster cluster = ProcessCluster.start(options(1), flooding)) {
-      NodeLog log = cluster.liveLog(N1).orElseThrow();
+      NodeLog log = cluster.liveLog(N1);
 
       assertThat(log.removedBytes()).isPositive();
       assertThat(log.briefTail()).endsWith("READY");

@@ -35,7 +35,8 @@ public final class TestCluster {
 
   /// Returns the client address of a node, for use by the code under test.
   public InetSocketAddress address(String node) {
-    Address address = cluster().address(new NodeId(node), new Party.Clients());
+    Address address =
+        cluster().as(Cluster.Addressable.class).address(new NodeId(node), new Party.Clients());
     return new InetSocketAddress(address.host(), address.port());
   }
 

@@ -3,6 +3,7 @@ package dev.labrys.sim.binary;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
@@ -48,7 +49,17 @@ import java.util.stream.Stream;
 
 /// Simulated machines that are operated like real ones. Methods that wait do so in virtual time, on
 /// the [#fibers].
-public final class BinaryCluster implements Rejoins.Host {
+public final class BinaryCluster
+    implements Rejoins.Host,
+        Cluster.Addressable,
+        Cluster.Leadership,
+        Cluster.Membership,
+        Cluster.Snapshots,
+        Cluster.Operated,
+        Cluster.Supervised,
+        Cluster.Storage,
+        Cluster.Triggers,
+        Cluster.AbortableStart {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(2);
@@ -189,20 +200,22 @@ public final class BinaryCluster implements Rejoins.Host {
   }
 
   @Override
-  public boolean members(SortedSet<NodeId> wanted) throws IOException {
-    capabilities.require(Capability.CHANGE_MEMBERS);
+  public boolean members(SortedSet<NodeId> wanted, SortedSet<NodeId> learners) throws IOException {
+
     if (!wanted.equals(requestedMembers)) {
       requestedMembers = Set.copyOf(wanted);
       hardware.crashPoints().begin(CrashPoints.Activity.MEMBERSHIP_CHANGE);
     }
-    return program.rejoinsEmpty()
-        ? rejoins.change(this, wanted)
-        : program.members(nodes(), this::directAddress, wanted);
+    return rejoins.change(this, wanted, learners);
+  }
+
+  @Override
+  public Constraints constraints() {
+    return Constraints.polledEvery(pollInterval());
   }
 
   /// A status costs a server as much as several requests.
-  @Override
-  public Duration pollInterval() {
+  private Duration pollInterval() {
     return Duration.ofNanos(
         Math.clamp(
             system.electionTimeout().toNanos() / 2,
@@ -213,14 +226,14 @@ public final class BinaryCluster implements Rejoins.Host {
   @Override
   public void transfer(NodeId id) throws IOException {
     capabilities.require(Capability.TRANSFER_LEADERSHIP);
-    program.transfer(nodes(), this::directAddress, id);
+    program.as(Program.Admin.class).transfer(nodes(), this::directAddress, id);
   }
 
   @Override
   public void takeSnapshot(NodeId id) throws IOException {
     capabilities.require(Capability.TAKE_SNAPSHOTS);
     hardware.crashPoints().begin(CrashPoints.Activity.SNAPSHOT);
-    program.takeSnapshot(id, member(id)::address);
+    program.as(Program.Snapshots.class).takeSnapshot(id, member(id)::address);
   }
 
   @Override
@@ -251,7 +264,7 @@ public final class BinaryCluster implements Rejoins.Host {
 
   @Override
   public boolean completesRemovals() {
-    return program.rejoinsEmpty();
+    return Rejoins.areNeeded(program);
   }
 
   @Override
@@ -320,13 +333,13 @@ public final class BinaryCluster implements Rejoins.Host {
   }
 
   @Override
-  public boolean mayHaveDisabledItself(NodeId id) {
-    return hardware.mayHaveDisabledItself(id);
+  public void onRepair(Consumer<NodeId> listener) {
+    hardware.onRepair(listener);
   }
 
   @Override
-  public Optional<Path> log(NodeId id) {
-    return Optional.empty();
+  public boolean mayHaveDisabledItself(NodeId id) {
+    return hardware.mayHaveDisabledItself(id);
   }
 
   @Override
@@ -380,7 +393,7 @@ public final class BinaryCluster implements Rejoins.Host {
       return new Server.Setup(
           placement(),
           program.launch(placement()),
-          program.gateway(placement(), Server.GATEWAY),
+          program.as(Program.Portable.class).gateway(placement(), Server.GATEWAY),
           line -> {
             if (program.crashMessages().stream().anyMatch(line::contains)) {
               afterStep.accept(() -> logCrash(line));

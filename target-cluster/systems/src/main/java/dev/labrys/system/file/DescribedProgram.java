@@ -53,7 +53,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The program of a system defined in a YAML file.
-final class DescribedProgram implements Program, Closeable {
+final class DescribedProgram
+    implements Program,
+        Program.Admin,
+        Program.Snapshots,
+        Program.Rejoining,
+        Program.DataFiles,
+        Program.KeyPrefix,
+        Program.Replicas,
+        Program.Portable,
+        Program.Diagnostics,
+        Closeable {
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration PREFIX_TIMEOUT = Duration.ofSeconds(15);

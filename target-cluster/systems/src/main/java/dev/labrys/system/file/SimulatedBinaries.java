@@ -1,7 +1,6 @@
 package dev.labrys.system.file;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
@@ -13,6 +12,7 @@ import dev.labrys.record.node.LimitException;
 import dev.labrys.record.node.Observer;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.sim.NotSimulatedException;
 import dev.labrys.sim.SimCluster;
 import dev.labrys.sim.Simulation;
 import dev.labrys.sim.binary.BinaryCluster;

@@ -1,9 +1,9 @@
 package dev.labrys.system.file;
 
-import dev.labrys.cluster.NotSimulatedException;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.history.Seed;
 import dev.labrys.record.node.AdapterException;
+import dev.labrys.sim.NotSimulatedException;
 import dev.labrys.sim.jvm.JvmRuntime;
 import dev.labrys.sim.linux.Installation;
 import dev.labrys.sim.linux.Machine;

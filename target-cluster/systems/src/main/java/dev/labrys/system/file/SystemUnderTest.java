@@ -15,6 +15,7 @@ import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.membership.Rejoins;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -180,8 +181,8 @@ public record SystemUnderTest(
     return recipe.admin().rejoin().isPresent()
         || recipe
             .factory()
-            .filter(
-                factory -> factory.program(chosen.with(resolve(chosen.options()))).rejoinsEmpty())
+            .filter(factory ->
+                Rejoins.areNeeded(factory.program(chosen.with(resolve(chosen.options())))))
             .isPresent();
   }
 

@@ -42,7 +42,8 @@ record Servers(Program etcd, Cluster cluster) {
 
   private Client client(NodeId node) {
     return etcd.client(
-        new TreeMap<>(Map.of(node, cluster.address(node, new Party.Clients()))),
+        new TreeMap<>(
+            Map.of(node, cluster.as(Cluster.Addressable.class).address(node, new Party.Clients()))),
         Client.Routing.OWN_NODE);
   }
 
@@ -97,7 +98,9 @@ record Servers(Program etcd, Cluster cluster) {
   void changeMembers(List<NodeId> members) {
     found(() -> {
       try {
-        return cluster.members(new TreeSet<>(members)) ? Optional.of(members) : Optional.empty();
+        return cluster.as(Cluster.Membership.class).members(new TreeSet<>(members), new TreeSet<>())
+            ? Optional.of(members)
+            : Optional.empty();
       } catch (IOException _) {
         return Optional.empty();
       }

@@ -44,8 +44,8 @@ final class WorkspaceTest {
     Path log = folder.resolve("builds");
     for (int opened = 1; opened <= 2; opened++) {
       try (Workspace workspace = new Workspace()) {
-        workspace.program(system, withTerm(1)).hostPaths();
-        workspace.program(system, withTerm(2)).hostPaths();
+        workspace.program(system, withTerm(1)).as(Program.Portable.class).hostPaths();
+        workspace.program(system, withTerm(2)).as(Program.Portable.class).hostPaths();
 
         assertThat(Files.readAllLines(log)).hasSize(opened);
         assertThat(Path.of(Files.readAllLines(log).getLast())).exists();
@@ -160,7 +160,8 @@ final class WorkspaceTest {
   void rejectsAnUnusableClientBeforeNodesStart(String name) throws IOException {
     SystemUnderTest system = system("client: {class: %s}".formatted(name));
     try (Workspace workspace = new Workspace()) {
-      assertThatThrownBy(workspace.program(system, withTerm(1))::hostPaths)
+      assertThatThrownBy(
+              workspace.program(system, withTerm(1)).as(Program.Portable.class)::hostPaths)
           .isInstanceOf(InvalidInputException.class)
           .hasMessageContainingAll(name, "ClientFactory");
     }

@@ -50,7 +50,11 @@ import java.util.stream.Stream;
 /// @param keyPrefix the prefix of all client keys; empty if clients may use any key
 public record RaftProgram(
     List<String> java, String cluster, List<String> options, String keyPrefix, boolean writesEvents)
-    implements Program {
+    implements Program,
+        Program.Admin,
+        Program.DataFiles,
+        Program.SelfInjection,
+        Program.ShiftableClock {
 
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -164,7 +168,17 @@ public record RaftProgram(
 
   @Override
   public Set<Capability> offers() {
-    return OPTIONAL_CAPABILITIES;
+    return Set.of(
+        Capability.STALL_TIMERS,
+        Capability.DRIFT_TIMERS,
+        Capability.TRANSFER_LEADERSHIP,
+        Capability.CHANGE_MEMBERS,
+        Capability.DAMAGE_FILES,
+        Capability.FILL_DISK,
+        Capability.STALL_DISK,
+        Capability.PROTECT_DISK,
+        Capability.FAIL_SYNCS,
+        Capability.DELAY_SYNCS);
   }
 
   @Override
@@ -210,11 +224,6 @@ public record RaftProgram(
   public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
       throws IOException {
     send(leader(nodes, ports), "transfer " + target, TIMEOUT);
-  }
-
-  @Override
-  public boolean hasAdjustableClock() {
-    return true;
   }
 
   @Override

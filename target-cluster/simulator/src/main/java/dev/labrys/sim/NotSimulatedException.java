@@ -1,4 +1,4 @@
-package dev.labrys.cluster;
+package dev.labrys.sim;
 
 import java.io.IOException;
 
