@@ -1,7 +1,7 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.evidence.Evidence;
 import dev.labrys.checker.evidence.Narrowing;
+import dev.labrys.checker.evidence.OutcomeEvidence;
 import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.Partition;
 import dev.labrys.checker.model.Model;
@@ -29,10 +29,10 @@ public final class LinearizabilityChecker implements Checker {
   private final Model<?> model;
   private final SearchBudget budget;
   private final Algorithm algorithm;
-  private final List<Evidence> evidence;
+  private final List<OutcomeEvidence> evidence;
 
   private LinearizabilityChecker(
-      Model<?> model, SearchBudget budget, Algorithm algorithm, List<Evidence> evidence) {
+      Model<?> model, SearchBudget budget, Algorithm algorithm, List<OutcomeEvidence> evidence) {
     this.model = model;
     this.budget = budget;
     this.algorithm = algorithm;
@@ -54,8 +54,8 @@ public final class LinearizabilityChecker implements Checker {
 
   /// Returns a checker that also uses `additional` evidence about operations of unknown outcome.
   /// Evidence in the history itself is always used.
-  public LinearizabilityChecker with(Evidence additional) {
-    List<Evidence> all = new ArrayList<>(evidence);
+  public LinearizabilityChecker with(OutcomeEvidence additional) {
+    List<OutcomeEvidence> all = new ArrayList<>(evidence);
     all.add(additional);
     return new LinearizabilityChecker(model, budget, algorithm, List.copyOf(all));
   }
@@ -140,8 +140,8 @@ public final class LinearizabilityChecker implements Checker {
 
   private Partition partition(
       Value key, List<Operation> operations, IdentityHashMap<Operation, String> reasons) {
-    List<Evidence.Fact> facts = new ArrayList<>();
-    for (Evidence source : evidence) {
+    List<OutcomeEvidence.Fact> facts = new ArrayList<>();
+    for (OutcomeEvidence source : evidence) {
       facts.addAll(source.examine(operations));
     }
     facts.forEach(fact -> reasons.put(fact.operation(), fact.justification()));

@@ -35,7 +35,7 @@ final class Batch {
   private static final Duration MAX_OUTAGE_WAIT = Duration.ofMinutes(2);
 
   private final Campaign campaign;
-  private final Trials trials;
+  private final RunExecutor executor;
   private final Iterator<PlannedRun> runs;
   private final Budget budget;
   private final Deadline deadline;
@@ -55,7 +55,7 @@ final class Batch {
 
   Batch(Campaign campaign, Iterator<PlannedRun> runs, Budget budget) {
     this.campaign = campaign;
-    this.trials = campaign.trials();
+    this.executor = campaign.executor();
     this.runs = runs;
     this.budget = budget;
     this.runsLeft = budget.maxRuns();
@@ -67,9 +67,9 @@ final class Batch {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("campaign-", 0).factory())) {
       List<CompletableFuture<Void>> workers = new ArrayList<>();
-      for (int number = 0; number < trials.parallel(); number++) {
+      for (int number = 0; number < executor.parallel(); number++) {
         boolean isSpare =
-            !trials.isSimulated() && number >= Runtime.getRuntime().availableProcessors();
+            !executor.isSimulated() && number >= Runtime.getRuntime().availableProcessors();
         workers.add(CompletableFuture.runAsync(() -> work(isSpare), threads));
       }
       report(workers, listener);
@@ -100,13 +100,13 @@ final class Batch {
   ///
   /// @param isSpare whether each run must wait for idle processors
   private void work(boolean isSpare) {
-    try (Worker worker = trials.worker()) {
+    try (Worker worker = executor.worker()) {
       while (mayStart()) {
         if (isSpare) {
           awaitIdleProcessors();
         }
         Await.untilUninterruptibly(
-            MAX_OUTAGE_WAIT, () -> !mayStart() || !trials.isConfirmingOutage());
+            MAX_OUTAGE_WAIT, () -> !mayStart() || !executor.isConfirmingOutage());
         start().ifPresent(run -> finish(run, campaign.execute(run, worker, deadline)));
       }
     }
@@ -127,7 +127,7 @@ final class Batch {
         // Each call measures the time since the previous one.
         double _ = system.getCpuLoad();
       } while (!Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> !mayStart())
-          && (system.getCpuLoad() >= MAX_CPU_LOAD || trials.isConfirmingOutage()));
+          && (system.getCpuLoad() >= MAX_CPU_LOAD || executor.isConfirmingOutage()));
     } finally {
       admission.unlock();
     }
@@ -141,7 +141,7 @@ final class Batch {
   }
 
   private synchronized void finish(PlannedRun run, Campaign.Result result) {
-    if (!trials.isSimulated()) {
+    if (!executor.isSimulated()) {
       pending.remove(run);
       count(result);
       return;

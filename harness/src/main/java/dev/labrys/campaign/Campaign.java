@@ -1,7 +1,7 @@
 package dev.labrys.campaign;
 
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.Seconds;
@@ -29,7 +29,7 @@ public final class Campaign {
 
   private static final int STUCK_FACTOR = 10;
 
-  private final Trials trials;
+  private final RunExecutor executor;
   private final AtomicLong slowestRunNanos = new AtomicLong();
 
   /// The first runs of each finding.
@@ -55,13 +55,13 @@ public final class Campaign {
     static final Result NONE = new Result(Tally.EMPTY, Optional.empty());
   }
 
-  public Campaign(Trials trials) {
-    this(trials, Tally.EMPTY);
+  public Campaign(RunExecutor executor) {
+    this(executor, Tally.EMPTY);
   }
 
   /// Resumes a campaign with its results so far.
-  public Campaign(Trials trials, Tally earlier) {
-    this.trials = trials;
+  public Campaign(RunExecutor executor, Tally earlier) {
+    this.executor = executor;
     this.tally = earlier;
   }
 
@@ -108,8 +108,8 @@ public final class Campaign {
     return Optional.ofNullable(undecidedExamples.get(runs.key()));
   }
 
-  Trials trials() {
-    return trials;
+  RunExecutor executor() {
+    return executor;
   }
 
   synchronized Optional<PlannedRun> next(Iterator<PlannedRun> runs) {
@@ -127,18 +127,18 @@ public final class Campaign {
         return new Result(reply.get().tally(), Optional.of(experiment));
       }
       long childStart = System.nanoTime();
-      Trial trial = trials.perform(experiment, deadline, _ -> true);
+      RunResult runResult = executor.perform(experiment, deadline, _ -> true);
       slowestRunNanos.accumulateAndGet(System.nanoTime() - childStart, Math::max);
-      Tally result = Tally.of(run.id(), experiment, trial, trials.triage());
+      Tally result = Tally.of(run.id(), experiment, runResult, executor.triage());
       if (!deadline.isOver()) {
         worker.calibrate(run.id(), experiment, result);
       }
       // A simulated run that is cut short throws instead.
-      if (!trials.isSimulated()
+      if (!executor.isSimulated()
           && deadline.isOver()
           && result.findings().isEmpty()
-          && Verdict.obstacles(result).passes()) {
-        trials.discard(experiment);
+          && CampaignOutcome.obstacles(result).passes()) {
+        executor.discard(experiment);
         return Result.NONE;
       }
       return new Result(result, Optional.of(experiment));
@@ -146,7 +146,7 @@ public final class Campaign {
       return cutShort(run.id(), System.nanoTime() - start);
     } catch (IOException e) {
       return failure(
-          Tally.ofFailure(run.id(), trials.isSimulated(), String.valueOf(e.getMessage())),
+          Tally.ofFailure(run.id(), executor.isSimulated(), String.valueOf(e.getMessage())),
           deadline);
     } catch (RuntimeException | Error e) {
       return failure(Tally.EMPTY.withProblem(run.id() + ": " + e), deadline);
@@ -160,13 +160,13 @@ public final class Campaign {
         && reply.tally().undecided().stream()
             .map(Undecided::key)
             .allMatch(undecidedExamples::containsKey)
-        && trials.warnings().containsAll(reply.warnings());
+        && executor.warnings().containsAll(reply.warnings());
   }
 
   /// Stopping a real run can make it fail, and so can an interrupt, which reaches child processes
   /// too.
   private Result failure(Tally result, Deadline deadline) {
-    boolean isStopped = trials.isSimulated() ? deadline.isInterrupted() : deadline.isOver();
+    boolean isStopped = executor.isSimulated() ? deadline.isInterrupted() : deadline.isOver();
     return isStopped ? Result.NONE : new Result(result, Optional.empty());
   }
 
@@ -213,7 +213,7 @@ public final class Campaign {
     }
     try {
       if (!needsFolder) {
-        trials.discard(experiment);
+        executor.discard(experiment);
       }
     } catch (IOException e) {
       tally = tally.withProblem("cannot delete a run: " + e.getMessage());

@@ -2,7 +2,8 @@ package dev.labrys.campaign;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.record.Entry;
@@ -21,7 +22,7 @@ final class ClientHarm {
 
   /// Returns the notes for the story of a violation; none if clients have seen it themselves.
   static List<String> notes(
-      Trials trials, Experiment experiment, RunFolder folder, Violation violation)
+      RunExecutor executor, Experiment experiment, RunFolder folder, Violation violation)
       throws IOException {
     // Whether a diverged replica harms clients depends on whether they read it locally.
     if (violation.kind().affectsClients() || violation.kind() == Violation.Kind.DIVERGED_REPLICA) {
@@ -29,14 +30,14 @@ final class ClientHarm {
     }
     boolean hasEndedRun =
         violation.kind() == Violation.Kind.INVARIANT || violation.kind() == Violation.Kind.CRASH;
-    if (!hasEndedRun || !trials.isSimulated() || !trials.isDeterministic()) {
-      return List.of(describe(Trial.of(folder), "In this run"));
+    if (!hasEndedRun || !executor.isSimulated() || !executor.isDeterministic()) {
+      return List.of(describe(RunResult.of(folder), "In this run"));
     }
     long endNanos = System.nanoTime() + TIMEOUT.toNanos();
     try {
-      Trial whole =
-          Trial.pastViolations(
-              experiment, trials.drivers(), () -> System.nanoTime() - endNanos > 0);
+      RunResult whole =
+          SimulatedRun.pastViolations(
+              experiment, executor.drivers(), () -> System.nanoTime() - endNanos > 0);
       boolean hasCrashes = !whole.record().events().entries(Entry.Panicked.class).isEmpty();
       return List.of(
           describe(
@@ -49,9 +50,9 @@ final class ClientHarm {
     }
   }
 
-  private static String describe(Trial trial, String scope) {
+  private static String describe(RunResult runResult, String scope) {
     List<String> harm =
-        trial.violations().stream()
+        runResult.violations().stream()
             .filter(violation -> violation.kind().affectsClients())
             .map(Violation::title)
             .distinct()
@@ -60,8 +61,8 @@ final class ClientHarm {
       return "%s, clients are harmed: %s.".formatted(scope, String.join(", ", harm));
     }
     boolean isChecked =
-        !trial.record().events().entries(Entry.Audited.class).isEmpty()
-            && trial.checkResults().stream().noneMatch(ClientHarm::mayHideHarm);
+        !runResult.record().events().entries(Entry.Audited.class).isEmpty()
+            && runResult.checkResults().stream().noneMatch(ClientHarm::mayHideHarm);
     return isChecked ? scope + ", clients see no violation." : UNKNOWN;
   }
 

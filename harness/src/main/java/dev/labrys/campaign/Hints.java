@@ -5,7 +5,8 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.system.file.BuildMode;
 import dev.labrys.system.file.Fixes;
@@ -140,11 +141,12 @@ public final class Hints implements AutoCloseable {
     return weights;
   }
 
-  private Trial observe(Experiment run, Spectrum spectrum, Deadline deadline) throws IOException {
+  private RunResult observe(Experiment run, Spectrum spectrum, Deadline deadline)
+      throws IOException {
     if (deadline.isInterrupted()) {
       throw new IOException("interrupted");
     }
-    return Trial.observed(run, drivers, simulation -> simulation.observe(spectrum));
+    return SimulatedRun.observed(run, drivers, simulation -> simulation.observe(spectrum));
   }
 
   private double rarity(Block block) {

@@ -6,7 +6,7 @@ import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.ProbeLog;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.system.file.Fixes;
 import java.io.IOException;
@@ -67,16 +67,16 @@ final class PatchedReplayer implements Triage.Replayer {
   private Optional<Triage.ProbedRun> perform(Experiment experiment, List<String> rejected) {
     ProbeLog probes = new ProbeLog();
     try {
-      Trial trial = probes.observe(experiment, drivers);
+      RunResult result = probes.observe(experiment, drivers);
       return Optional.of(
           new Triage.ProbedRun(
-              trial.violations(),
-              trial.checkResults().stream()
+              result.violations(),
+              result.checkResults().stream()
                   .filter(
                       check -> Set.of(Status.INCONCLUSIVE, Status.UNKNOWN).contains(check.status()))
                   .map(CheckResult::cause)
                   .collect(Collectors.toSet()),
-              trial.record().events(),
+              result.record().events(),
               probes,
               rejected));
     } catch (IOException | RuntimeException e) {

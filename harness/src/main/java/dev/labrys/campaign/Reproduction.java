@@ -29,14 +29,14 @@ public record Reproduction(
           + " deterministic. See 'labrys systems check'.";
 
   /// Saves a run, and the stories of its violations as text.
-  public static Reproduction write(Trials trials, Experiment experiment, Violation violation)
+  public static Reproduction write(RunExecutor executor, Experiment experiment, Violation violation)
       throws IOException {
-    RunFolder folder = trials.folder(experiment);
+    RunFolder folder = executor.folder(experiment);
     List<Story> stories = new ArrayList<>();
-    for (Story each : trials.stories(folder)) {
+    for (Story each : executor.stories(folder)) {
       stories.add(
           each.violation().id().equals(violation.id())
-              ? each.withNotes(ClientHarm.notes(trials, experiment, folder, violation))
+              ? each.withNotes(ClientHarm.notes(executor, experiment, folder, violation))
               : each);
     }
     Files.writeString(

@@ -1,7 +1,7 @@
 package dev.labrys.campaign;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +18,7 @@ public final class SavedRuns {
   private static final int INEXACT_REPEATS = 10;
 
   private final Campaign campaign;
-  private final Trials trials;
+  private final RunExecutor executor;
   private final Monitor monitor;
   private final Map<Finding.Key, Original> originals = new ConcurrentHashMap<>();
   private final Map<Finding.Key, Reproduction> shrunk = new ConcurrentHashMap<>();
@@ -33,7 +33,7 @@ public final class SavedRuns {
 
   public SavedRuns(Campaign campaign, Monitor monitor) {
     this.campaign = campaign;
-    this.trials = campaign.trials();
+    this.executor = campaign.executor();
     this.monitor = monitor;
   }
 
@@ -43,13 +43,13 @@ public final class SavedRuns {
         "not saved",
         () -> {
           Experiment experiment = campaign.examples(finding).getFirst();
-          if (trials.isSimulated()
-              && !trials.isDeterministic()
+          if (executor.isSimulated()
+              && !executor.isDeterministic()
               && !repeats(experiment, finding, deadline)) {
             return;
           }
           long start = System.nanoTime();
-          Reproduction run = Reproduction.write(trials, experiment, finding.violation());
+          Reproduction run = Reproduction.write(executor, experiment, finding.violation());
           originals.put(
               finding.key(), new Original(run, Duration.ofNanos(System.nanoTime() - start)));
           attach(finding);
@@ -62,7 +62,7 @@ public final class SavedRuns {
     int runs = 0;
     int repeats = 0;
     do {
-      repeats += trials.repeat(experiment, finding.violation().id()) ? 1 : 0;
+      repeats += executor.repeat(experiment, finding.violation().id()) ? 1 : 0;
     } while (++runs < INEXACT_REPEATS && !deadline.isOver());
     monitor.log(
         "%s: its seed repeated it in %d of %d runs".formatted(finding.title(), repeats, runs));
@@ -86,16 +86,16 @@ public final class SavedRuns {
           Reproduction run = original.run();
           Optional<Experiment> smallest =
               new Shrinker(
-                      trials,
+                      executor,
                       run.experiment(),
-                      Trial.of(run.folder()),
+                      RunResult.of(run.folder()),
                       finding.violation().id(),
                       end)
                   .withinRuns(maxRuns)
                   .shrink(monitor);
           if (smallest.isPresent()) {
             shrunk.put(
-                finding.key(), Reproduction.write(trials, smallest.get(), finding.violation()));
+                finding.key(), Reproduction.write(executor, smallest.get(), finding.violation()));
             attach(finding);
           }
         });
@@ -121,7 +121,7 @@ public final class SavedRuns {
                 "no second story",
                 () -> {
                   Reproduction second =
-                      Reproduction.write(trials, result.outlier().get(), finding.violation());
+                      Reproduction.write(executor, result.outlier().get(), finding.violation());
                   second.withNotes(
                       hints
                           .of(second.experiment(), finding.violation().id(), List.of(), deadline)
@@ -143,7 +143,7 @@ public final class SavedRuns {
   /// Adds the other runs of each finding to its folders, and saves an example of each reason for
   /// having no verdict. Vacuous runs are saved only if the campaign has no verdict either.
   public Tally finish(Goal goal) {
-    trials.warnings().forEach(monitor::log);
+    executor.warnings().forEach(monitor::log);
     Tally tally = campaign.tally();
     for (Finding finding : tally.found()) {
       for (Reproduction run : runs(finding)) {
@@ -154,16 +154,16 @@ public final class SavedRuns {
         attempt("other runs not saved", () -> run.folder().addOthers(others));
       }
     }
-    boolean isDecided = Verdict.of(goal, tally).isDecided();
+    boolean isDecided = CampaignOutcome.of(goal, tally).isDecided();
     for (Undecided runs : tally.undecided()) {
       Optional<Experiment> example = campaign.example(runs);
       if (example.isEmpty()) {
         continue;
       }
       if (runs.outcome() == RunOutcome.VACUOUS && isDecided) {
-        attempt("not deleted", () -> trials.discard(example.get()));
+        attempt("not deleted", () -> executor.discard(example.get()));
       } else {
-        attempt("not saved", () -> campaign.attach(runs, trials.folder(example.get())));
+        attempt("not saved", () -> campaign.attach(runs, executor.folder(example.get())));
       }
     }
     return campaign.tally();

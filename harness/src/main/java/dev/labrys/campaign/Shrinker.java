@@ -5,7 +5,8 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.Run;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.Load;
 import dev.labrys.experiment.spec.KnownFinding;
@@ -60,7 +61,7 @@ public final class Shrinker {
   /// How long a truncated run continues after the violation, which may occur later next time.
   private static final Duration TRUNCATION_MARGIN = Duration.ofMillis(500);
 
-  private final Trials trials;
+  private final RunExecutor executor;
   private final Deadline deadline;
   private final Violation.Id id;
   private final Optional<KnownFinding> known;
@@ -116,21 +117,25 @@ public final class Shrinker {
   /// @param injected its faults, with their actual times and targets
   /// @param nanos the time of the violation
   private record Sample(Experiment experiment, List<TimedFault> injected, long nanos) {
-    static Optional<Sample> of(Experiment experiment, Trial trial, Violation.Id id) {
-      return trial
+    static Optional<Sample> of(Experiment experiment, RunResult runResult, Violation.Id id) {
+      return runResult
           .violation(id)
           .map(violation ->
               new Sample(
                   experiment,
-                  Plan.replay(trial.record().events().faults()).timedFaults(),
+                  Plan.replay(runResult.record().events().faults()).timedFaults(),
                   violation.timeNanos()));
     }
   }
 
   /// @param original the result of `failing`, which has the violation `id`
   public Shrinker(
-      Trials trials, Experiment failing, Trial original, Violation.Id id, Deadline deadline) {
-    this.trials = trials;
+      RunExecutor executor,
+      Experiment failing,
+      RunResult original,
+      Violation.Id id,
+      Deadline deadline) {
+    this.executor = executor;
     this.deadline = deadline;
     this.id = id;
     this.name = failing.name().replaceFirst("(-shrunk)?$", "-shrunk");
@@ -141,14 +146,14 @@ public final class Shrinker {
     this.known = match(original);
     Violation.Kind kind = original.violation(id).orElseThrow().kind();
     this.endsRun = kind == Violation.Kind.INVARIANT || kind == Violation.Kind.CRASH;
-    this.cause = trials.triage().cause(failing, original, id);
+    this.cause = executor.triage().cause(failing, original, id);
     this.maxFaults = sample.injected().size();
   }
 
-  private Optional<KnownFinding> match(Trial trial) {
+  private Optional<KnownFinding> match(RunResult runResult) {
     return best.huntContext()
         .known()
-        .match(trial.violation(id).orElseThrow(), trial.record().events());
+        .match(runResult.violation(id).orElseThrow(), runResult.record().events());
   }
 
   /// Tries no further candidate after this many runs. Unlike a time limit, this gives the same
@@ -173,7 +178,7 @@ public final class Shrinker {
     }
     for (Experiment other : reproductions) {
       if (!smallest.equals(Optional.of(other))) {
-        trials.discard(other);
+        executor.discard(other);
       }
     }
     state().failures().forEach(reason -> monitor.log("a candidate run failed: " + reason));
@@ -259,7 +264,7 @@ public final class Shrinker {
   // Attempts
 
   private boolean isReal() {
-    return !trials.isSimulated();
+    return !executor.isSimulated();
   }
 
   /// Makes `candidate` the best run if it shows the violation, and returns whether it does.
@@ -269,7 +274,7 @@ public final class Shrinker {
 
   private boolean isPossible(Experiment candidate) throws IOException {
     try {
-      Run.check(candidate, trials.drivers());
+      Run.check(candidate, executor.drivers());
       candidate.nemesis().plan().ending().requireMajority(candidate.cluster().nodes());
       return true;
     } catch (InvalidInputException | UnsupportedOperationException _) {
@@ -282,11 +287,11 @@ public final class Shrinker {
   private boolean perform(Experiment candidate) throws IOException {
     int attempts = attempts();
     int skipped = exhaustedSeeds;
-    for (int from = skipped; from < attempts && !isStopped(); from += trials.parallel()) {
+    for (int from = skipped; from < attempts && !isStopped(); from += executor.parallel()) {
       int failed = failures.size();
       List<Optional<Sample>> results =
-          trials.inParallel(
-              IntStream.range(from, Math.min(attempts, from + trials.parallel()))
+          executor.inParallel(
+              IntStream.range(from, Math.min(attempts, from + executor.parallel()))
                   .mapToObj(number -> variant(candidate, number))
                   .toList(),
               this::runUnlessRejected);
@@ -344,14 +349,15 @@ public final class Shrinker {
   private Optional<Sample> run(Experiment experiment) {
     try {
       runs.incrementAndGet();
-      Trial trial =
+      RunResult runResult =
           isReal()
-              ? trials.perform(experiment, deadline, result -> result.violation(id).isPresent())
-              : Trial.until(horizonNanos(), experiment, trials.drivers(), deadline::isOver);
-      trial.violation(id).ifPresent(_ -> reproductions.add(experiment));
-      return Sample.of(experiment, trial, id)
-          .filter(result -> result.injected().size() <= maxFaults && match(trial).equals(known))
-          .filter(_ -> trials.triage().cause(experiment, trial, id).equals(cause));
+              ? executor.perform(experiment, deadline, result -> result.violation(id).isPresent())
+              : SimulatedRun.until(
+                  horizonNanos(), experiment, executor.drivers(), deadline::isOver);
+      runResult.violation(id).ifPresent(_ -> reproductions.add(experiment));
+      return Sample.of(experiment, runResult, id)
+          .filter(result -> result.injected().size() <= maxFaults && match(runResult).equals(known))
+          .filter(_ -> executor.triage().cause(experiment, runResult, id).equals(cause));
     } catch (CancellationException _) {
       return Optional.empty();
     } catch (IOException | RuntimeException e) {

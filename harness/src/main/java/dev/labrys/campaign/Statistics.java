@@ -4,8 +4,8 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
-import dev.labrys.experiment.RunChecker;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunReporter;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.record.Entry;
 import dev.labrys.report.RunReport;
 import java.util.List;
@@ -27,25 +27,25 @@ public record Statistics(
   public static final Statistics NONE =
       new Statistics(List.of(), 0, 0, 0, Coverage.NONE, CrashPointCoverage.NONE);
 
-  static Statistics of(Trial trial) {
+  static Statistics of(RunResult result) {
     boolean isPartlyAudited =
-        trial.conclusion().status() == Status.VALID
-            && !trial.record().setup().isSimulated()
-            && !AuditCheck.coversAllReplicas(trial.record());
+        result.conclusion().status() == Status.VALID
+            && !result.record().setup().isSimulated()
+            && !AuditCheck.coversAllReplicas(result.record());
     return new Statistics(
-        trial.record().events().entries(Entry.Configured.class).stream()
+        result.record().events().entries(Entry.Configured.class).stream()
             .map(Entry.Configured::version)
             .filter(version -> !version.isEmpty())
             .toList(),
-        trial.history().size(),
-        RunChecker.availability(trial.record()).recoveries().stream()
+        result.history().size(),
+        RunReporter.availability(result.record()).recoveries().stream()
             .mapToLong(RunReport.Recovery::nanos)
             .filter(nanos -> nanos != RunReport.NEVER)
             .max()
             .orElse(0),
         isPartlyAudited ? 1 : 0,
-        trial.coverage(),
-        CrashPointCoverage.of(trial.record().events()));
+        result.coverage(),
+        CrashPointCoverage.of(result.record().events()));
   }
 
   Statistics plus(Statistics other) {

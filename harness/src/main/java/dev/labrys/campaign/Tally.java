@@ -5,7 +5,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.raft.Invariant;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.record.RunEvents;
 import java.util.Comparator;
@@ -61,24 +61,24 @@ public record Tally(
   }
 
   /// Returns the result of one run.
-  public static Tally of(RunId run, Experiment experiment, Trial trial, Triage triage) {
-    RunEvents events = trial.record().events();
+  public static Tally of(RunId run, Experiment experiment, RunResult result, Triage triage) {
+    RunEvents events = result.record().events();
     // A run counts once for a known bug, however many of its symptoms it shows.
     Map<Finding.Key, Finding> distinct = new LinkedHashMap<>();
-    for (Violation violation : trial.violations()) {
+    for (Violation violation : result.violations()) {
       Finding finding = Finding.of(violation, run, experiment, events, triage);
       if (distinct.values().stream().noneMatch(finding::isSameOutageAs)) {
         distinct.putIfAbsent(finding.key(), finding);
       }
     }
     List<Finding> findings = List.copyOf(distinct.values());
-    RunOutcome outcome = RunOutcome.of(trial.conclusion().status(), findings);
+    RunOutcome outcome = RunOutcome.of(result.conclusion().status(), findings);
     // Neither a known violation nor a stalled host may hide an anomaly or an undecided history.
     Optional<CheckResult> obstacle =
-        trial.checkResults().stream()
+        result.checkResults().stream()
             .filter(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)
             .findFirst()
-            .or(trial::obstacle)
+            .or(result::obstacle)
             .filter(_ -> outcome != RunOutcome.INVALID);
     Optional<Undecided> undecided =
         obstacle.map(check ->
@@ -91,8 +91,8 @@ public record Tally(
                 run,
                 Optional.empty()));
     Tally tally =
-        of(run, outcome, trial.evidence(experiment), findings, undecided, Statistics.of(trial));
-    return trial
+        of(run, outcome, result.evidence(experiment), findings, undecided, Statistics.of(result));
+    return result
         .adapterFailure()
         .map(failure -> tally.withProblem(run + ": " + failure))
         .orElse(tally);

@@ -3,7 +3,7 @@ package dev.labrys.campaign;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.experiment.ProbeLog;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.BugSymptom;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFinding;
@@ -115,10 +115,10 @@ public final class Triage {
   }
 
   /// Returns the known bug that has caused the violation `id` of a run, if that can be proven.
-  public Optional<String> cause(Experiment experiment, Trial trial, Violation.Id id) {
-    return trial
+  public Optional<String> cause(Experiment experiment, RunResult result, Violation.Id id) {
+    return result
         .violation(id)
-        .flatMap(violation -> attribute(violation, experiment, trial.record().events()).cause());
+        .flatMap(violation -> attribute(violation, experiment, result.record().events()).cause());
   }
 
   /// Returns a message for each unexplained violation that only a replay has shown.

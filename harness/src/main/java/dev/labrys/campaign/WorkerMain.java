@@ -2,7 +2,8 @@ package dev.labrys.campaign;
 
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.JsonFiles;
@@ -23,7 +24,7 @@ final class WorkerMain implements Observer {
   private final Drivers drivers = new Drivers(Workspace.loading(builds));
   private final Map<String, Experiment.ClusterPlan> clusters = new HashMap<>();
   private final Set<String> probes = new HashSet<>();
-  private @Nullable Trials trials;
+  private @Nullable RunExecutor executor;
 
   void main() throws IOException {
     LineProcess.serve(line ->
@@ -36,16 +37,17 @@ final class WorkerMain implements Observer {
     Experiment experiment =
         parse(request.experiment()).toBuilder().huntContext(request.context()).build();
     probes.clear();
-    Trial trial = Trial.observed(experiment, drivers, simulation -> simulation.observe(this));
-    if (trial.adapterFailure().isPresent()) {
-      throw new IOException(trial.adapterFailure().get());
+    RunResult result =
+        SimulatedRun.observed(experiment, drivers, simulation -> simulation.observe(this));
+    if (result.adapterFailure().isPresent()) {
+      throw new IOException(result.adapterFailure().get());
     }
     // A warning may be about a build that exists by now.
-    if (trials == null || !trials.warnings().isEmpty()) {
-      trials = new Trials(Worker.SOURCE, drivers, experiment.cluster());
+    if (executor == null || !executor.warnings().isEmpty()) {
+      executor = new RunExecutor(Worker.SOURCE, drivers, experiment.cluster());
     }
-    Tally tally = Tally.of(request.run(), experiment, trial, trials.triage());
-    return new Worker.Reply(tally, trials.warnings(), probes);
+    Tally tally = Tally.of(request.run(), experiment, result, executor.triage());
+    return new Worker.Reply(tally, executor.warnings(), probes);
   }
 
   /// Reads each system file only once, since it may be edited during a hunt.

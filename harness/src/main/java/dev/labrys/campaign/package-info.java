@@ -1,6 +1,7 @@
 /// The engine for many runs. A [dev.labrys.campaign.Campaign] performs a stream of experiments
-/// within a budget and adds up their results, and [dev.labrys.campaign.Verdict] decides whether
-/// that sum passes. Hunts, suites and regression tests differ only in their streams and budgets.
+/// within a budget and adds up their results, and [dev.labrys.campaign.CampaignOutcome] decides
+/// whether that sum passes. Hunts, suites and regression tests differ only in their streams and
+/// budgets.
 @NullMarked
 package dev.labrys.campaign;
 

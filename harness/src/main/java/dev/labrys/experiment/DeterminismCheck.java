@@ -25,13 +25,14 @@ public final class DeterminismCheck {
 
   private DeterminismCheck() {}
 
-  private record TracedRun(Trial trial, List<Trace.Line> trace) {
+  private record TracedRun(RunResult runResult, List<Trace.Line> trace) {
     static TracedRun of(Experiment experiment, Driver driver) throws IOException {
       List<Trace.Line> trace = new ArrayList<>();
       // A log may show the real time.
       Trace observer = new Trace(trace::add, output -> !(output instanceof Output.Print));
       return new TracedRun(
-          Trial.observed(experiment, driver, simulation -> simulation.observe(observer)), trace);
+          SimulatedRun.observed(experiment, driver, simulation -> simulation.observe(observer)),
+          trace);
     }
 
     String event(int index) {
@@ -76,7 +77,7 @@ public final class DeterminismCheck {
     SimulatedSystem system = driver.simulated().orElseThrow();
     system.stopIdleProcesses();
     TracedRun first = TracedRun.of(experiment, driver);
-    Optional<String> failure = first.trial().adapterFailure();
+    Optional<String> failure = first.runResult().adapterFailure();
     if (failure.isPresent()) {
       return new SystemCheck.Result(false, failure.get());
     }
@@ -91,11 +92,11 @@ public final class DeterminismCheck {
           describeDifference(first, isRepeatedSame ? fresh : repeated)
               + likelyCause(isRepeatedSame, isFreshSame));
     }
-    Conclusion conclusion = first.trial().conclusion();
+    Conclusion conclusion = first.runResult().conclusion();
     String same = "%,d events were identical in three runs".formatted(first.trace().size());
     boolean hasWorked =
         conclusion.status() != Status.INVALID
-            && first.trial().history().operations().stream().anyMatch(Operation::isOk);
+            && first.runResult().history().operations().stream().anyMatch(Operation::isOk);
     return new SystemCheck.Result(
         hasWorked,
         hasWorked ? same : same + ", but they failed: " + conclusion.reasons().getFirst());

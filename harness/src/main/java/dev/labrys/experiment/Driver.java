@@ -41,7 +41,7 @@ public sealed interface Driver permits RealDriver, SimulationDriver {
   /// Performs and judges a run on this cluster in memory; empty if it needs a [Run] with a folder.
   ///
   /// @throws java.util.concurrent.CancellationException as soon as `isCanceled` holds
-  default Optional<Trial> inMemory(Experiment experiment, BooleanSupplier isCanceled)
+  default Optional<RunResult> inMemory(Experiment experiment, BooleanSupplier isCanceled)
       throws IOException {
     return Optional.empty();
   }

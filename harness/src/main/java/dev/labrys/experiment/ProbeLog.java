@@ -28,8 +28,8 @@ public final class ProbeLog implements Observer {
   private record NodeClock(SimClock clock, NavigableMap<Long, Long> readings) {}
 
   /// Performs a simulated run, and records its probes.
-  public Trial observe(Experiment experiment, Drivers drivers) throws IOException {
-    return Trial.observed(experiment, drivers, this::attachTo);
+  public RunResult observe(Experiment experiment, Drivers drivers) throws IOException {
+    return SimulatedRun.observed(experiment, drivers, this::attachTo);
   }
 
   private void attachTo(Simulation simulation) {

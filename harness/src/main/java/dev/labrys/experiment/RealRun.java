@@ -242,8 +242,8 @@ final class RealRun {
           NodeEvents _ =
               new NodeEvents(context, folder, recorder, started.program().writesEvents());
           HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
-        RunPhases phases =
-            new RunPhases(
+        Run.Phases phases =
+            new Run.Phases(
                 context,
                 started.cluster(),
                 timeline,
@@ -312,7 +312,7 @@ final class RealRun {
     }
   }
 
-  private void drive(RunPhases phases, FaultPlan plan, Connector connector, StartedCluster started)
+  private void drive(Run.Phases phases, FaultPlan plan, Connector connector, StartedCluster started)
       throws IOException, InterruptedException {
     try {
       phases.run(plan, connector);

@@ -1,7 +1,15 @@
 package dev.labrys.experiment;
 
+import dev.labrys.checker.run.liveness.QuietPeriod;
+import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.experiment.audit.Audit;
+import dev.labrys.experiment.audit.Connector;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.HuntContext;
@@ -9,33 +17,55 @@ import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunnerMarker;
-import dev.labrys.history.Event;
+import dev.labrys.history.Seed;
+import dev.labrys.nemesis.Nemesis;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.record.Entry;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.report.RunReport;
-import dev.labrys.sdk.node.Feature;
-import dev.labrys.sim.CrashPoints;
 import dev.labrys.sim.Simulation;
 import dev.labrys.sim.Trace;
+import dev.labrys.workload.ClientPool;
+import dev.labrys.workload.OperationRecorder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
-/// Performs an experiment.
+/// One run of an experiment, from the start of its cluster to its verdict. [#perform] takes these
+/// steps in every deployment:
+///
+/// 1. It saves the experiment, so that the run can be replayed even if the runner is killed.
+/// 2. [RealRun] or [SimulatedRun] starts the cluster, opens the record, and calls [Phases#run] with
+///    a real or a virtual clock. Afterward it removes the cluster, however the phases have ended.
+/// 3. Clients perform the workload while the nemesis plays its plan.
+/// 4. The faults are healed, except the permanent ones. The clients continue through a quiet
+///    period, in which the cluster must recover.
+/// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back.
+/// 6. [RunReporter] reads the record from the folder, passes it to the checks, and writes the
+///    verdict and the page.
+///
+/// Checks also watch the run while it lasts, but only to decide when it ends. The verdict comes
+/// from the record alone, so `labrys check` reaches the same one later.
 public final class Run {
   private final RunContext context;
   private final RunFolder folder;
   private final Driver driver;
   private boolean keepsData;
   private Consumer<Simulation> preparation = _ -> {};
-  private volatile Optional<Trial> trial = Optional.empty();
-  private Optional<Consumer<Trace.Line>> trace = Optional.empty();
+  private volatile Optional<RunResult> result = Optional.empty();
+  private Optional<RunTrace> trace = Optional.empty();
 
   Run(Experiment experiment, RunFolder folder, Drivers drivers, Optional<ManualRun> manual) {
     this.context = new RunContext(experiment, manual);
@@ -89,7 +119,7 @@ public final class Run {
 
   /// Passes the trace of a simulated run, and its faults, to `lines`.
   public Run tracing(Consumer<Trace.Line> lines) {
-    trace = Optional.of(lines);
+    trace = Optional.of(new RunTrace(lines));
     return this;
   }
 
@@ -151,30 +181,41 @@ public final class Run {
         folder.deleteNodeData();
       }
       progress.step("judging");
-      RunChecker.Result result =
+      RunReporter.Result judged =
           isSimulated
-              ? RunChecker.checkOwn(folder)
-              : watchdog.judge(() -> RunChecker.checkOwn(folder));
-      trial = Optional.of(result.trial());
-      return result.report();
+              ? RunReporter.checkOwn(folder)
+              : watchdog.judge(() -> RunReporter.checkOwn(folder));
+      result = Optional.of(judged.result());
+      return judged.report();
     } catch (IOException | RuntimeException e) {
-      Optional<RunChecker.Result> violated = findViolation(watchdog, e);
+      Optional<RunReporter.Result> violated = findViolation(watchdog, e);
       if (violated.isEmpty()) {
         throw e;
       }
       progress.anomaly("the run also failed: " + e.getMessage());
-      trial = Optional.of(violated.get().trial());
+      result = Optional.of(violated.get().result());
       return violated.get().report();
     } finally {
       progress.step("");
     }
   }
 
+  private void simulate(LiveCheck live) throws IOException {
+    new SimulatedRun(context, driver)
+        .perform(
+            folder,
+            live.andThen(event -> trace.ifPresent(tracer -> tracer.traceFault(event))),
+            simulation -> {
+              trace.ifPresent(tracer -> tracer.attachTo(simulation));
+              preparation.accept(simulation);
+            });
+  }
+
   /// Judges what a failed run has recorded; empty unless that proves a new violation.
-  private Optional<RunChecker.Result> findViolation(Watchdog watchdog, Exception failure) {
+  private Optional<RunReporter.Result> findViolation(Watchdog watchdog, Exception failure) {
     try {
       return Files.exists(folder.history())
-          ? watchdog.judge(() -> RunChecker.checkFailed(folder))
+          ? watchdog.judge(() -> RunReporter.checkFailed(folder))
           : Optional.empty();
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(e);
@@ -183,8 +224,8 @@ public final class Run {
   }
 
   /// Returns the record and the check results of this run, once it has been performed.
-  public Trial trial() {
-    return trial.orElseThrow(() -> new IllegalStateException("the run has not been performed"));
+  public RunResult result() {
+    return result.orElseThrow(() -> new IllegalStateException("the run has not been performed"));
   }
 
   /// Writes the experiment and the replay command to the folder.
@@ -201,36 +242,273 @@ public final class Run {
     Files.writeString(folder.reproduce(), new Replay(experiment, folder, true).command() + "\n");
   }
 
-  private void simulate(LiveCheck live) throws IOException {
-    PrintedLines printed = new PrintedLines();
-    SimulatedRun.Result _ =
-        new SimulatedRun(context, driver)
-            .perform(
-                (setup, clock) ->
-                    RunRecorder.toFiles(
-                        folder.files(), setup, clock, live.andThen(this::traceFault)),
-                simulation -> {
-                  simulation.observe(printed);
-                  trace.ifPresent(lines -> simulation.observe(new Trace(lines)));
-                  if (simulation.features().contains(Feature.PROCESS)) {
-                    trace.map(CrashPoints::tracing).ifPresent(simulation::observe);
-                  }
-                  preparation.accept(simulation);
-                });
-    printed.save(folder.nodes());
-  }
+  /// The phases of a real or simulated run: load with faults, load without faults to test recovery,
+  /// and the [Audit].
+  static final class Phases implements ClientPool.Listener {
+    private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long HEAL_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  private void traceFault(Event event) {
-    if (event instanceof Event.FaultStarted fault) {
-      traceFault(fault.time(), "fault", fault.id(), fault.fault() + " " + fault.targets());
-    } else if (event instanceof Event.FaultHealed fault) {
-      traceFault(fault.time(), "heal", fault.id(), "");
+    /// The recovery bounds after which a simulated membership change is given up. One shows a
+    /// violation.
+    private static final int MEMBERSHIP_BOUNDS = 3;
+
+    private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
+
+    /// The longest extension of the load by [#confirmOutage].
+    private static final long MAX_CONFIRMATION_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private static final long CONFIRMATION_STEP_NANOS = Duration.ofMillis(250).toNanos();
+
+    /// The minimum quiet period of a run whose faults are injected manually.
+    private static final long MANUAL_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final RunContext context;
+    private final Cluster cluster;
+    private final List<NodeId> nodes;
+    private final Experiment experiment;
+    private final Progress progress;
+    private final Seed seed;
+    private final Timeline timeline;
+    private final RunRecorder recorder;
+    private final Audit.Clock clock;
+    private final Nemesis nemesis;
+    private final QuietPeriod quiet;
+    private final ClusterMonitor monitor;
+    private final AtomicLong completions = new AtomicLong();
+    private volatile boolean isPlanFinished;
+
+    Phases(
+        RunContext context,
+        Cluster cluster,
+        Timeline timeline,
+        RunRecorder recorder,
+        Audit.Clock clock) {
+      this.context = context;
+      this.cluster = cluster;
+      this.nodes = cluster.nodes();
+      this.experiment = context.experiment();
+      this.progress = context.progress();
+      this.seed = new Seed(experiment.seed());
+      this.timeline = timeline;
+      this.recorder = recorder;
+      this.clock = clock;
+      this.nemesis =
+          new Nemesis(
+              cluster,
+              cluster.nodes(),
+              timeline,
+              seed.stream("nemesis"),
+              recorder::record,
+              progress::onIncident);
+      this.quiet =
+          context.manual().isPresent()
+              ? new QuietPeriod(recorder.events(), 0, MANUAL_QUIET_NANOS)
+              : new QuietPeriod(
+                  recorder.events(),
+                  experiment.load().time().toNanos(),
+                  FaultPlan.quietNanos(experiment));
+      this.monitor = new ClusterMonitor(cluster, timeline, recorder);
+      recorder.listen(quiet::accept);
     }
-  }
 
-  private void traceFault(long nanos, String type, long id, String text) {
-    trace.ifPresent(lines ->
-        lines.accept(
-            new Trace.Line(nanos, 0, type, new TreeMap<>(Map.of("id", id, "text", text)))));
+    @Override
+    public void completed(Action action, long timeNanos, Reply reply) {
+      progress.count(reply.outcome());
+      completions.incrementAndGet();
+      quiet.completed(
+          timeNanos, action.model(), action.function(), action.input(), reply.outcome());
+    }
+
+    /// Performs all phases.
+    void run(FaultPlan plan, Connector connector) throws IOException, InterruptedException {
+      run(plan, connector, () -> {});
+    }
+
+    /// Performs all phases, and calls `afterLoad` when the clients have stopped.
+    void run(FaultPlan plan, Connector connector, Runnable afterLoad)
+        throws IOException, InterruptedException {
+      try (monitor) {
+        progress.step("testing");
+        progress.startLoad(monitor::leader);
+
+        remarkOnWorkload();
+        experiment.cluster().exclusions().forEach(text -> recorder.record(new Entry.Remark(text)));
+        plan.omitted().forEach(remark -> recorder.record(new Entry.Remark(remark)));
+        if (context.manual().isPresent()) {
+          recorder.record(new Entry.Remark("the faults were injected manually"));
+        }
+        ClientPool clients = connect(connector);
+        try (clients) {
+          recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
+          monitor.start();
+          load(plan.plan(), clients);
+        }
+        afterLoad.run();
+        progress.step("auditing the data");
+        Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
+        new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
+      }
+    }
+
+    /// Assigns nodes to clients round-robin. A client keeps its node when its process number
+    /// changes.
+    private ClientPool connect(Connector connector) {
+      Experiment.Load load = experiment.load();
+      List<NodeId> own =
+          IntStream.range(0, load.clients())
+              .mapToObj(client -> nodes.get(client % nodes.size()))
+              .toList();
+      List<String> contacted =
+          switch (load.routing()) {
+            case LEADER -> List.of();
+            case OWN_NODE -> own.stream().map(NodeId::name).toList();
+          };
+      return connector.connect(
+          own,
+          load.routing(),
+          new OperationRecorder(
+              recorder.operations(), context.workload().hasSeveralModels(), contacted),
+          this);
+    }
+
+    private void remarkOnWorkload() {
+      String workload = context.workload().name();
+      if (Collections.disjoint(
+              experiment.cluster().operations().models(), context.workload().models())
+          && !KEY_VALUE_WORKLOADS.contains(workload)) {
+        recorder.record(
+            new Entry.Remark(
+                "the client implements the workload '%s' on a key/value store, so it only exercises get, put and compare-and-set"
+                    .formatted(workload)));
+      }
+    }
+
+    private void load(Plan plan, ClientPool clients) throws IOException, InterruptedException {
+      timeline.at(0, () -> startFaults(plan));
+      CompletableFuture<Void> load =
+          clients.run(experiment.paced(context.workload().load()), seed.stream("workload"));
+      BooleanSupplier shouldStop = () -> context.isStopped() || load.isDone();
+      BooleanSupplier isFinished = () -> context.manual().filter(ManualRun::isOver).isPresent();
+      await(() ->
+          shouldStop.getAsBoolean()
+              || isFinished.getAsBoolean()
+              || (quiet.hasStarted() && mayEndEarly())
+              || timeline.nowNanos() >= experiment.quietNanos() + nemesis.rolloutNanos());
+      if (!isPlanFinished) {
+        if (context.manual().isPresent() ? !isFinished.getAsBoolean() : !plan.ending().isOpen()) {
+          recorder.record(
+              new Entry.Deviation(
+                  context.isStopped() ? FaultPlan.ENDED_EARLY : FaultPlan.PLAN_UNFINISHED));
+        }
+        heal();
+      }
+      await(() -> shouldStop.getAsBoolean() || quiet.hasStarted());
+      await(() ->
+          shouldStop.getAsBoolean() || timeline.nowNanos() >= quiet.endNanos() || mayEndEarly());
+      confirmOutage(shouldStop);
+      if (context.isStopped()) {
+        progress.step("stopping early");
+        if (context.isViolated()) {
+          recorder.record(new Entry.Remark("ended at the first violation"));
+        } else {
+          recorder.record(new Entry.Deviation(FaultPlan.ENDED_EARLY));
+        }
+      }
+      // Heal the permanent faults too.
+      heal();
+      clients.stop();
+      finish(load);
+      if (!plan.ending().permanent().isEmpty()) {
+        // The record must show that those nodes are back before the audit ends.
+        clock.advance(cluster.constraints().pollInterval().toNanos());
+      }
+    }
+
+    private void startFaults(Plan plan) {
+      if (context.manual().isPresent()) {
+        context.manual().get().begins(cluster, nemesis);
+      } else {
+        nemesis.play(plan, seed, progress::completed, this::onPlanFinished);
+      }
+    }
+
+    /// Continues the load while host stalls leave its liveness undecided.
+    private void confirmOutage(BooleanSupplier shouldStop) throws InterruptedException {
+      long limitNanos = timeline.nowNanos() + MAX_CONFIRMATION_NANOS;
+      while (!shouldStop.getAsBoolean()
+          && timeline.nowNanos() < limitNanos
+          && quiet.isUndecided(timeline.nowNanos())) {
+        context.setConfirmingOutage(true);
+        progress.step("extending the run: host stalls leave it unclear whether all nodes recover");
+        clock.advance(CONFIRMATION_STEP_NANOS);
+      }
+      context.setConfirmingOutage(false);
+    }
+
+    private boolean mayEndEarly() {
+      return experiment.nemesis().plan().ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED
+          && quiet.hasRecovered(
+              timeline.nowNanos() - 2 * cluster.constraints().pollInterval().toNanos());
+    }
+
+    private void onPlanFinished() {
+      isPlanFinished = true;
+      limitWaitForLeader();
+      nemesis.whenSettled(this::startQuietPeriod);
+    }
+
+    /// Keeps a cluster that is stuck from delaying the quiet period by minutes.
+    private void limitWaitForLeader() {
+      long boundNanos = experiment.nemesis().recovery().toNanos();
+      nemesis.setLeaderTimeout(boundNanos);
+      if (recorder.events().setup().isSimulated()) {
+        nemesis.limitMembershipChanges(MEMBERSHIP_BOUNDS * boundNanos);
+      }
+    }
+
+    private void startQuietPeriod() {
+      if (!quiet.hasStarted()) {
+        recorder.record(new Entry.PhaseStarted(Entry.Phase.QUIET));
+      }
+    }
+
+    /// Heals all faults and waits for completion.
+    void heal() throws IOException, InterruptedException {
+      CompletableFuture<List<String>> healing = new CompletableFuture<>();
+      timeline.at(0, this::limitWaitForLeader);
+      timeline.at(
+          0,
+          () ->
+              nemesis.healAll(failures -> {
+                try {
+                  startQuietPeriod();
+                } finally {
+                  healing.complete(failures);
+                }
+              }));
+      long deadlineNanos =
+          timeline.nowNanos()
+              + HEAL_TIMEOUT_NANOS
+              + cluster.constraints().maxRestartDelay().toNanos();
+      await(() -> healing.isDone() || timeline.nowNanos() > deadlineNanos);
+      if (!healing.isDone()) {
+        throw new IOException("the faults were not healed within five minutes");
+      }
+      if (!healing.join().isEmpty()) {
+        progress.anomaly("healing failed: " + String.join("; ", healing.join()));
+      }
+    }
+
+    /// Waits for `work` and propagates its exception.
+    private void finish(CompletableFuture<Void> work) throws InterruptedException {
+      await(work::isDone);
+      work.join();
+    }
+
+    private void await(BooleanSupplier condition) throws InterruptedException {
+      while (!condition.getAsBoolean()) {
+        clock.advance(STEP_NANOS);
+      }
+    }
   }
 }

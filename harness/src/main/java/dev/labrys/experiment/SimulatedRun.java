@@ -1,6 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
@@ -15,6 +16,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.audit.Connector;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.FaultOption;
@@ -22,6 +24,7 @@ import dev.labrys.nemesis.Target;
 import dev.labrys.record.Entry;
 import dev.labrys.record.Milestone;
 import dev.labrys.record.NodePeriod;
+import dev.labrys.record.RunRecord;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
 import dev.labrys.record.node.AdapterException;
@@ -43,13 +46,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses,
 /// unless it is known and has a [Continuation].
-final class SimulatedRun {
+public final class SimulatedRun {
   private final RunContext context;
   private final Experiment experiment;
   private final SimulatedSystem system;
@@ -101,10 +105,94 @@ final class SimulatedRun {
     this.version = driver.version();
   }
 
+  /// Performs a simulated run with its own build and child process, and judges it.
+  ///
+  /// @throws IOException if the adapter could not be started
+  public static RunResult inMemory(Experiment experiment) throws IOException {
+    try (Drivers drivers = new Drivers()) {
+      return inMemory(experiment, drivers);
+    }
+  }
+
+  public static RunResult inMemory(Experiment experiment, Drivers drivers) throws IOException {
+    return observed(experiment, drivers, _ -> {});
+  }
+
+  /// Performs a simulated run and judges it. A new violation takes precedence over an exception
+  /// that ends the run.
+  ///
+  /// @param setup receives the simulation before its nodes start
+  /// @throws IOException if the adapter can't be started
+  public static RunResult observed(
+      Experiment experiment, Drivers drivers, Consumer<Simulation> setup) throws IOException {
+    return observed(experiment, drivers.of(experiment.cluster()), setup);
+  }
+
+  static RunResult observed(Experiment experiment, Driver driver, Consumer<Simulation> setup)
+      throws IOException {
+    SimulatedRun run = new SimulatedRun(new RunContext(experiment), driver);
+    try {
+      return judge(run.perform(RunRecorder::inMemory, setup));
+    } catch (IOException | RuntimeException e) {
+      Optional<RunResult> partial = run.partialResult().map(SimulatedRun::judge);
+      if (partial.isEmpty() || partial.get().newViolations(experiment.huntContext()).isEmpty()) {
+        throw e;
+      }
+      return partial.get();
+    }
+  }
+
+  /// Performs a simulated run up to a virtual time.
+  ///
+  /// @throws java.util.concurrent.CancellationException if it gets there without a new violation,
+  ///   or `isCanceled` holds
+  public static RunResult until(
+      long nanos, Experiment experiment, Drivers drivers, BooleanSupplier isCanceled)
+      throws IOException {
+    return observed(
+        experiment,
+        drivers,
+        simulation ->
+            simulation.observe(
+                new Canceler(() -> simulation.nowNanos() > nanos || isCanceled.getAsBoolean())));
+  }
+
+  /// Performs a simulated run to its end, to show what its violations lead to.
+  public static RunResult pastViolations(
+      Experiment experiment, Drivers drivers, BooleanSupplier isCanceled) throws IOException {
+    return judge(
+        new SimulatedRun(new RunContext(experiment), drivers.of(experiment.cluster()))
+            .ignoringViolations()
+            .perform(
+                RunRecorder::inMemory, simulation -> simulation.observe(new Canceler(isCanceled))));
+  }
+
+  private static RunResult judge(Result run) {
+    RunRecord record = run.recorder().toRecord();
+    return RunResult.of(record, RunCheck.of(record, Optional.of(run.raft()), RunResult.BUDGET));
+  }
+
   /// Lets the run continue past all crashes and violated invariants.
   SimulatedRun ignoringViolations() {
     endsAtViolation = false;
     return this;
+  }
+
+  /// Performs the run, and writes its record and the output of its nodes to `folder`.
+  void perform(
+      RunFolder folder,
+      Consumer<dev.labrys.history.Event> listener,
+      Consumer<Simulation> preparation)
+      throws IOException {
+    PrintedLines printed = new PrintedLines();
+    Result _ =
+        perform(
+            (setup, clock) -> RunRecorder.toFiles(folder.files(), setup, clock, listener),
+            simulation -> {
+              simulation.observe(printed);
+              preparation.accept(simulation);
+            });
+    printed.save(folder.nodes());
   }
 
   /// Performs the run.
@@ -273,9 +361,9 @@ final class SimulatedRun {
                 new Entry.MilestoneLogged(NodeId.numbered(node).name(), milestone, count))));
   }
 
-  private RunPhases phases(
+  private Run.Phases phases(
       Simulation simulation, Cluster cluster, Timeline timeline, RunRecorder recorder) {
-    return new RunPhases(
+    return new Run.Phases(
         context,
         cluster,
         timeline,

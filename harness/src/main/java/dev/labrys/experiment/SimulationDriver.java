@@ -56,10 +56,10 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
   }
 
   @Override
-  public Optional<Trial> inMemory(Experiment experiment, BooleanSupplier isCanceled)
+  public Optional<RunResult> inMemory(Experiment experiment, BooleanSupplier isCanceled)
       throws IOException {
     return Optional.of(
-        Trial.observed(
+        SimulatedRun.observed(
             experiment, this, simulation -> simulation.observe(new Canceler(isCanceled))));
   }
 

@@ -2,13 +2,13 @@ package dev.labrys.hunt;
 
 import dev.labrys.campaign.Budget;
 import dev.labrys.campaign.Campaign;
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
-import dev.labrys.campaign.Verdict;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -50,7 +50,7 @@ public final class Calibration {
   private static final double MIN_DETECTION = 0.95;
   private static final double TARGET_DETECTION = 0.9999;
 
-  private final Trials trials;
+  private final RunExecutor executor;
   private final Violation.Id id;
   private final Optional<String> cause;
   private final Deadline deadline;
@@ -86,8 +86,12 @@ public final class Calibration {
 
   /// @param cause the known bug behind the violation; empty if it is new
   public Calibration(
-      Trials trials, Violation.Id id, Optional<String> cause, Deadline deadline, Monitor monitor) {
-    this.trials = trials;
+      RunExecutor executor,
+      Violation.Id id,
+      Optional<String> cause,
+      Deadline deadline,
+      Monitor monitor) {
+    this.executor = executor;
     this.id = id;
     this.cause = cause;
     this.deadline = deadline;
@@ -117,11 +121,11 @@ public final class Calibration {
     Stream<PlannedRun> runs =
         IntStream.range(0, candidates.size())
             .mapToObj(i -> PlannedRun.of(i + 1L, "saved runs", candidates.get(i)));
-    Tally tally = search(new Campaign(trials), runs, 1, time);
+    Tally tally = search(new Campaign(executor), runs, 1, time);
     if (failures(tally) > 0) {
       return;
     }
-    Optional<String> problem = Verdict.obstacles(tally).reasons().stream().findFirst();
+    Optional<String> problem = CampaignOutcome.obstacles(tally).reasons().stream().findFirst();
     if (problem.isPresent()) {
       throw new SystemMissingException(problem.get());
     }
@@ -144,8 +148,8 @@ public final class Calibration {
             example.cluster(),
             OptionalInt.of(example.cluster().nodes()),
             example.huntContext().known(),
-            trials.drivers());
-    Campaign campaign = new Campaign(trials);
+            executor.drivers());
+    Campaign campaign = new Campaign(executor);
     Tally tally =
         search(
             campaign,
@@ -208,7 +212,7 @@ public final class Calibration {
     Stream<PlannedRun> runs =
         PlannedRun.withNewSeeds(
             sample.plans(), new Seed(random.nextLong()), "new seeds", sample.tally().runs() + 1);
-    Tally tally = search(new Campaign(trials, sample.tally()), runs, failures, time);
+    Tally tally = search(new Campaign(executor, sample.tally()), runs, failures, time);
     return new Sample(sample.plans(), tally, sample.nanos() + System.nanoTime() - start);
   }
 

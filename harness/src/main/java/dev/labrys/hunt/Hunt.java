@@ -8,9 +8,9 @@ import dev.labrys.campaign.Goal;
 import dev.labrys.campaign.Hints;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.SavedRuns;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
 import dev.labrys.experiment.spec.Experiment;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,9 +24,13 @@ import java.util.stream.Stream;
 ///
 /// @param failFast whether to stop at the first new finding
 public record Hunt(
-    Trials trials, Monitor monitor, boolean failFast, Shrinking shrinking, Optional<Hints> hints) {
-  public Hunt(Trials trials, Monitor monitor, boolean failFast, Shrinking shrinking) {
-    this(trials, monitor, failFast, shrinking, Optional.empty());
+    RunExecutor executor,
+    Monitor monitor,
+    boolean failFast,
+    Shrinking shrinking,
+    Optional<Hints> hints) {
+  public Hunt(RunExecutor executor, Monitor monitor, boolean failFast, Shrinking shrinking) {
+    this(executor, monitor, failFast, shrinking, Optional.empty());
   }
 
   /// The budget for shrinking.
@@ -53,7 +57,7 @@ public record Hunt(
   ///   finding, because the test of a fix needs it.
   Tally perform(Stream<PlannedRun> runs, Optional<Experiment> original, Deadline deadline)
       throws IOException {
-    Campaign campaign = new Campaign(trials);
+    Campaign campaign = new Campaign(executor);
     SavedRuns saved = new SavedRuns(campaign, monitor);
     Deadline lastStart =
         deadline.or(() ->

@@ -1,14 +1,14 @@
 package dev.labrys.hunt;
 
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Goal;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.RunOutcome;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
-import dev.labrys.campaign.Verdict;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.RegressionTest;
@@ -59,7 +59,8 @@ public record Retest(
     return others.stream().filter(other -> run.isShrunk() && !other.isShrunk()).findFirst();
   }
 
-  public Results perform(Trials trials, Deadline deadline, Monitor monitor) throws IOException {
+  public Results perform(RunExecutor executor, Deadline deadline, Monitor monitor)
+      throws IOException {
     Stream<PlannedRun> runs =
         Stream.concat(
             IntStream.range(0, saved.size())
@@ -68,7 +69,7 @@ public record Retest(
                     plans, new Seed(plans.getFirst().seed()), NEW_SEEDS, saved.size() + 1L)
                 .limit(seeds));
     Tally tally =
-        new Hunt(trials, monitor, test.isPresent(), Hunt.Shrinking.NONE)
+        new Hunt(executor, monitor, test.isPresent(), Hunt.Shrinking.NONE)
             .perform(runs, original(plans.getFirst(), plans), deadline);
     tally = invariant.map(tally::expecting).orElse(tally);
     for (Finding finding : tally.findings()) {
@@ -87,7 +88,7 @@ public record Retest(
             "",
             List.of(),
             first.huntContext().known().entries());
-    return Results.of(origin, Optional.empty(), Scope.of(trials, notes(tally)), tally, deadline);
+    return Results.of(origin, Optional.empty(), Scope.of(executor, notes(tally)), tally, deadline);
   }
 
   /// Returns whether the regression test has failed with the finding for which it was written.
@@ -116,7 +117,7 @@ public record Retest(
                     runs));
       }
     }
-    if (test.isPresent() && Verdict.of(Goal.CORRECT, tally).passes()) {
+    if (test.isPresent() && CampaignOutcome.of(Goal.CORRECT, tally).passes()) {
       // A shrunk plan can show its bug even though it is too small to be valid.
       long clean =
           tally.runs(count ->

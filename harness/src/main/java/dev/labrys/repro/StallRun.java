@@ -56,7 +56,7 @@ public record StallRun(
         new StallTimeline(
             cluster.nodeNames(),
             report.faults(),
-            run.trial().record().events().all(Entry.Polled.class));
+            run.result().record().events().all(Entry.Polled.class));
     return new StallRun(cluster, stall, run.folder(), report, timeline);
   }
 

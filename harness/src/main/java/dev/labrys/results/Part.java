@@ -1,8 +1,8 @@
 package dev.labrys.results;
 
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Goal;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Verdict;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,8 +24,8 @@ public record Part(int position, Label label, Goal goal, Scope scope, Tally tall
     }
   }
 
-  public Verdict verdict() {
-    return Verdict.of(goal, tally);
+  public CampaignOutcome verdict() {
+    return CampaignOutcome.of(goal, tally);
   }
 
   public Part with(Tally other) {

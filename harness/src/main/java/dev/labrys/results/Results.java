@@ -1,12 +1,12 @@
 package dev.labrys.results;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Goal;
 import dev.labrys.campaign.Shard;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Verdict;
 import dev.labrys.checker.Status;
 import dev.labrys.experiment.spec.JsonFiles;
 import java.io.IOException;
@@ -78,11 +78,11 @@ public record Results(
   }
 
   /// Returns the verdict: a pass only if nothing is missing, and every part passes.
-  public Verdict verdict() {
-    Verdict verdict =
-        Verdict.against(Status.INCONCLUSIVE, problems)
+  public CampaignOutcome verdict() {
+    CampaignOutcome verdict =
+        CampaignOutcome.against(Status.INCONCLUSIVE, problems)
             .and(
-                Verdict.against(
+                CampaignOutcome.against(
                     Status.INCONCLUSIVE,
                     isFinished
                         ? List.of()

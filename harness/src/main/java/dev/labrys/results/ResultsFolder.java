@@ -1,6 +1,6 @@
 package dev.labrys.results;
 
-import dev.labrys.campaign.Verdict;
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.experiment.spec.AtomicFile;
 import dev.labrys.experiment.spec.JsonFiles;
 import dev.labrys.experiment.store.RunFolder;
@@ -77,7 +77,7 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
   }
 
   private static JUnitReport.Case testCase(Part part) {
-    Verdict verdict = part.verdict();
+    CampaignOutcome verdict = part.verdict();
     String details =
         Stream.concat(
                 part.tally().found().stream().map(found -> found.violation().describe()),

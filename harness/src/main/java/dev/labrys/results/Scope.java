@@ -1,6 +1,6 @@
 package dev.labrys.results;
 
-import dev.labrys.campaign.Trials;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.experiment.Drivers;
@@ -32,13 +32,13 @@ public record Scope(
   public record Row(String name, String description, String need) {}
 
   /// Returns the scope of a campaign that repeats fixed plans.
-  public static Scope of(Trials trials, List<String> caveats) {
+  public static Scope of(RunExecutor executor, List<String> caveats) {
     return new Scope(
-        trials.isSimulated(),
+        executor.isSimulated(),
         List.of(),
         List.of(),
         List.of(),
-        Stream.concat(trials.waivers().describe().stream(), caveats.stream()).toList());
+        Stream.concat(executor.waivers().describe().stream(), caveats.stream()).toList());
   }
 
   /// Returns the scope of a hunt.

@@ -1,11 +1,11 @@
 package dev.labrys.results;
 
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Goal;
 import dev.labrys.campaign.RunOutcome;
 import dev.labrys.campaign.Tally;
 import dev.labrys.campaign.Undecided;
-import dev.labrys.campaign.Verdict;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.Continuation;
@@ -37,7 +37,7 @@ public record Summarizer(
   private static final int MIN_RUNS_TO_COMPARE = 5;
 
   public Summary summary() {
-    Verdict verdict = results.verdict();
+    CampaignOutcome verdict = results.verdict();
     return new Summary(
         title(),
         verdict.status(),
@@ -59,7 +59,7 @@ public record Summarizer(
     };
   }
 
-  private String word(Verdict verdict) {
+  private String word(CampaignOutcome verdict) {
     if (!verdict.isDecided()) {
       return "NO VERDICT";
     }
@@ -84,7 +84,7 @@ public record Summarizer(
             CheckResult.count(results.parts().size(), "combination"));
   }
 
-  private List<String> notes(Verdict verdict) {
+  private List<String> notes(CampaignOutcome verdict) {
     Tally total = results.total();
     List<String> notes = new ArrayList<>();
     results

@@ -6,10 +6,10 @@ import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.RunOutcome;
 import dev.labrys.campaign.SavedRuns;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.experiment.Run;
 import dev.labrys.experiment.spec.Experiment;
@@ -41,7 +41,7 @@ final class CellRun {
   private final ClusterPlan cluster;
   private final Duration time;
   private final KnownFindings known;
-  private final Trials trials;
+  private final RunExecutor executor;
   private final Monitor monitor;
   private final Campaign campaign;
   private final SavedRuns saved;
@@ -52,7 +52,7 @@ final class CellRun {
   /// Prepares the campaign, and checks that this machine supports it.
   ///
   /// @param earlier the results before the night was interrupted
-  CellRun(Suite suite, Cell cell, Seed night, Tally earlier, Trials trials, Monitor monitor)
+  CellRun(Suite suite, Cell cell, Seed night, Tally earlier, RunExecutor executor, Monitor monitor)
       throws IOException {
     this.cell = cell;
     this.cluster = cell.cluster().withFirstAlternatives();
@@ -62,11 +62,11 @@ final class CellRun {
         new KnownFindings(
                 cell.label().system(), cell.goal().expectsViolation() ? List.of() : suite.known())
             .current();
-    this.trials = trials;
+    this.executor = executor;
     this.monitor = monitor;
 
     this.seed = new Seed(night.stream(cell.label() + " after " + earlier.runs()).nextLong());
-    Scope scope = Scope.of(trials, List.of());
+    Scope scope = Scope.of(executor, List.of());
     Tally tally = earlier;
     try {
       scope = prepareStreams();
@@ -77,31 +77,31 @@ final class CellRun {
       // An existing cluster may be down, which must not keep the other combinations from running.
       tally = earlier.withProblem(String.valueOf(e.getMessage()));
     }
-    this.campaign = new Campaign(trials, tally);
+    this.campaign = new Campaign(executor, tally);
     this.saved = new SavedRuns(campaign, monitor);
     this.initial =
         new Part(suite.cells().indexOf(cell) + 1, cell.label(), cell.goal(), scope, tally);
   }
 
   private Scope prepareStreams() throws IOException {
-    Scope scope = Scope.of(trials, List.of());
+    Scope scope = Scope.of(executor, List.of());
     for (Cell.Mix mix : cell.mixes()) {
       if (mix.equals(Cell.Mix.HUNT)) {
         Swarm swarm =
-            Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, trials.drivers());
+            Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers());
         streams.add(PlannedRun.drawnFrom(swarm, seed).iterator());
-        scope = Scope.of(swarm, trials.drivers());
+        scope = Scope.of(swarm, executor.drivers());
       } else {
         Experiment plan =
             mix.on(cell.cluster()).time(time).huntContext(HuntContext.pinned(known)).build();
         Stream<String> skipped =
-            Run.check(plan, trials.drivers()).stream()
+            Run.check(plan, executor.drivers()).stream()
                 .map(text -> cell.label().system() + ": " + text);
         streams.add(
             PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1)
                 .map(this::withTurnTime)
                 .iterator());
-        scope = Scope.of(trials, Stream.concat(cell.caveats().stream(), skipped).toList());
+        scope = Scope.of(executor, Stream.concat(cell.caveats().stream(), skipped).toList());
       }
     }
     return scope;
@@ -133,7 +133,7 @@ final class CellRun {
     return !streams.isEmpty()
         && !campaign.isAborted()
         && !cell.goal().isFoundIn(campaign.tally())
-        && (trials.isSimulated() || deadline.remaining().compareTo(turnTime()) > 0);
+        && (executor.isSimulated() || deadline.remaining().compareTo(turnTime()) > 0);
   }
 
   /// Performs a turn, whose number is counted from 0.
@@ -156,7 +156,7 @@ final class CellRun {
     try {
       plan = OpenFinding.moved(finding.plan(), cluster, known);
       original = finding.original().map(stored -> OpenFinding.moved(stored, cluster, known));
-      Run.check(plan, trials.drivers());
+      Run.check(plan, executor.drivers());
     } catch (IOException | InvalidInputException | UnsupportedOperationException e) {
       monitor.log("cannot rerun %s: %s".formatted(finding.id(), e.getMessage()));
       return;

@@ -3,9 +3,9 @@ package dev.labrys.suite;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
 import dev.labrys.campaign.Monitor;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.Shard;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.history.Seed;
 import dev.labrys.results.Night;
@@ -103,10 +103,10 @@ public final class SuiteRun {
                 .flatMap(results -> results.part(cell.label()))
                 .map(Part::tally)
                 .orElse(Tally.EMPTY);
-        Trials trials =
-            new Trials(folder.runs(), drivers, cell.cluster().withFirstAlternatives(), 1)
+        RunExecutor executor =
+            new RunExecutor(folder.runs(), drivers, cell.cluster().withFirstAlternatives(), 1)
                 .endingAtViolation(cell.goal().expectsViolation());
-        runs.add(new CellRun(suite, cell, seed, tally, trials, monitor));
+        runs.add(new CellRun(suite, cell, seed, tally, executor, monitor));
       }
     } finally {
       if (runs.size() < cells.size() && resumed.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.labrys.bench;
 import dev.labrys.campaign.Triage;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.history.Seed;
@@ -100,21 +100,24 @@ final class BugHunt implements Observer {
     double start = lastSeconds;
     Experiment experiment = swarm.draw(slot);
     reachedNanos.clear();
-    Optional<Trial> trial = runs.perform(slot, experiment, this);
+    Optional<RunResult> runResult = runs.perform(slot, experiment, this);
     Set<BugCase> detected =
-        trial.isPresent() ? detectedBy(slot, trial.get(), experiment, runs.triage()) : Set.of();
+        runResult.isPresent()
+            ? detectedBy(slot, runResult.get(), experiment, runs.triage())
+            : Set.of();
     lastSeconds = cpuSeconds();
     return new Outcome(Set.copyOf(reachedNanos.keySet()), detected, lastSeconds - start);
   }
 
   private Set<BugCase> detectedBy(
-      Swarm.Slot slot, Trial trial, Experiment experiment, Triage triage) throws IOException {
-    if (trial.adapterFailure().isPresent()) {
-      throw new IOException(trial.adapterFailure().get());
+      Swarm.Slot slot, RunResult runResult, Experiment experiment, Triage triage)
+      throws IOException {
+    if (runResult.adapterFailure().isPresent()) {
+      throw new IOException(runResult.adapterFailure().get());
     }
-    RunEvents events = trial.record().events();
+    RunEvents events = runResult.record().events();
     Set<BugCase> detected = new LinkedHashSet<>();
-    for (Violation violation : trial.violations()) {
+    for (Violation violation : runResult.violations()) {
       Triage.Attribution attribution = triage.attribute(violation, experiment, events);
       List<BugCase> candidates =
           cases.stream()

@@ -6,7 +6,8 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.spec.KnownFindings;
@@ -143,8 +144,8 @@ final class BugsRunTest {
           }
         };
     for (int seed = 1; seed <= 3; seed++) {
-      Trial _ =
-          Trial.observed(
+      RunResult _ =
+          SimulatedRun.observed(
               swarm.draw(Scenarios.named("few-voters"), seed),
               drivers,
               simulation -> simulation.observe(observer));

@@ -1,12 +1,13 @@
 package dev.labrys.bench;
 
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.RunId;
 import dev.labrys.campaign.Tally;
 import dev.labrys.campaign.Triage;
-import dev.labrys.campaign.Trials;
 import dev.labrys.campaign.Worker;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.record.node.Observer;
 import dev.labrys.scenario.Swarm;
@@ -17,20 +18,20 @@ import java.util.Optional;
 
 /// Performs runs as one thread of a hunt does, but lets a benchmark observe them.
 final class HuntRuns implements AutoCloseable {
-  private final Trials trials;
+  private final RunExecutor executor;
   private final Worker worker;
 
   HuntRuns(Drivers drivers, Swarm swarm) {
-    trials = new Trials(Path.of("runs"), drivers, swarm.cluster());
-    worker = trials.worker();
+    executor = new RunExecutor(Path.of("runs"), drivers, swarm.cluster());
+    worker = executor.worker();
   }
 
   Triage triage() {
-    return trials.triage();
+    return executor.triage();
   }
 
   /// Returns empty if the worker has found no violation. `observer` then gets only the probes.
-  Optional<Trial> perform(Swarm.Slot slot, Experiment experiment, Observer observer)
+  Optional<RunResult> perform(Swarm.Slot slot, Experiment experiment, Observer observer)
       throws IOException {
     RunId run = new RunId(slot.number(), slot.scenario().name(), false);
     Optional<Worker.Reply> clean =
@@ -39,12 +40,13 @@ final class HuntRuns implements AutoCloseable {
       clean.get().probes().forEach(bug -> observer.output(0, 1, new Output.Probe(bug)));
       return Optional.empty();
     }
-    Trial trial =
-        Trial.observed(experiment, trials.drivers(), simulation -> simulation.observe(observer));
-    if (trial.violations().isEmpty()) {
-      worker.calibrate(run, experiment, Tally.of(run, experiment, trial, triage()));
+    RunResult result =
+        SimulatedRun.observed(
+            experiment, executor.drivers(), simulation -> simulation.observe(observer));
+    if (result.violations().isEmpty()) {
+      worker.calibrate(run, experiment, Tally.of(run, experiment, result, triage()));
     }
-    return Optional.of(trial);
+    return Optional.of(result);
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.history.Seed;
@@ -112,15 +112,18 @@ final class LibraryMutantsRun implements Callable<Integer> {
     try (HuntRuns runs = new HuntRuns(drivers, swarm)) {
       while (true) {
         Swarm.Slot slot = slots.next();
-        Optional<Trial> trial = runs.perform(slot, swarm.draw(slot), probe);
+        Optional<RunResult> runResult = runs.perform(slot, swarm.draw(slot), probe);
         double spent = BugHunt.cpuSeconds() - start;
         // A node that hangs never delivers its probe.
-        boolean isReached = probe.hasFired || trial.flatMap(Trial::adapterFailure).isPresent();
+        boolean isReached =
+            probe.hasFired || runResult.flatMap(RunResult::adapterFailure).isPresent();
         reached = isReached ? Math.min(reached, spent) : reached;
         Optional<String> violation =
-            trial.flatMap(each -> each.violations().stream().findFirst()).map(Violation::describe);
+            runResult
+                .flatMap(each -> each.violations().stream().findFirst())
+                .map(Violation::describe);
         violation
-            .or(() -> trial.flatMap(Trial::adapterFailure))
+            .or(() -> runResult.flatMap(RunResult::adapterFailure))
             .ifPresent(text ->
                 spec.commandLine()
                     .getErr()

@@ -4,8 +4,8 @@ import dev.labrys.campaign.Budget;
 import dev.labrys.campaign.Campaign;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.FileTrees;
@@ -65,16 +65,16 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
       }
       long start = System.nanoTime();
       Path runs = Files.createTempDirectory("mutant");
-      Trials trials =
-          new Trials(
+      RunExecutor executor =
+          new RunExecutor(
               runs,
               Samples.DRIVERS,
               mutated,
-              isSimulated ? 1 : Trials.defaultParallel(Samples.DRIVERS, mutated));
+              isSimulated ? 1 : RunExecutor.defaultParallel(Samples.DRIVERS, mutated));
       Tally result;
       try {
         result =
-            new Campaign(trials)
+            new Campaign(executor)
                 .perform(
                     PlannedRun.drawnFrom(swarm, new Seed(number)).iterator(),
                     Budget.until(Deadline.none().within(time)).endingWhen(Tally::hasFound));

@@ -112,11 +112,11 @@ final class MutantsRun implements Callable<Integer> {
       if (printedKinds.add(mutant.kind())) {
         out.print(MutantTrial.heading(mutant.kind()));
       }
-      MutantTrial trial = MutantTrial.of(mutant, cluster, time, repeat, log);
+      MutantTrial result = MutantTrial.of(mutant, cluster, time, repeat, log);
 
-      out.print(trial.row());
+      out.print(result.row());
       out.flush();
-      isFalseAlarm |= trial.isFalseAlarm();
+      isFalseAlarm |= result.isFalseAlarm();
     }
     return isFalseAlarm ? Bench.FAILURE : Bench.SUCCESS;
   }

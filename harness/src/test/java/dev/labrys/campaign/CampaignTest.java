@@ -10,8 +10,9 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFinding;
@@ -53,12 +54,12 @@ final class CampaignTest {
     return new Swarm(cluster, OptionalInt.empty(), Samples.DRIVERS.of(cluster).capabilities());
   }
 
-  private Trials trials(int parallel) throws IOException {
-    return new Trials(folder.resolve("runs"), Samples.DRIVERS, swarm().cluster(), parallel);
+  private RunExecutor executor(int parallel) throws IOException {
+    return new RunExecutor(folder.resolve("runs"), Samples.DRIVERS, swarm().cluster(), parallel);
   }
 
   private Tally hunt(Swarm swarm, int runs, int parallel, boolean failFast) throws IOException {
-    return new Campaign(trials(parallel))
+    return new Campaign(executor(parallel))
         .perform(
             PlannedRun.drawnFrom(swarm, new Seed(1)).iterator(),
             Budget.until(Deadline.none())
@@ -105,7 +106,7 @@ final class CampaignTest {
             false);
 
     assertThat(result.found()).isEmpty();
-    assertThat(Verdict.of(Goal.CORRECT, result)).isEqualTo(Verdict.PASS);
+    assertThat(CampaignOutcome.of(Goal.CORRECT, result)).isEqualTo(CampaignOutcome.PASS);
     assertThat(result.runs(RunOutcome.VALID)).isGreaterThan(result.runs() * 9 / 10);
   }
 
@@ -121,14 +122,14 @@ final class CampaignTest {
         Stream.concat(
             PlannedRun.drawnFrom(swarm(), new Seed(1)).limit(2), Stream.generate(() -> broken));
 
-    Tally tally = new Campaign(trials(1)).perform(runs.iterator(), Budget.until(Deadline.none()));
+    Tally tally = new Campaign(executor(1)).perform(runs.iterator(), Budget.until(Deadline.none()));
 
-    assertThat(Verdict.of(Goal.CORRECT, tally).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(CampaignOutcome.of(Goal.CORRECT, tally).status()).isEqualTo(Status.INCONCLUSIVE);
   }
 
   @Test
   void runThatIsStuckAtTheDeadlinePreventsAPass() throws IOException {
-    Campaign campaign = new Campaign(trials(1));
+    Campaign campaign = new Campaign(executor(1));
     Tally finished =
         campaign.perform(
             PlannedRun.drawnFrom(swarm(), new Seed(1)).iterator(),
@@ -138,8 +139,8 @@ final class CampaignTest {
     Tally usual = finished.plus(campaign.cutShort(last, TimeUnit.SECONDS.toNanos(1)).tally());
     Tally stuck = finished.plus(campaign.cutShort(last, TimeUnit.HOURS.toNanos(1)).tally());
 
-    assertThat(Verdict.of(Goal.CORRECT, usual)).isEqualTo(Verdict.PASS);
-    assertThat(Verdict.of(Goal.CORRECT, stuck).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(CampaignOutcome.of(Goal.CORRECT, usual)).isEqualTo(CampaignOutcome.PASS);
+    assertThat(CampaignOutcome.of(Goal.CORRECT, stuck).status()).isEqualTo(Status.INCONCLUSIVE);
   }
 
   static Stream<CheckResult> obstacles() {
@@ -157,17 +158,18 @@ final class CampaignTest {
         swarm("mutant=applies-twice").draw(Scenarios.named("failover"), 1).toBuilder()
             .huntContext(HuntContext.pinned(known))
             .build();
-    Trial trial = Trial.of(run);
-    List<CheckResult> checks = List.of(trial.checkResults().getFirst(), obstacle);
+    RunResult runResult = SimulatedRun.inMemory(run);
+    List<CheckResult> checks = List.of(runResult.checkResults().getFirst(), obstacle);
 
     Tally tally =
         Tally.of(
             new RunId(1, "failover", false),
             run,
-            new Trial(trial.conclusion(), checks, trial.invariants(), trial.record()),
+            new RunResult(
+                runResult.conclusion(), checks, runResult.invariants(), runResult.record()),
             new Triage(List.of(), (_, _) -> Optional.empty()));
 
-    assertThat(Verdict.of(Goal.CORRECT, tally).status()).isEqualTo(obstacle.status());
+    assertThat(CampaignOutcome.of(Goal.CORRECT, tally).status()).isEqualTo(obstacle.status());
   }
 
   @Test
@@ -175,7 +177,7 @@ final class CampaignTest {
     Files.writeString(folder.resolve("runs"), "not a directory");
 
     Tally tally =
-        new Hunt(trials(1), Monitor.NONE, true, Hunt.Shrinking.NONE)
+        new Hunt(executor(1), Monitor.NONE, true, Hunt.Shrinking.NONE)
             .perform(
                 PlannedRun.drawnFrom(swarm("mutant=applies-twice"), new Seed(1)), Deadline.none());
 
@@ -211,19 +213,25 @@ final class CampaignTest {
     Swarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();
     Experiment failing = firstRun(swarm, found);
-    Trials trials = trials(1);
+    RunExecutor executor = executor(1);
 
     Experiment smallest =
-        new Shrinker(trials, failing, Trial.of(failing), found.violation().id(), Deadline.none())
+        new Shrinker(
+                executor,
+                failing,
+                SimulatedRun.inMemory(failing),
+                found.violation().id(),
+                Deadline.none())
             .shrink(Monitor.NONE)
             .orElseThrow();
-    Reproduction kept = Reproduction.write(trials, smallest, found.violation());
+    Reproduction kept = Reproduction.write(executor, smallest, found.violation());
 
     assertThat(smallest.nemesis().plan().timedFaults()).hasSizeLessThan(4);
-    assertThat(Trial.of(kept.folder()).conclusion().status()).isEqualTo(Status.INVALID);
+    assertThat(RunResult.of(kept.folder()).conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(StoryText.of(kept.story())).contains("loses power", found.violation().property());
 
-    assertThat(Trial.of(fixed(smallest)).conclusion().status()).isIn(Status.VALID, Status.VACUOUS);
+    assertThat(SimulatedRun.inMemory(fixed(smallest)).conclusion().status())
+        .isIn(Status.VALID, Status.VACUOUS);
     assertThat(Files.readString(kept.folder().path().resolve("story.txt")))
         .isEqualTo(StoryText.of(kept.story()));
   }
@@ -232,12 +240,13 @@ final class CampaignTest {
   void savedRunNamesWhichOfItsViolationsToWorkOn() throws Exception {
     Swarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();
-    RunFolder saved = trials(1).folder(firstRun(swarm, found));
-    Trial one = Trial.of(saved);
+    RunFolder saved = executor(1).folder(firstRun(swarm, found));
+    RunResult one = RunResult.of(saved);
     Swarm other = swarm("mutant=applies-twice");
-    Trial another = Trial.of(firstRun(other, hunt(other, 500, 1, true).found().getFirst()));
-    Trial both =
-        new Trial(
+    RunResult another =
+        SimulatedRun.inMemory(firstRun(other, hunt(other, 500, 1, true).found().getFirst()));
+    RunResult both =
+        new RunResult(
             one.conclusion(),
             Stream.concat(one.checkResults().stream(), another.checkResults().stream()).toList(),
             one.invariants(),
@@ -255,12 +264,12 @@ final class CampaignTest {
     Swarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();
     Experiment failing = firstRun(swarm, found);
-    Trials trials = trials(1);
+    RunExecutor executor = executor(1);
 
-    assertThat(trials.repeat(fixed(failing), found.violation().id())).isFalse();
-    assertThat(trials.repeat(failing, found.violation().id())).isTrue();
-    assertThat(trials.repeat(failing, found.violation().id())).isTrue();
-    try (Stream<Path> kept = Files.list(trials.folder(failing).path().getParent())) {
+    assertThat(executor.repeat(fixed(failing), found.violation().id())).isFalse();
+    assertThat(executor.repeat(failing, found.violation().id())).isTrue();
+    assertThat(executor.repeat(failing, found.violation().id())).isTrue();
+    try (Stream<Path> kept = Files.list(executor.folder(failing).path().getParent())) {
       assertThat(kept).hasSize(1);
     }
   }
@@ -268,10 +277,10 @@ final class CampaignTest {
   @Test
   void stoppingEndsASimulatedRun() throws Exception {
     Experiment experiment = swarm().draw(Scenarios.named("mixed"), 1);
-    Trials trials = trials(1);
+    RunExecutor executor = executor(1);
     Deadline over = Deadline.none().within(Duration.ZERO);
 
-    assertThatThrownBy(() -> trials.perform(experiment, over, _ -> false))
+    assertThatThrownBy(() -> executor.perform(experiment, over, _ -> false))
         .isInstanceOf(CancellationException.class);
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,10 +20,10 @@ final class ClientHarmTest {
   @CsvSource({"none, clients see no violation", "'isolate:target=leader', clients are harmed"})
   void tellsWhatHappensAfterTheViolation(String faults, String expected) throws IOException {
     Experiment run = Samples.small("register", faults, 1, "mutant=commit-without-majority");
-    Violation violation = Trial.of(run, Samples.DRIVERS).violations().getFirst();
+    Violation violation = SimulatedRun.inMemory(run, Samples.DRIVERS).violations().getFirst();
 
     Reproduction saved =
-        Reproduction.write(new Trials(folder, Samples.DRIVERS, run.cluster()), run, violation);
+        Reproduction.write(new RunExecutor(folder, Samples.DRIVERS, run.cluster()), run, violation);
 
     assertThat(violation.kind()).isEqualTo(Violation.Kind.INVARIANT);
     assertThat(saved.story().notes().getLast()).contains(expected);

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.scenario.Scenarios;
@@ -41,11 +42,12 @@ final class HashicorpRaftTest {
     List<Trace.Line> first = new ArrayList<>();
     List<Trace.Line> second = new ArrayList<>();
 
-    Trial trial =
-        Trial.observed(experiment, Samples.DRIVERS, run -> run.observe(new Trace(first::add)));
-    Trial.observed(experiment, Samples.DRIVERS, run -> run.observe(new Trace(second::add)));
+    RunResult result =
+        SimulatedRun.observed(
+            experiment, Samples.DRIVERS, run -> run.observe(new Trace(first::add)));
+    SimulatedRun.observed(experiment, Samples.DRIVERS, run -> run.observe(new Trace(second::add)));
 
-    assertThat(trial.conclusion().status()).as("%s", trial.conclusion()).hasToString("VALID");
+    assertThat(result.conclusion().status()).as("%s", result.conclusion()).hasToString("VALID");
     assertThat(first)
         .anyMatch(line -> line.toString().contains("snapshot complete"))
         .anyMatch(line -> line.toString().contains("prevote"))
@@ -57,8 +59,9 @@ final class HashicorpRaftTest {
   void injectedSnapshotErrorsDoNotDelayTheRecovery() throws IOException {
     Path file = Path.of("src/test/resources/dev/labrys/campaign/snapshot-errors.json");
 
-    Trial trial = Trial.of(ExperimentFile.read(file).experiment(file), Samples.DRIVERS);
+    RunResult result =
+        SimulatedRun.inMemory(ExperimentFile.read(file).experiment(file), Samples.DRIVERS);
 
-    assertThat(trial.conclusion().status()).as("%s", trial.conclusion()).hasToString("VALID");
+    assertThat(result.conclusion().status()).as("%s", result.conclusion()).hasToString("VALID");
   }
 }

@@ -9,9 +9,10 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.experiment.RunChecker;
+import dev.labrys.experiment.RunReporter;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
@@ -78,11 +79,12 @@ final class LabTest {
     List<Trace.Line> first = new ArrayList<>();
     List<Trace.Line> second = new ArrayList<>();
 
-    Trial trial =
-        Trial.observed(experiment, Samples.DRIVERS, run -> run.observe(new Trace(first::add)));
-    Trial.observed(experiment, Samples.DRIVERS, run -> run.observe(new Trace(second::add)));
+    RunResult result =
+        SimulatedRun.observed(
+            experiment, Samples.DRIVERS, run -> run.observe(new Trace(first::add)));
+    SimulatedRun.observed(experiment, Samples.DRIVERS, run -> run.observe(new Trace(second::add)));
 
-    assertThat(trial.conclusion().status()).hasToString("VALID");
+    assertThat(result.conclusion().status()).hasToString("VALID");
     assertThat(first)
         .anyMatch(line -> line.toString().endsWith("print text=elected in term 1"))
         .isEqualTo(second);
@@ -107,7 +109,7 @@ final class LabTest {
 
     List<Violation> violations = List.of();
     for (int seed = 1; seed <= 20 && violations.isEmpty(); seed++) {
-      violations = Trial.of(draw(cluster, seed), Samples.DRIVERS).violations();
+      violations = SimulatedRun.inMemory(draw(cluster, seed), Samples.DRIVERS).violations();
     }
 
     assertThat(violations)
@@ -126,7 +128,7 @@ final class LabTest {
     Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
     Finding found =
         new Hunt(
-                new Trials(runs, Samples.DRIVERS, cluster, 1),
+                new RunExecutor(runs, Samples.DRIVERS, cluster, 1),
                 Monitor.NONE,
                 true,
                 Hunt.Shrinking.NONE)
@@ -135,7 +137,7 @@ final class LabTest {
             .getFirst();
 
     Story story =
-        RunChecker.check(new RunFolder(runs.resolve(found.directories().getFirst())))
+        RunReporter.check(new RunFolder(runs.resolve(found.directories().getFirst())))
             .stories()
             .getFirst();
     assertThat(story.messages())
@@ -155,7 +157,7 @@ final class LabTest {
   void compileErrorNamesTheOriginalFile() throws IOException {
     Experiment.ClusterPlan cluster = cluster(source -> source.replace("r.lead()", "r.leed()"));
 
-    assertThatThrownBy(() -> Trial.of(draw(cluster), Samples.DRIVERS))
+    assertThatThrownBy(() -> SimulatedRun.inMemory(draw(cluster), Samples.DRIVERS))
         .hasMessageContaining(tree.toRealPath().resolve("raft/raft.go") + ":");
   }
 
@@ -212,14 +214,14 @@ final class LabTest {
             .rate(10)
             .time(Duration.ofSeconds(2))
             .build();
-    Trial trial = Trial.of(failing, Samples.DRIVERS);
+    RunResult result = SimulatedRun.inMemory(failing, Samples.DRIVERS);
 
     assertThat(
             new Shrinker(
-                    new Trials(runs, Samples.DRIVERS, failing.cluster()),
+                    new RunExecutor(runs, Samples.DRIVERS, failing.cluster()),
                     failing,
-                    trial,
-                    trial.violations().getFirst().id(),
+                    result,
+                    result.violations().getFirst().id(),
                     Deadline.none())
                 .shrink(Monitor.NONE)
                 .orElseThrow()

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.scenario.Scenarios;
 import dev.labrys.scenario.Swarm;
@@ -39,11 +40,11 @@ final class LibraftTest {
 
     for (int seed = 1; seed <= MAX_RUNS; seed++) {
       Experiment experiment = swarm.draw(Scenarios.named("mixed"), seed);
-      Trial trial = Trial.of(experiment, Samples.DRIVERS);
-      if (trial.violations().stream()
+      RunResult result = SimulatedRun.inMemory(experiment, Samples.DRIVERS);
+      if (result.violations().stream()
           .anyMatch(found -> found.property().equals(Invariant.OWN_TERM_COMMITMENT.title()))) {
-        assertThat(Trial.of(experiment, Samples.DRIVERS).violations())
-            .isEqualTo(trial.violations());
+        assertThat(SimulatedRun.inMemory(experiment, Samples.DRIVERS).violations())
+            .isEqualTo(result.violations());
         return;
       }
     }

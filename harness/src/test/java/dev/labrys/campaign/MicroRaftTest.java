@@ -6,8 +6,9 @@ import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
 import dev.labrys.scenario.Scenarios;
@@ -33,18 +34,20 @@ final class MicroRaftTest {
   @Test
   void runIsValidAndRepeatable() throws IOException {
     Experiment experiment = draw(1, "linearizable");
-    Trial trial = Trial.of(experiment, Samples.DRIVERS);
+    RunResult result = SimulatedRun.inMemory(experiment, Samples.DRIVERS);
 
-    assertThat(trial.violations()).isEmpty();
-    assertThat(trial.history().operations()).anyMatch(Operation::isOk);
-    assertThat(Trial.of(experiment, Samples.DRIVERS).history().operations())
-        .isEqualTo(trial.history().operations());
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.history().operations()).anyMatch(Operation::isOk);
+    assertThat(SimulatedRun.inMemory(experiment, Samples.DRIVERS).history().operations())
+        .isEqualTo(result.history().operations());
   }
 
   @Test
   void localReadsAreNotLinearizable() throws IOException {
     for (int seed = 1; seed <= 20; seed++) {
-      if (Trial.of(draw(seed, "eventual_consistency"), Samples.DRIVERS).violations().stream()
+      if (SimulatedRun.inMemory(draw(seed, "eventual_consistency"), Samples.DRIVERS)
+          .violations()
+          .stream()
           .anyMatch(found -> found.property().equals(Invariant.LINEARIZABLE_READS.title()))) {
         return;
       }

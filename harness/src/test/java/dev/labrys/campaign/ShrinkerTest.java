@@ -9,8 +9,9 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFinding;
@@ -51,18 +52,18 @@ final class ShrinkerTest {
             Duration.ofSeconds(5)));
   }
 
-  private Trials trials(Deployment deployment, int parallel) {
-    return new Trials(
+  private RunExecutor executor(Deployment deployment, int parallel) {
+    return new RunExecutor(
         folder.resolve("runs"), Samples.DRIVERS, stale(deployment).cluster(), parallel);
   }
 
   /// The original run is simulated even for a real cluster, which saves its time.
-  private static Shrinker shrinker(Trials trials, Deadline deadline) throws IOException {
-    Trial original = Trial.of(stale(Deployment.SIMULATION));
+  private static Shrinker shrinker(RunExecutor executor, Deadline deadline) throws IOException {
+    RunResult original = SimulatedRun.inMemory(stale(Deployment.SIMULATION));
     Violation.Id id = original.violations().getFirst().id();
     return new Shrinker(
-        trials,
-        stale(trials.isSimulated() ? Deployment.SIMULATION : Deployment.PROCESSES),
+        executor,
+        stale(executor.isSimulated() ? Deployment.SIMULATION : Deployment.PROCESSES),
         original,
         id,
         deadline);
@@ -71,9 +72,9 @@ final class ShrinkerTest {
   @Test
   void numberOfSimultaneousRunsDoesNotChangeTheResult() throws IOException {
     Optional<Experiment> alone =
-        shrinker(trials(Deployment.SIMULATION, 1), Deadline.none()).shrink(Monitor.NONE);
+        shrinker(executor(Deployment.SIMULATION, 1), Deadline.none()).shrink(Monitor.NONE);
     Optional<Experiment> together =
-        shrinker(trials(Deployment.SIMULATION, 3), Deadline.none()).shrink(Monitor.NONE);
+        shrinker(executor(Deployment.SIMULATION, 3), Deadline.none()).shrink(Monitor.NONE);
 
     assertThat(alone).isPresent().isEqualTo(together);
   }
@@ -96,11 +97,11 @@ final class ShrinkerTest {
                     true,
                     new KnownFindings("", List.of(known))))
             .build();
-    Trial original = Trial.of(failing);
+    RunResult original = SimulatedRun.inMemory(failing);
 
     Experiment smallest =
         new Shrinker(
-                trials(Deployment.SIMULATION, 1),
+                executor(Deployment.SIMULATION, 1),
                 failing,
                 original,
                 original.violations().getFirst().id(),
@@ -120,11 +121,11 @@ final class ShrinkerTest {
             .cluster(base.cluster().overriding(Settings.of("no-op=false")))
             .huntContext(new HuntContext(List.of("reads"), true, KnownFindings.NONE))
             .build();
-    Trial original = Trial.of(failing);
+    RunResult original = SimulatedRun.inMemory(failing);
 
     Experiment smallest =
         new Shrinker(
-                trials(Deployment.SIMULATION, 1),
+                executor(Deployment.SIMULATION, 1),
                 failing,
                 original,
                 original.violations().getFirst().id(),
@@ -138,7 +139,7 @@ final class ShrinkerTest {
   @Test
   void performsNoRunAfterItsDeadline() throws IOException {
     Shrinker shrinker =
-        shrinker(trials(Deployment.SIMULATION, 1), Deadline.none().within(Duration.ZERO));
+        shrinker(executor(Deployment.SIMULATION, 1), Deadline.none().within(Duration.ZERO));
 
     assertThat(shrinker.shrink(Monitor.NONE)).isEmpty();
     assertThat(shrinker.state().runs()).isZero();
@@ -147,9 +148,9 @@ final class ShrinkerTest {
   @Test
   @Tag("full")
   void realRunIsFirstCutAtItsViolation() throws Exception {
-    Trials trials = trials(Deployment.PROCESSES, 1);
+    RunExecutor executor = executor(Deployment.PROCESSES, 1);
     Deadline deadline = Deadline.none();
-    Shrinker shrinker = shrinker(trials, deadline);
+    Shrinker shrinker = shrinker(executor, deadline);
     FutureTask<Optional<Experiment>> shrinking =
         new FutureTask<>(() -> shrinker.shrink(Monitor.NONE));
 
@@ -162,13 +163,13 @@ final class ShrinkerTest {
     Experiment smallest = shrinking.get().orElseThrow();
     assertThat(smallest.load().time()).isLessThan(Duration.ofSeconds(5));
     assertThat(smallest.nemesis().plan().text()).contains("isolate").doesNotContain("pause");
-    assertThat(Trial.of(trials.folder(smallest)).violations()).isNotEmpty();
+    assertThat(RunResult.of(executor.folder(smallest)).violations()).isNotEmpty();
   }
 
   @Test
   void failureToRunIsErrorRatherThanPass() throws IOException {
     Files.writeString(folder.resolve("runs"), "not a directory");
-    Shrinker shrinker = shrinker(trials(Deployment.PROCESSES, 1), Deadline.none());
+    Shrinker shrinker = shrinker(executor(Deployment.PROCESSES, 1), Deadline.none());
 
     assertThatThrownBy(() -> shrinker.shrink(Monitor.NONE))
         .hasMessageContaining("can't create a directory for runs");

@@ -6,7 +6,7 @@ import dev.labrys.checker.run.raft.Invariants;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.record.node.Envelope;
 import dev.labrys.record.node.Observer;
@@ -125,7 +125,7 @@ final class UnorderedEventsTest {
     int size = run.cluster().nodes();
     Recording recording = new Recording(new Random(seed));
     try {
-      Trial.observed(run, Samples.DRIVERS, simulation -> simulation.observe(recording));
+      SimulatedRun.observed(run, Samples.DRIVERS, simulation -> simulation.observe(recording));
       recording.replay(
           new Invariants(FEATURES, IntStream.rangeClosed(1, size).boxed().toList(), size));
       return Optional.empty();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.scenario.Scenarios;
@@ -41,7 +41,7 @@ final class WorkerTest {
     return Tally.of(
         RUN,
         experiment,
-        Trial.of(experiment, Samples.DRIVERS),
+        SimulatedRun.inMemory(experiment, Samples.DRIVERS),
         new Triage(List.of(), (_, _) -> Optional.empty()));
   }
 

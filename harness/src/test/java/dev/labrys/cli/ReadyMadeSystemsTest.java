@@ -8,7 +8,7 @@ import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.nemesis.Plan;
@@ -87,7 +87,7 @@ final class ReadyMadeSystemsTest {
   private static List<Trace.Line> traceOfValidRun(Experiment experiment) throws IOException {
     List<Trace.Line> trace = new ArrayList<>();
     Conclusion conclusion =
-        Trial.observed(
+        SimulatedRun.observed(
                 experiment,
                 Samples.DRIVERS,
                 simulation -> simulation.observe(new Trace(trace::add)))

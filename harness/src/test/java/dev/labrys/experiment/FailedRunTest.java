@@ -29,24 +29,24 @@ final class FailedRunTest {
     }
   }
 
-  private static Trial inMemory(Experiment experiment) throws IOException {
-    return Trial.observed(
+  private static RunResult inMemory(Experiment experiment) throws IOException {
+    return SimulatedRun.observed(
         experiment,
         Samples.DRIVERS,
         simulation -> simulation.observe(new Trace(FailedRunTest::cancel)));
   }
 
-  private Trial inFolder(Experiment experiment) throws IOException {
+  private RunResult inFolder(Experiment experiment) throws IOException {
     Run run = Run.of(experiment, RunFolder.create(parent, "run", Instant.EPOCH), Samples.DRIVERS);
     run.tracing(FailedRunTest::cancel).perform();
-    return run.trial();
+    return run.result();
   }
 
   @Test
   void violationTakesPrecedenceOverException() throws IOException {
-    for (Trial trial : List.of(inMemory(STALE), inFolder(STALE))) {
-      assertThat(trial.record().events().isComplete()).isFalse();
-      assertThat(trial.violations())
+    for (RunResult result : List.of(inMemory(STALE), inFolder(STALE))) {
+      assertThat(result.record().events().isComplete()).isFalse();
+      assertThat(result.violations())
           .extracting(Violation::kind)
           .containsExactly(Violation.Kind.STALE_READ);
     }

@@ -31,12 +31,12 @@ final class FalseAlarmTest {
               Duration.ofSeconds(16),
               Duration.ofMillis(500),
               Client.Routing.LEADER);
-      Trial trial = Trial.of(sample.toBuilder().load(load).build());
-      assertThat(trial.conclusion().status())
-          .as("seed %d: %s", seed, trial.conclusion())
+      RunResult runResult = SimulatedRun.inMemory(sample.toBuilder().load(load).build());
+      assertThat(runResult.conclusion().status())
+          .as("seed %d: %s", seed, runResult.conclusion())
           .isIn(Status.VALID, Status.VACUOUS);
       // These faults need not change the leader, which 'coverage' asks for.
-      if (trial.checkResults().stream()
+      if (runResult.checkResults().stream()
           .allMatch(
               result -> result.status() == Status.VALID || result.checker().equals("coverage"))) {
         tested++;

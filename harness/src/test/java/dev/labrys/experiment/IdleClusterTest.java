@@ -56,6 +56,8 @@ final class IdleClusterTest {
     Experiment.NemesisPlan nemesis =
         new Experiment.NemesisPlan(Plan.parse(plan), Duration.ofSeconds(5));
     Experiment experiment = Samples.simulated("register", nemesis, 1, option, "reads=log");
-    return Trial.of(experiment).violations().stream().map(Violation::property).toList();
+    return SimulatedRun.inMemory(experiment).violations().stream()
+        .map(Violation::property)
+        .toList();
   }
 }

@@ -19,17 +19,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SimulatedFaultsTest {
   private static final String FAILOVER = "1s..1500ms kill:target=leader\n";
 
-  private static Trial run(String schedule, String... settings) throws IOException {
+  private static RunResult run(String schedule, String... settings) throws IOException {
     Experiment.NemesisPlan nemesis =
         new Experiment.NemesisPlan(Plan.parse(schedule), Duration.ofSeconds(3));
-    return Trial.of(
+    return SimulatedRun.inMemory(
         Samples.simulated("register", nemesis, 1, settings).toBuilder()
             .time(Duration.ofSeconds(8))
             .build());
   }
 
-  private static List<String> crashed(Trial trial) {
-    return trial.record().events().entries(Entry.TriggerFired.class).stream()
+  private static List<String> crashed(RunResult runResult) {
+    return runResult.record().events().entries(Entry.TriggerFired.class).stream()
         .map(Entry.TriggerFired::node)
         .toList();
   }
@@ -37,18 +37,18 @@ final class SimulatedFaultsTest {
   @ParameterizedTest
   @ValueSource(strings = {"send", "write", "vote", "append-ack"})
   void eachTargetCrashesAtMostOnceAndRecovers(String after) throws IOException {
-    Trial trial = run(FAILOVER + "1s..4s crash:target=all,how=power-loss,after=" + after);
+    RunResult runResult = run(FAILOVER + "1s..4s crash:target=all,how=power-loss,after=" + after);
 
-    assertThat(crashed(trial)).isNotEmpty().doesNotHaveDuplicates();
-    assertThat(trial.conclusion().status()).isEqualTo(Status.VALID);
+    assertThat(crashed(runResult)).isNotEmpty().doesNotHaveDuplicates();
+    assertThat(runResult.conclusion().status()).isEqualTo(Status.VALID);
   }
 
   @Test
   void crashThatNeverFiresIsVacuous() throws IOException {
-    Trial trial = run("2s..3s crash:target=all,after=snapshot-message");
+    RunResult runResult = run("2s..3s crash:target=all,after=snapshot-message");
 
-    assertThat(crashed(trial)).isEmpty();
-    assertThat(trial.conclusion().status()).isEqualTo(Status.VACUOUS);
+    assertThat(crashed(runResult)).isEmpty();
+    assertThat(runResult.conclusion().status()).isEqualTo(Status.VACUOUS);
   }
 
   @Test
@@ -88,8 +88,8 @@ final class SimulatedFaultsTest {
         end: {quiet: until-recovered}
         """;
 
-    Trial correct = run(plan, "snapshot-entries=5");
-    Trial stuck = run(plan, "snapshot-entries=5", "mutant=never-sends-snapshots");
+    RunResult correct = run(plan, "snapshot-entries=5");
+    RunResult stuck = run(plan, "snapshot-entries=5", "mutant=never-sends-snapshots");
 
     assertThat(correct.conclusion().status()).isEqualTo(Status.VALID);
     assertThat(correct.history().operations().getLast().callTime()).isLessThan(5_000_000_000L);
@@ -98,12 +98,12 @@ final class SimulatedFaultsTest {
 
   @Test
   void excusesRefusalToStartWithDamagedFiles() throws IOException {
-    Trial trial = run("1s..2s corrupt:target=n2,file=log,how=bit-flip");
+    RunResult runResult = run("1s..2s corrupt:target=n2,file=log,how=bit-flip");
 
-    assertThat(trial.conclusion().status()).isEqualTo(Status.VALID);
-    assertThat(trial.record().events().entries(Entry.Repaired.class))
+    assertThat(runResult.conclusion().status()).isEqualTo(Status.VALID);
+    assertThat(runResult.record().events().entries(Entry.Repaired.class))
         .containsExactly(new Entry.Repaired("n2"));
-    assertThat(trial.checkResults())
+    assertThat(runResult.checkResults())
         .filteredOn(result -> result.checker().equals("excused"))
         .extracting(CheckResult::reason)
         .singleElement()

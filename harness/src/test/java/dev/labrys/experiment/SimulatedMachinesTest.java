@@ -120,7 +120,8 @@ final class SimulatedMachinesTest {
     Conclusion conclusion;
     do {
       conclusion =
-          Trial.of(Samples.simulated("register", nemesis, seeds, "reads=" + reads)).conclusion();
+          SimulatedRun.inMemory(Samples.simulated("register", nemesis, seeds, "reads=" + reads))
+              .conclusion();
     } while (conclusion.status() == Status.VALID && --seeds > 0);
 
     assertThat(conclusion.status()).as("%s", conclusion).isEqualTo(status);

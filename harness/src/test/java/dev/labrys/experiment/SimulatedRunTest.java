@@ -121,7 +121,7 @@ final class SimulatedRunTest {
     Files.delete(made.results());
     Files.delete(made.report());
 
-    RunReport second = RunChecker.check(made);
+    RunReport second = RunReporter.check(made);
 
     assertThat(second.conclusion()).isEqualTo(first.conclusion());
     assertThat(made.report()).isNotEmptyFile();
@@ -145,7 +145,7 @@ final class SimulatedRunTest {
 
     assertThat(initialVoters(experiment)).containsExactly(3);
     assertThat(initialVoters(scripted("1ms..2s remove:target=n1"))).hasSize(5);
-    assertThat(RunChecker.check(made).conclusion().status()).isEqualTo(Status.VALID);
+    assertThat(RunReporter.check(made).conclusion().status()).isEqualTo(Status.VALID);
   }
 
   @Test
@@ -164,7 +164,8 @@ final class SimulatedRunTest {
 
   private static List<Integer> initialVoters(Experiment experiment) throws IOException {
     List<Integer> voters = new ArrayList<>();
-    Trial.observed(experiment, Samples.DRIVERS, simulation -> voters.addAll(simulation.members()));
+    SimulatedRun.observed(
+        experiment, Samples.DRIVERS, simulation -> voters.addAll(simulation.members()));
     return voters;
   }
 
@@ -185,7 +186,7 @@ final class SimulatedRunTest {
     byte[] half = Arrays.copyOf(history, history.length / 2);
     Files.write(made.history(), half);
 
-    RunReport report = RunChecker.check(made);
+    RunReport report = RunReporter.check(made);
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(report.conclusion().reasons()).anyMatch(reason -> reason.contains("cut short"));
@@ -236,7 +237,7 @@ final class SimulatedRunTest {
 
   @Test
   void runWithoutFaultsIsValidIfNoneWereRequested() throws IOException {
-    assertThat(Trial.of(Samples.small("register", "", 61)).conclusion().status())
+    assertThat(SimulatedRun.inMemory(Samples.small("register", "", 61)).conclusion().status())
         .isEqualTo(Status.VALID);
   }
 
@@ -257,10 +258,11 @@ final class SimulatedRunTest {
     Experiment experiment =
         Samples.simulated("register", new Experiment.NemesisPlan(faults, Duration.ofSeconds(5)), 1);
 
-    Trial trial =
-        Trial.observed(experiment, Samples.DRIVERS, simulation -> simulation.observe(oracle));
+    RunResult result =
+        SimulatedRun.observed(
+            experiment, Samples.DRIVERS, simulation -> simulation.observe(oracle));
 
-    assertThat(trial.record().events().leaderships())
+    assertThat(result.record().events().leaderships())
         .extracting(term -> "%s in %d".formatted(term.node(), term.term()))
         .hasSizeGreaterThan(1)
         .hasSameElementsAs(elected);
@@ -269,7 +271,8 @@ final class SimulatedRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"log", "queue"})
   void auditReadsEveryElement(String workload) throws IOException {
-    RunRecord record = Trial.of(Samples.small(workload, "none", 1), Samples.DRIVERS).record();
+    RunRecord record =
+        SimulatedRun.inMemory(Samples.small(workload, "none", 1), Samples.DRIVERS).record();
     long fromNanos =
         workload.equals("log") ? record.events().start(Entry.Phase.FINAL_READS).orElseThrow() : 0;
     Map<Boolean, List<Operation>> byIsAddition =
@@ -289,7 +292,7 @@ final class SimulatedRunTest {
   @Test
   void circumstancesOmitSituationsAfterTheViolation() throws IOException {
     Experiment experiment = scripted("4s..8s isolate:target=leader");
-    RunEvents events = Trial.of(experiment, Samples.DRIVERS).record().events();
+    RunEvents events = SimulatedRun.inMemory(experiment, Samples.DRIVERS).record().events();
     long electedNanos = events.leaderships().getFirst().interval().fromNanos();
     LongFunction<Set<String>> before =
         nanos ->

@@ -23,10 +23,10 @@ final class SleepStallTest {
   @EnumSource(SleepStall.Cause.class)
   void passesWithNoOpEntries(SleepStall.Cause cause) throws IOException {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Trial trial = run(cause, seed);
+      RunResult result = run(cause, seed);
 
-      assertThat(trial.conclusion().status())
-          .as("seed %d: %s", seed, trial.conclusion())
+      assertThat(result.conclusion().status())
+          .as("seed %d: %s", seed, result.conclusion())
           .isEqualTo(Status.VALID);
     }
   }
@@ -35,23 +35,23 @@ final class SleepStallTest {
   @EnumSource(SleepStall.Cause.class)
   void findsAStuckReplicaWithoutNoOpEntries(SleepStall.Cause cause) throws IOException {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Trial trial = run(cause, seed, "no-op=false", "reads=log");
+      RunResult result = run(cause, seed, "no-op=false", "reads=log");
 
-      assertThat(trial.violations())
-          .as("seed %d: %s", seed, trial.conclusion())
+      assertThat(result.violations())
+          .as("seed %d: %s", seed, result.conclusion())
           .extracting(Violation::kind)
           .containsExactly(Violation.Kind.STUCK_REPLICA);
     }
   }
 
-  private static Trial run(SleepStall.Cause cause, int seed, String... settings)
+  private static RunResult run(SleepStall.Cause cause, int seed, String... settings)
       throws IOException {
     ClusterPlan cluster =
         new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of(settings));
     Duration recovery = cluster.defaultRecovery();
     SleepStall stall =
         new SleepStall(cause, SleepStall.ORIGINAL_LENGTH, cluster.electionTimeout(), recovery);
-    return Trial.of(
+    return SimulatedRun.inMemory(
         Experiment.builder(cluster)
             .seed(seed)
             .workload("register")

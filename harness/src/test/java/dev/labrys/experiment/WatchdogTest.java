@@ -64,7 +64,7 @@ final class WatchdogTest {
       new Watchdog(context, folder, limits).perform(new RealRun(context, folder, driver, tap));
     }
     Processes.awaitNoneBelow(parent);
-    return RunChecker.check(folder);
+    return RunReporter.check(folder);
   }
 
   @Test
@@ -84,7 +84,7 @@ final class WatchdogTest {
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(report.conclusion().reasons()).anyMatch(reason -> reason.contains("threads.txt"));
-    assertThat(folder.threadDump()).content().contains("WatchdogTest", "RunPhases.run");
+    assertThat(folder.threadDump()).content().contains("WatchdogTest", "Run.Phases.run");
   }
 
   @Test

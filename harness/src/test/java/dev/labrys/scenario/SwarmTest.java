@@ -3,7 +3,7 @@ package dev.labrys.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.campaign.Trials;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
@@ -265,7 +265,7 @@ final class SwarmTest {
     assertThat(plans(running("allow-faults: staging\nallow-majority-loss: yes")))
         .contains("kill:target=all");
     assertThatThrownBy(() -> running("")).hasMessageContaining("a hunt needs faults");
-    assertThatThrownBy(() -> new Trials(Path.of("runs"), Samples.DRIVERS, swarm.cluster(), 2))
+    assertThatThrownBy(() -> new RunExecutor(Path.of("runs"), Samples.DRIVERS, swarm.cluster(), 2))
         .hasMessageContaining("one run at a time");
   }
 

@@ -3,12 +3,12 @@ package dev.labrys.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Monitor;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.RunOutcome;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
-import dev.labrys.campaign.Verdict;
 import dev.labrys.checker.Status;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.spec.Experiment;
@@ -77,7 +77,7 @@ final class SuiteRunTest {
     Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
 
     assertThat(results.total().runs(RunOutcome.VACUOUS)).isOne();
-    assertThat(results.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
   }
 
   @Test
@@ -99,7 +99,7 @@ final class SuiteRunTest {
     assertThat(interrupted.status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(interrupted.total().runs()).isEqualTo(1);
     assertThat(second.folder()).isEqualTo(first.folder());
-    assertThat(resumed.verdict()).isEqualTo(Verdict.PASS);
+    assertThat(resumed.verdict()).isEqualTo(CampaignOutcome.PASS);
     assertThat(resumed.parts().getFirst().tally().runs()).isEqualTo(2);
   }
 
@@ -124,7 +124,7 @@ final class SuiteRunTest {
             cell,
             new Seed(1),
             Tally.EMPTY,
-            new Trials(out, Samples.DRIVERS, cell.cluster(), 1),
+            new RunExecutor(out, Samples.DRIVERS, cell.cluster(), 1),
             Monitor.NONE);
     Callable<Void> turn =
         () -> {

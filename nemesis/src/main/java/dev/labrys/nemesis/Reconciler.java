@@ -95,20 +95,20 @@ final class Reconciler {
     desired = stateWith(List.of());
     isMembershipDirty |= !desired.hasSameMembership(before);
     dirtyNodes.clear();
-    Tally tally =
-        new Tally(failures -> {
+    PendingOperations pending =
+        new PendingOperations(failures -> {
           if (failures.isEmpty() || attempts == 1) {
             onDone.accept(failures);
           } else {
             healAll(attempts - 1, List.copyOf(dirtyNodes), onDone);
           }
         });
-    setNetwork(tally.expect(NETWORK));
+    setNetwork(pending.expect(NETWORK));
     if (isMembershipDirty) {
-      setMembers(tally.expect(MEMBERS));
+      setMembers(pending.expect(MEMBERS));
     }
-    remaining.forEach(node -> set(node, () -> heal(node), tally.expect(node.name())));
-    tally.close();
+    remaining.forEach(node -> set(node, () -> heal(node), pending.expect(node.name())));
+    pending.close();
   }
 
   /// Applies the faults that are `inForce`. Updates that failed earlier are retried, but are not
@@ -122,9 +122,9 @@ final class Reconciler {
     inForce.stream()
         .filter(Fault::failsWritesAtOnce)
         .forEach(fault -> nodesWithFailedWrites.addAll(fault.nodes()));
-    Tally tally = new Tally(onDone);
+    PendingOperations pending = new PendingOperations(onDone);
     if (!desired.links().equals(before.links()) || !desired.tactics().equals(before.tactics())) {
-      setNetwork(tally.expect(NETWORK));
+      setNetwork(pending.expect(NETWORK));
     } else if (isNetworkDirty) {
       setNetwork(_ -> {});
     }
@@ -133,7 +133,7 @@ final class Reconciler {
     // A fault that repeats a pending change is in force only when that is confirmed.
     if (!desired.hasSameMembership(before)
         || (isMembershipDirty && !membershipFaults.equals(earlier))) {
-      setMembers(tally.expect(MEMBERS));
+      setMembers(pending.expect(MEMBERS));
     } else if (isMembershipDirty && !isChangingMembers) {
       setMembers(_ -> {});
     }
@@ -144,12 +144,12 @@ final class Reconciler {
             && state.process() != DesiredState.ProcessState.PAUSED) {
           cluster.find(Cluster.AbortableStart.class).ifPresent(start -> start.expectHalt(node));
         }
-        set(node, () -> reconcile(node, state), tally.expect(node.name()));
+        set(node, () -> reconcile(node, state), pending.expect(node.name()));
       } else if (dirtyNodes.contains(node)) {
         set(node, () -> reconcile(node, state), _ -> {});
       }
     }
-    tally.close();
+    pending.close();
   }
 
   DesiredState stateWith(Collection<Fault> faults) {
@@ -191,16 +191,16 @@ final class Reconciler {
   ///
   /// @param onDone called when all of them have completed or failed
   void whenSettled(Runnable onDone) {
-    Tally tally = new Tally(_ -> onDone.run());
+    PendingOperations pending = new PendingOperations(_ -> onDone.run());
     // A lane performs its operations in order.
-    timeline.perform(NETWORK, TIMEOUT, () -> {}, tally.expect(NETWORK));
+    timeline.perform(NETWORK, TIMEOUT, () -> {}, pending.expect(NETWORK));
     for (NodeId node : nodes) {
-      timeline.perform(node.name(), nodeTimeout(), () -> {}, tally.expect(node.name()));
+      timeline.perform(node.name(), nodeTimeout(), () -> {}, pending.expect(node.name()));
     }
     if (isChangingMembers) {
-      waiting.add(tally.expect(MEMBERS));
+      waiting.add(pending.expect(MEMBERS));
     }
-    tally.close();
+    pending.close();
   }
 
   private long nodeTimeout() {

@@ -1,6 +1,6 @@
 package dev.labrys.checker.evidence;
 
-import dev.labrys.checker.evidence.Evidence.Fact;
+import dev.labrys.checker.evidence.OutcomeEvidence.Fact;
 import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.Decision;
 import dev.labrys.checker.internal.Partition;
@@ -37,8 +37,8 @@ public record Narrowing(Partition partition, Partition original) {
         continue;
       }
       switch (fact.resolution()) {
-        case Evidence.NeverHappened never -> deadlines[i] = -1;
-        case Evidence.TookEffect effect -> {
+        case OutcomeEvidence.NeverHappened never -> deadlines[i] = -1;
+        case OutcomeEvidence.TookEffect effect -> {
           calls[i] = Math.max(calls[i], effect.from());
           deadlines[i] = effect.by();
         }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Status;
-import dev.labrys.checker.evidence.Evidence;
+import dev.labrys.checker.evidence.OutcomeEvidence;
 import dev.labrys.checker.model.Models;
 import dev.labrys.history.History;
 import dev.labrys.history.Outcome;
@@ -26,14 +26,16 @@ final class EvidenceTest {
     History history = recorder.history();
 
     LinearizabilityChecker checker = LinearizabilityChecker.of(Models.counter());
-    Evidence log =
+    OutcomeEvidence log =
         operations ->
             operations.stream()
                 .filter(operation -> operation.outcome() instanceof Outcome.Unknown)
                 .filter(operation -> !serverLog.contains(operation.input()))
                 .map(operation ->
-                    new Evidence.Fact(
-                        operation, new Evidence.NeverHappened(), "the server never logged it"))
+                    new OutcomeEvidence.Fact(
+                        operation,
+                        new OutcomeEvidence.NeverHappened(),
+                        "the server never logged it"))
                 .toList();
 
     assertEquals(Status.VALID, checker.decide(history));

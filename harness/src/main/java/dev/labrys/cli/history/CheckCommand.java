@@ -8,8 +8,8 @@ import dev.labrys.checker.model.Models;
 import dev.labrys.cli.output.FileVerdict;
 import dev.labrys.cli.output.HtmlPages;
 import dev.labrys.cli.output.JsonOutput;
-import dev.labrys.cli.output.Tally;
 import dev.labrys.cli.output.TextOutput;
+import dev.labrys.cli.output.VerdictCounts;
 import dev.labrys.cli.output.VerdictOutput;
 import dev.labrys.cli.terminal.HistoryFiles;
 import dev.labrys.cli.terminal.ProgressLine;
@@ -178,7 +178,7 @@ public final class CheckCommand implements Callable<Integer> {
             models,
             keys,
             chosen -> LinearizabilityChecker.of(chosen).within(budget).using(algorithm));
-    Tally tally = new Tally();
+    VerdictCounts tally = new VerdictCounts();
     SynchronizedOutput output = new SynchronizedOutput(output(histories, tally), tally);
     ProgressLine progress = new ProgressLine(terminal, histories.names().size());
     terminal.onInterrupt(() -> {
@@ -203,7 +203,7 @@ public final class CheckCommand implements Callable<Integer> {
     return tally.exitCode().code();
   }
 
-  private VerdictOutput output(HistoryFiles histories, Tally tally) throws IOException {
+  private VerdictOutput output(HistoryFiles histories, VerdictCounts tally) throws IOException {
     if (json) {
       return new JsonOutput(terminal, tally);
     }

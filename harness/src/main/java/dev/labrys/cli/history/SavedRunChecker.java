@@ -11,7 +11,7 @@ import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.ProgressLine;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.experiment.RunChecker;
+import dev.labrys.experiment.RunReporter;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.experiment.store.RunStore;
 import dev.labrys.report.RunReport;
@@ -67,7 +67,7 @@ public final class SavedRunChecker {
       progress.show(done++, name);
       try {
         RunFolder folder = new RunFolder(terminal.path(name)).requireFinished();
-        RunReport report = RunChecker.check(folder, budget);
+        RunReport report = RunReporter.check(folder, budget);
         progress.clear();
         if (isJson) {
           terminal.print(Files.readString(folder.results()));

@@ -1,7 +1,7 @@
 package dev.labrys.cli.history;
 
 import dev.labrys.cli.output.FileVerdict;
-import dev.labrys.cli.output.Tally;
+import dev.labrys.cli.output.VerdictCounts;
 import dev.labrys.cli.output.VerdictOutput;
 
 /// Ends the output exactly once and ignores later verdicts, which the checking thread may still
@@ -9,11 +9,11 @@ import dev.labrys.cli.output.VerdictOutput;
 
 final class SynchronizedOutput implements VerdictOutput {
   private final VerdictOutput output;
-  private final Tally tally;
+  private final VerdictCounts tally;
   private boolean ended;
 
   /// @param tally counts the verdicts passed to `output`
-  SynchronizedOutput(VerdictOutput output, Tally tally) {
+  SynchronizedOutput(VerdictOutput output, VerdictCounts tally) {
     this.output = output;
     this.tally = tally;
   }

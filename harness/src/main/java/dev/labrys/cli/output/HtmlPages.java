@@ -46,7 +46,7 @@ public final class HtmlPages {
   /// Writes the page of a verdict. An error is reported and does not stop the check.
   ///
   /// @param tally counts errors
-  public void add(FileVerdict verdict, Tally tally) {
+  public void add(FileVerdict verdict, VerdictCounts tally) {
     if (!(verdict instanceof FileVerdict.Checked(_, CheckedHistory result))) {
       return;
     }

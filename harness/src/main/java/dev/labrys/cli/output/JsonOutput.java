@@ -17,11 +17,11 @@ public final class JsonOutput implements VerdictOutput {
   static final int VERSION = 2;
 
   private final Terminal terminal;
-  private final Tally tally;
+  private final VerdictCounts tally;
   private final StringWriter buffer = new StringWriter();
   private final JsonGenerator json;
 
-  public JsonOutput(Terminal terminal, Tally tally) throws IOException {
+  public JsonOutput(Terminal terminal, VerdictCounts tally) throws IOException {
     this.terminal = terminal;
     this.tally = tally;
     this.json = new JsonFactory().createGenerator(buffer);
@@ -62,7 +62,7 @@ public final class JsonOutput implements VerdictOutput {
     json.writeEndArray();
     json.writeObjectFieldStart("totals");
     json.writeNumberField("histories", tally.histories());
-    for (ExitCode verdict : Tally.VERDICTS) {
+    for (ExitCode verdict : VerdictCounts.VERDICTS) {
       json.writeNumberField(verdict.word(), tally.count(verdict));
     }
     json.writeNumberField("error", tally.errors());

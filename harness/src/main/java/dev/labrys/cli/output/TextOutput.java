@@ -17,12 +17,13 @@ public final class TextOutput implements VerdictOutput {
 
   private final Terminal terminal;
   private final boolean explain;
-  private final Tally tally;
+  private final VerdictCounts tally;
   private final HistoryFiles histories;
   private final long startedAt = System.nanoTime();
 
   /// @param explain whether to explain each verdict, instead of printing one line
-  public TextOutput(Terminal terminal, boolean explain, Tally tally, HistoryFiles histories) {
+  public TextOutput(
+      Terminal terminal, boolean explain, VerdictCounts tally, HistoryFiles histories) {
     this.terminal = terminal;
     this.explain = explain;
     this.tally = tally;
@@ -101,7 +102,7 @@ public final class TextOutput implements VerdictOutput {
     if (ending == Ending.INTERRUPTED) {
       terminal.print(
           "interrupted after %d of %s%n"
-              .formatted(tally.histories(), Tally.histories(histories.names().size())));
+              .formatted(tally.histories(), VerdictCounts.histories(histories.names().size())));
     }
     if (histories.isMultiple()) {
       terminal.print(

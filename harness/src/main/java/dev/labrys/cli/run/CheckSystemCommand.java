@@ -1,12 +1,12 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Goal;
 import dev.labrys.campaign.Monitor;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
-import dev.labrys.campaign.Verdict;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
@@ -80,7 +80,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
   private final Drivers drivers;
   private boolean allPassed = true;
 
-  @Parameters(paramLabel = "SYSTEM", description = ClusterOptions.SYSTEM)
+  @Parameters(paramLabel = "SYSTEM", description = ClusterArguments.SYSTEM)
   private String system = "";
 
   @Option(
@@ -144,7 +144,8 @@ public final class CheckSystemCommand implements Callable<Integer> {
     Optional<Experiment> failed = DeterminismCheck.perform(driver, this::showStep, this::show);
     if (failed.isPresent()) {
       RunFolder saved =
-          new Trials(terminal.folder(out), drivers, failed.get().cluster()).folder(failed.get());
+          new RunExecutor(terminal.folder(out), drivers, failed.get().cluster())
+              .folder(failed.get());
       terminal.print(
           "to see every event: %s --trace%n"
               .formatted(new Replay(failed.get(), saved, true).command()));
@@ -208,7 +209,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
         if (deadline.isInterrupted()) {
           return ExitCode.INCONCLUSIVE.code();
         }
-        Verdict verdict = Verdict.of(Goal.of(control), tally);
+        CampaignOutcome verdict = CampaignOutcome.of(Goal.of(control), tally);
         String outcome =
             verdict.reasons().isEmpty()
                 ? tally.found().stream()
@@ -242,7 +243,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
             .build();
     Run.check(experiment, drivers).forEach(this::showStep);
     return new Hunt(
-            new Trials(terminal.folder(out), drivers, cluster),
+            new RunExecutor(terminal.folder(out), drivers, cluster),
             Monitor.NONE,
             false,
             Hunt.Shrinking.NONE)

@@ -3,7 +3,7 @@ package dev.labrys.cli.run;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.experiment.RunChecker;
+import dev.labrys.experiment.RunReporter;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.node.Observer;
@@ -108,7 +108,7 @@ final class DebugOptions {
       throws IOException {
     Optional<Violation.Id> target = run.readTarget();
     Story story =
-        RunChecker.read(run).stories().stream()
+        RunReporter.read(run).stories().stream()
             .min(Comparator.comparing(each -> !target.equals(Optional.of(each.violation().id()))))
             .orElseThrow(() ->
                 CommandFailure.usage(

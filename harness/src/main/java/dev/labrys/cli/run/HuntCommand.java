@@ -3,8 +3,8 @@ package dev.labrys.cli.run;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Hints;
 import dev.labrys.campaign.PlannedRun;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.Tally;
-import dev.labrys.campaign.Trials;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
@@ -124,7 +124,7 @@ public final class HuntCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "SYSTEM",
-      description = ClusterOptions.SYSTEM + " Default: " + SystemUnderTest.DEFAULT + ".")
+      description = ClusterArguments.SYSTEM + " Default: " + SystemUnderTest.DEFAULT + ".")
   private @Nullable String system;
 
   @Mixin private HuntBudget budget = new HuntBudget();
@@ -176,7 +176,7 @@ public final class HuntCommand implements Callable<Integer> {
   private String out = "runs";
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")
-  private ClusterOptions cluster = new ClusterOptions();
+  private ClusterArguments cluster = new ClusterArguments();
 
   public HuntCommand(Terminal terminal, Drivers drivers) {
     this.terminal = terminal;
@@ -242,18 +242,18 @@ public final class HuntCommand implements Callable<Integer> {
 
   private int hunt(Swarm swarm, List<KnownFinding> known) throws IOException {
     Experiment.ClusterPlan plan = swarm.cluster();
-    Trials trials =
-        new Trials(
+    RunExecutor executor =
+        new RunExecutor(
                 terminal.folder(out),
                 drivers,
                 plan,
-                parallel == null ? Trials.defaultParallel(drivers, plan) : parallel)
+                parallel == null ? RunExecutor.defaultParallel(drivers, plan) : parallel)
             // Otherwise, a frequent violation would end runs before they reach any other.
             .endingAtViolation(failFast);
     Origin origin = origin(plan, known);
     Scope scope = Scope.of(swarm, drivers);
     Hunt.Shrinking shrinking =
-        noShrink || !trials.isDeterministic()
+        noShrink || !executor.isDeterministic()
             ? Hunt.Shrinking.NONE
             : budget.shrinking(plan.deployment(), isLibrary(plan));
     CampaignScreen screen = new CampaignScreen(terminal);
@@ -268,7 +268,7 @@ public final class HuntCommand implements Callable<Integer> {
                   budget.describe(plan.deployment())));
       Tally tally =
           new Hunt(
-                  trials,
+                  executor,
                   screen,
                   failFast,
                   shrinking,

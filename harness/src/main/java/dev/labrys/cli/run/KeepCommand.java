@@ -1,9 +1,9 @@
 package dev.labrys.cli.run;
 
+import dev.labrys.campaign.CampaignOutcome;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Finding;
-import dev.labrys.campaign.Trials;
-import dev.labrys.campaign.Verdict;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cli.terminal.CommandFailure;
@@ -12,7 +12,7 @@ import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.JsonFiles;
@@ -88,12 +88,12 @@ public final class KeepCommand implements Callable<Integer> {
       throw CommandFailure.usage(
           "%s was not simulated; test a fix with 'labrys replay %1$s --seeds 10'".formatted(run));
     }
-    Trial trial = Trial.of(source);
+    RunResult runResult = RunResult.of(source);
     Violation violation =
-        trial
+        runResult
             .mainViolation(source)
             .orElseThrow(() -> CommandFailure.usage(run + " has no violation to test for"));
-    trial.newViolations(saved.huntContext()).stream()
+    runResult.newViolations(saved.huntContext()).stream()
         .filter(other -> !other.equals(violation))
         .forEach(other ->
             terminal.warn(
@@ -106,7 +106,7 @@ public final class KeepCommand implements Callable<Integer> {
           options.authorize(each.toBuilder().huntContext(context).build(), terminal, drivers));
     }
 
-    Calibration.Result result = calibrate(candidates, trial, violation, source);
+    Calibration.Result result = calibrate(candidates, runResult, violation, source);
     Path directory =
         Files.createDirectories(home(saved.cluster().system()).resolve("testdata/labrys"));
     Path file =
@@ -117,7 +117,7 @@ public final class KeepCommand implements Callable<Integer> {
         RegressionTest.of(
             violation,
             result.cause(),
-            trial.invariantOf(violation),
+            runResult.invariantOf(violation),
             result.plans(),
             result.seeds(),
             result.rate(),
@@ -127,18 +127,20 @@ public final class KeepCommand implements Callable<Integer> {
   }
 
   private Calibration.Result calibrate(
-      List<Experiment> candidates, Trial trial, Violation violation, RunFolder source)
+      List<Experiment> candidates, RunResult runResult, Violation violation, RunFolder source)
       throws IOException {
     Experiment.ClusterPlan cluster = candidates.getFirst().cluster();
     CampaignScreen screen = new CampaignScreen(terminal);
     screen.showSources(cluster, drivers);
     screen.log("measuring how often new seeds show " + violation.title());
-    Trials trials = new Trials(source.path().resolveSibling(""), drivers, cluster);
-    Optional<String> cause = trials.triage().cause(candidates.getFirst(), trial, violation.id());
+    RunExecutor executor = new RunExecutor(source.path().resolveSibling(""), drivers, cluster);
+    Optional<String> cause =
+        executor.triage().cause(candidates.getFirst(), runResult, violation.id());
     Deadline deadline = Deadline.none().within(limit.multipliedBy(Calibration.MAX_PHASES));
     Calibration.Result result =
-        new Calibration(trials, violation.id(), cause, deadline, screen).perform(candidates, limit);
-    Verdict.obstacles(result.tally()).reasons().stream()
+        new Calibration(executor, violation.id(), cause, deadline, screen)
+            .perform(candidates, limit);
+    CampaignOutcome.obstacles(result.tally()).reasons().stream()
         .findFirst()
         .ifPresent(reason -> screen.log("this may keep the test from passing: " + reason));
     return result;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Hints;
 import dev.labrys.campaign.PlannedRun;
-import dev.labrys.campaign.Trials;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.output.RunText;
 import dev.labrys.cli.terminal.CommandFailure;
@@ -16,7 +16,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Divergence;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Run;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.ExperimentFile;
 import dev.labrys.experiment.spec.HuntContext;
@@ -262,11 +262,11 @@ public final class ReplayCommand implements Callable<Integer> {
       Consumer<String> verdict = isTraced ? terminal::warn : terminal::print;
       verdict.accept(RunText.of(report, terminal.displayPath(folder.path())));
       if (hints) {
-        hintsFor(experiment, run.trial().mainViolation(source), deadline)
+        hintsFor(experiment, run.result().mainViolation(source), deadline)
             .forEach(line -> verdict.accept(line + "\n"));
       }
       if (isSimulated && !exactFaults && !deadline.isInterrupted()) {
-        compare(source, run.trial().record());
+        compare(source, run.result().record());
       }
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
@@ -346,10 +346,10 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private Retest fixTest(Experiment saved, RunFolder source) throws IOException {
     Experiment stored = source.readExperiment();
-    Optional<Trial> trial =
-        Files.exists(source.history()) ? Optional.of(Trial.of(source)) : Optional.empty();
+    Optional<RunResult> result =
+        Files.exists(source.history()) ? Optional.of(RunResult.of(source)) : Optional.empty();
     Optional<Violation> fixed =
-        trial.isPresent() ? trial.get().mainViolation(source) : Optional.empty();
+        result.isPresent() ? result.get().mainViolation(source) : Optional.empty();
     HuntContext context =
         saved
             .huntContext()
@@ -368,7 +368,7 @@ public final class ReplayCommand implements Callable<Integer> {
         saved.toBuilder().huntContext(context).build(),
         others,
         seeds == null ? RunBudget.of(saved.cluster().deployment()).fixSeeds() : seeds,
-        trial.flatMap(run -> fixed.flatMap(run::invariantOf)));
+        result.flatMap(run -> fixed.flatMap(run::invariantOf)));
   }
 
   private Retest readTest(Path file) throws IOException {
@@ -385,11 +385,12 @@ public final class ReplayCommand implements Callable<Integer> {
   private record Outcome(Results results, int exitCode) {}
 
   private Outcome perform(Retest retest) throws IOException {
-    Trials trials = new Trials(terminal.folder(out), drivers, retest.plans().getFirst().cluster());
+    RunExecutor executor =
+        new RunExecutor(terminal.folder(out), drivers, retest.plans().getFirst().cluster());
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
-      Results results = retest.perform(trials, deadline, screen);
+      Results results = retest.perform(executor, deadline, screen);
       return new Outcome(
           results,
           screen.conclude(

@@ -80,11 +80,11 @@ public final class RunCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "SYSTEM",
-      description = ClusterOptions.SYSTEM + " Default: ${DEFAULT-VALUE}.")
+      description = ClusterArguments.SYSTEM + " Default: ${DEFAULT-VALUE}.")
   private String system = SystemUnderTest.DEFAULT;
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")
-  private ClusterOptions cluster = new ClusterOptions();
+  private ClusterArguments cluster = new ClusterArguments();
 
   @ArgGroup(validate = false, heading = "%nWorkload:%n")
   private LoadOptions load = new LoadOptions();

@@ -2,14 +2,14 @@ package dev.labrys.cli.run;
 
 import dev.labrys.campaign.Deadline;
 import dev.labrys.campaign.Reproduction;
+import dev.labrys.campaign.RunExecutor;
 import dev.labrys.campaign.Shrinker;
-import dev.labrys.campaign.Trials;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
 import dev.labrys.experiment.Drivers;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.report.StoryText;
@@ -70,7 +70,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Deadline deadline = Deadline.none().within(time);
     RunFolder folder = stored.folder(terminal);
-    Trial original = Trial.of(folder);
+    RunResult original = RunResult.of(folder);
     Violation violation =
         original
             .mainViolation(folder)
@@ -80,18 +80,18 @@ public final class ShrinkCommand implements Callable<Integer> {
     Experiment failing = stored.authorize(folder.readExperiment(), terminal, drivers);
     CampaignScreen screen = new CampaignScreen(terminal);
     screen.showSources(failing.cluster(), drivers);
-    Trials trials = new Trials(terminal.folder(out), drivers, failing.cluster());
+    RunExecutor executor = new RunExecutor(terminal.folder(out), drivers, failing.cluster());
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
       screen.log("shrinking " + violation.describe());
       Optional<Experiment> smallest =
-          new Shrinker(trials, failing, original, violation.id(), deadline).shrink(screen);
+          new Shrinker(executor, failing, original, violation.id(), deadline).shrink(screen);
       if (smallest.isEmpty()) {
         screen.log(
             "the violation was not reproduced"
                 + (deadline.isOver() ? " in time; increase --for" : ", so nothing was shrunk"));
         return ExitCode.INCONCLUSIVE.code();
       }
-      Reproduction saved = Reproduction.write(trials, smallest.get(), violation);
+      Reproduction saved = Reproduction.write(executor, smallest.get(), violation);
       saved.folder().writeTarget(violation.id());
       finish(saved, failing);
       return ExitCode.SUCCESS.code();

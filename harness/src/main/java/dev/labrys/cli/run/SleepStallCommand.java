@@ -72,11 +72,11 @@ public final class SleepStallCommand implements Callable<Integer> {
   private final List<StallRun> runs = new ArrayList<>();
   private volatile boolean isInterrupted;
 
-  @Parameters(arity = "0..1", paramLabel = "SYSTEM", description = ClusterOptions.SYSTEM)
+  @Parameters(arity = "0..1", paramLabel = "SYSTEM", description = ClusterArguments.SYSTEM)
   private @Nullable String system;
 
   @ArgGroup(validate = false, heading = "%nCluster:%n")
-  private ClusterOptions clusterOptions = new ClusterOptions();
+  private ClusterArguments clusterOptions = new ClusterArguments();
 
   @Option(
       names = "--stall",

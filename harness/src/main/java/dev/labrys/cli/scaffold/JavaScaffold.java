@@ -13,7 +13,7 @@ final class JavaScaffold {
   static final String JUPITER = "org.junit.jupiter.api.Test";
 
   private final Scaffold scaffold;
-  private final Driver driver;
+  private final NodeStyle driver;
   private final String mainClass;
 
   /// How a project builds and tests the new code.
@@ -25,10 +25,10 @@ final class JavaScaffold {
   /// @param testAnnotation the qualified name of `@Test`
   record Build(Path root, String command, String classPath, Path module, String testAnnotation) {}
 
-  JavaScaffold(Scaffold scaffold, Driver driver) {
+  JavaScaffold(Scaffold scaffold, NodeStyle driver) {
     this.scaffold = scaffold;
     this.driver = driver;
-    this.mainClass = driver == Driver.THREADS ? "Server" : "RaftNode";
+    this.mainClass = driver == NodeStyle.THREADS ? "Server" : "RaftNode";
   }
 
   void create() throws IOException {
@@ -70,7 +70,7 @@ final class JavaScaffold {
     scaffold.add(directory + file, header + render(file, Map.of()));
     scaffold.note(
         "Replace the example in %s with your library; see docs/tutorials/java.md.".formatted(file)
-            + (driver == Driver.STEPPED
+            + (driver == NodeStyle.STEPPED
                 ? "\n"
                     + "A library with its own threads, sockets or files needs --driver threads"
                     + " instead."

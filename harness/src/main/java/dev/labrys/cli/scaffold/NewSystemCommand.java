@@ -62,7 +62,7 @@ public final class NewSystemCommand implements Callable<Integer> {
           "How the simulator runs your code: stepped, for a library without threads or I/O;"
               + " goroutines; tokio; or threads, for Java with its own threads, sockets and files."
               + " Implies --simulated. Default: stepped.")
-  private @Nullable Driver driver;
+  private @Nullable NodeStyle driver;
 
   public NewSystemCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -83,7 +83,8 @@ public final class NewSystemCommand implements Callable<Integer> {
     String file = "%1$s/%1$s.yaml".formatted(name);
     String next;
     if (isSimulated || driver != null) {
-      addAdapter(scaffold, language(directory), Objects.requireNonNullElse(driver, Driver.STEPPED));
+      addAdapter(
+          scaffold, language(directory), Objects.requireNonNullElse(driver, NodeStyle.STEPPED));
       next = "hunt " + file;
     } else {
       addServer(scaffold, language(directory));
@@ -96,7 +97,7 @@ public final class NewSystemCommand implements Callable<Integer> {
   }
 
   private Language language(Path directory) {
-    Optional<Language> required = Optional.ofNullable(driver).flatMap(Driver::language);
+    Optional<Language> required = Optional.ofNullable(driver).flatMap(NodeStyle::language);
     if (language == null) {
       return required.or(() -> Language.detect(directory)).orElse(Language.PYTHON);
     }
@@ -107,7 +108,7 @@ public final class NewSystemCommand implements Callable<Integer> {
     return language;
   }
 
-  private static void addAdapter(Scaffold scaffold, Language language, Driver driver)
+  private static void addAdapter(Scaffold scaffold, Language language, NodeStyle driver)
       throws IOException, InterruptedException {
     switch (language) {
       case GO -> new GoScaffold(scaffold).create(driver);
@@ -122,7 +123,7 @@ public final class NewSystemCommand implements Callable<Integer> {
     switch (language) {
       case PYTHON -> addSingleFileServer(scaffold, language, "node.py");
       case GO -> addSingleFileServer(scaffold, language, "node.go");
-      case JAVA -> new JavaScaffold(scaffold, Driver.THREADS).create();
+      case JAVA -> new JavaScaffold(scaffold, NodeStyle.THREADS).create();
       case C, RUST ->
           throw CommandFailure.usage(
               "there is no example server in %s; add --simulated, or choose another --language"

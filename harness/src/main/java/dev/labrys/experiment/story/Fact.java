@@ -91,7 +91,7 @@ sealed interface Fact {
   record Loss(int node, String changes) implements Fact {}
 
   /// A check has proven the violation at no particular step.
-  record Verdict(Violation violation) implements Fact {}
+  record Proven(Violation violation) implements Fact {}
 
   /// A node has logged a line, and the nodes have logged `count` lines like it since a time.
   record Logged(String node, String line, int count, long fromNanos) implements Fact {}

@@ -244,7 +244,7 @@ final class Selection {
             violation.timeNanos(),
             0,
             Story.Kind.VIOLATION,
-            new Fact.Verdict(violation)));
+            new Fact.Proven(violation)));
   }
 
   /// Adds the cycle in which the cluster is stuck, and how each node got into its state.

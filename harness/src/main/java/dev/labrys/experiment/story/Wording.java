@@ -39,7 +39,7 @@ record Wording(int nodes, boolean knowsRoles) {
           "%s is seen to lead term %d.".formatted(node, term);
       case Fact.Loss(int node, String changes) ->
           "The power loss of n%d has undone %s.".formatted(node, shorten(changes));
-      case Fact.Verdict(Violation violation) ->
+      case Fact.Proven(Violation violation) ->
           (violation.kind() == Violation.Kind.INVARIANT ? "%s is violated." : "Violation: %s.")
               .formatted(violation.title());
       case Fact.Logged(String node, String line, int count, long from) ->

@@ -7,8 +7,9 @@ import dev.labrys.cli.terminal.CommandLineResult;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.Samples;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.HuntContext;
@@ -94,10 +95,11 @@ final class KnownFindingsTest {
             new KnownFindings(
                 "", List.of(KnownFinding.of("linearizable-reads", "", LocalDate.MAX))));
 
-    Trial continued = Trial.of(plain.toBuilder().huntContext(huntContext).build(), Samples.DRIVERS);
+    RunResult continued =
+        SimulatedRun.inMemory(plain.toBuilder().huntContext(huntContext).build(), Samples.DRIVERS);
 
     assertThat(continued.history().size())
-        .isGreaterThan(Trial.of(plain, Samples.DRIVERS).history().size());
+        .isGreaterThan(SimulatedRun.inMemory(plain, Samples.DRIVERS).history().size());
     assertThat(continued.violations())
         .extracting(Violation::property)
         .containsExactly("Linearizable Reads");

@@ -44,7 +44,7 @@ final class DebuggingTest {
   /// @param start ends the process of n4
   /// @param request prints a line, and crashes
   /// @param dialog alternately what to type, and what to wait for
-  record Driver(
+  record NodeStyle(
       String options, String file, Insertion start, Insertion request, List<String> dialog) {
     @Override
     public String toString() {
@@ -56,7 +56,7 @@ final class DebuggingTest {
     project = new SampleProject(root);
   }
 
-  static Stream<Driver> nativeDrivers() {
+  static Stream<NodeStyle> nativeDrivers() {
     Insertion go =
         new Insertion(
             "if !labrys.IsRead", "println(\"about to fail\"); if id > 0 { panic(\"planted\") };");
@@ -80,21 +80,21 @@ final class DebuggingTest {
         List.of("break main.rs:{line}\ncontinue\nprint command", "register/", "detach", "");
     String goStart = "if %s.ID == 4 { println(\"no license\"); os.Exit(3) };";
     return Stream.of(
-        new Driver(
+        new NodeStyle(
             "-l go",
             "adapter.go",
             new Insertion("n := &node", goStart.formatted("env")),
             go,
             delve),
-        new Driver(
+        new NodeStyle(
             "--driver goroutines",
             "adapter.go",
             new Insertion("n := &node", goStart.formatted("p")),
             go,
             delve),
-        new Driver("-l rust", "src/main.rs", rustStart, rust, gdb),
-        new Driver("--driver tokio", "src/main.rs", rustStart, rust, gdb),
-        new Driver(
+        new NodeStyle("-l rust", "src/main.rs", rustStart, rust, gdb),
+        new NodeStyle("--driver tokio", "src/main.rs", rustStart, rust, gdb),
+        new NodeStyle(
             "-l c",
             "node.c",
             new Insertion(
@@ -104,7 +104,7 @@ final class DebuggingTest {
             List.of("break request\ncontinue", "register/", "detach", "")));
   }
 
-  static Stream<Driver> managedDrivers() {
+  static Stream<NodeStyle> managedDrivers() {
     String start = "if (%s) { System.out.println(\"no license\"); System.exit(3); }";
     String print = "System.out.println(\"about to fail\"); ";
     Function<String, List<String>> jdb =
@@ -120,13 +120,13 @@ final class DebuggingTest {
                 "exit",
                 "");
     return Stream.of(
-        new Driver(
+        new NodeStyle(
             "-l java",
             "RaftNode.java",
             new Insertion("peers = start", start.formatted("id == 4")),
             new Insertion("if (readsLocally", print + "command.charAt(-1);"),
             jdb.apply("RaftNode.onRequest")),
-        new Driver(
+        new NodeStyle(
             "--driver threads",
             "Server.java",
             new Insertion(
@@ -134,7 +134,7 @@ final class DebuggingTest {
                 start.formatted("System.getProperty(\"node.id\").equals(\"n4\")")),
             new Insertion("log.write(", print + "System.exit(1);"),
             jdb.apply("Server.write")),
-        new Driver(
+        new NodeStyle(
             "-l python",
             "node.py",
             new Insertion(
@@ -151,7 +151,7 @@ final class DebuggingTest {
 
   @ParameterizedTest
   @MethodSource({"nativeDrivers", "managedDrivers"})
-  void showsOutputAndStopsBeforeTheCrash(Driver driver) throws Exception {
+  void showsOutputAndStopsBeforeTheCrash(NodeStyle driver) throws Exception {
     create(driver);
 
     CommandLineResult failedStart = labrys(RUN + " --nodes 5");
@@ -169,7 +169,7 @@ final class DebuggingTest {
   }
 
   /// Fills in the number of the line that prints.
-  private List<String> dialog(Driver driver) throws IOException {
+  private List<String> dialog(NodeStyle driver) throws IOException {
     long line =
         1
             + project
@@ -180,7 +180,7 @@ final class DebuggingTest {
     return driver.dialog().stream().map(text -> text.replace("{line}", "" + line)).toList();
   }
 
-  private void create(Driver driver) throws IOException {
+  private void create(NodeStyle driver) throws IOException {
     assertThat(labrys("systems new mine --simulated " + driver.options()).exitCode()).isZero();
     String source = "mine/" + driver.file();
     for (Insertion insertion : List.of(driver.start(), driver.request())) {

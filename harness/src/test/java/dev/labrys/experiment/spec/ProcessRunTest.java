@@ -16,7 +16,7 @@ import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Processes;
 import dev.labrys.experiment.Run;
-import dev.labrys.experiment.RunChecker;
+import dev.labrys.experiment.RunReporter;
 import dev.labrys.experiment.Samples;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
@@ -313,7 +313,7 @@ final class ProcessRunTest {
       runner.destroyForcibly().waitFor();
     }
 
-    RunReport report = RunChecker.check(made);
+    RunReport report = RunReporter.check(made);
 
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())

@@ -3,7 +3,7 @@ package dev.labrys.experiment.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.experiment.RunChecker;
+import dev.labrys.experiment.RunReporter;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.record.RunFiles;
 import dev.labrys.report.Story;
@@ -32,7 +32,7 @@ final class StoriesTest {
         Files.copy(file, folder.resolve(file.getFileName()));
       }
     }
-    return RunChecker.check(new RunFolder(folder)).stories().getFirst();
+    return RunReporter.check(new RunFolder(folder)).stories().getFirst();
   }
 
   private static List<Story.Step> steps(Story story) {
@@ -99,7 +99,7 @@ final class StoriesTest {
         files.history(),
         Files.readString(files.history()).replaceFirst("\"nodeEvents\":\\d+", "\"nodeEvents\":0"));
 
-    Story story = RunChecker.check(new RunFolder(folder)).stories().getFirst();
+    Story story = RunReporter.check(new RunFolder(folder)).stories().getFirst();
 
     assertThat(story.messages()).isEmpty();
     assertThat(steps(story))

@@ -44,7 +44,7 @@ final class LoopDisk {
   /// Returns why loop disks are unavailable; empty if a probe of all faults succeeded.
   static Optional<String> unavailableReason() {
     try {
-      Path probeFolder = new TemporaryFolders().create("trial");
+      Path probeFolder = new TemporaryFolders().create("probe");
       LoopDisk disk = new LoopDisk(probeFolder, NodeId.numbered(1), RunTag.next());
       try {
         verify(disk);

@@ -45,7 +45,7 @@ final class Child {
 
   private final ChildProcess process;
   private final Duration stepTimeout;
-  private final Watchdog watchdog;
+  private final StepWatchdog watchdog;
   private final LineReader in;
   private final LineWriter out;
   private final Checksum checksum = new CRC32();
@@ -76,7 +76,7 @@ final class Child {
   private Child(ChildProcess process, Pipes pipes, Duration stepTimeout) {
     this.process = process;
     this.stepTimeout = stepTimeout;
-    this.watchdog = new Watchdog(pipes, process::cpuTime);
+    this.watchdog = new StepWatchdog(pipes, process::cpuTime);
     this.in = new LineReader(pipes.outputs, MAX_LINE_BYTES);
     this.out = new LineWriter(pipes.inputs);
   }

@@ -22,7 +22,7 @@ public final class LineProcess implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   private final ChildProcess process;
-  private final Watchdog watchdog;
+  private final StepWatchdog watchdog;
   private final LineReader in;
   private final LineWriter out;
 
@@ -38,7 +38,7 @@ public final class LineProcess implements AutoCloseable {
     try {
       Pipes pipes = new Pipes(folder);
       process = pipes.start(command, environment);
-      watchdog = new Watchdog(pipes, process::cpuTime);
+      watchdog = new StepWatchdog(pipes, process::cpuTime);
       in = new LineReader(pipes.outputs, MAX_LINE_BYTES);
       out = new LineWriter(pipes.inputs);
       exchange(START_TIMEOUT);

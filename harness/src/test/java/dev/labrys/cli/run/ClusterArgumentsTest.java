@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-final class ClusterOptionsTest {
+final class ClusterArgumentsTest {
   @Test
   void everyOptionIsAFieldOfTheSelection() {
     Stream<String> options =
-        new CommandLine(new ClusterOptions())
+        new CommandLine(new ClusterArguments())
             .getCommandSpec().options().stream().map(option -> option.longestName().substring(2));
 
     assertThat(Stream.concat(Stream.of("system"), options))
@@ -57,7 +57,7 @@ final class ClusterOptionsTest {
   }
 
   private static ClusterPlan plan(String... arguments) throws IOException {
-    return CommandLine.populateCommand(new ClusterOptions(), arguments)
+    return CommandLine.populateCommand(new ClusterArguments(), arguments)
         .selection(null, Path.of("/"))
         .plan(SystemUnderTest::defaultDeployment, 3);
   }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the rule of `docs/reference/passing.md` on generated results.
-final class VerdictTest {
+final class CampaignOutcomeTest {
   private static final int CASES = 1_000;
   private static final Set<Kind> ALL = EnumSet.allOf(Kind.class);
   private static final Goal CANARY = new Goal(Goal.Kind.CANARY, List.of(new Symptom("stale-read")));
@@ -43,7 +43,7 @@ final class VerdictTest {
     }
 
     Status status() {
-      return Verdict.of(Goal.CORRECT, tally()).status();
+      return CampaignOutcome.of(Goal.CORRECT, tally()).status();
     }
 
     boolean shows(Predicate<Kind> kind) {
@@ -115,7 +115,7 @@ final class VerdictTest {
     for (Case each : cases()) {
       Sample further = Tallies.draw(random, 100);
       if (each.status() != Status.VALID
-          && Verdict.of(Goal.CORRECT, each.tally().plus(further.tally(ALL))).passes()) {
+          && CampaignOutcome.of(Goal.CORRECT, each.tally().plus(further.tally(ALL))).passes()) {
         assertThat(further).matches(run -> run.status() == Status.VALID && !run.id().isProbe());
       }
     }
@@ -126,16 +126,16 @@ final class VerdictTest {
     for (Case each : cases()) {
       Tally broken = each.tally().withProblem("the adapter failed");
 
-      assertThat(Verdict.of(Goal.CORRECT, broken).status())
+      assertThat(CampaignOutcome.of(Goal.CORRECT, broken).status())
           .isEqualTo(each.status().worse(Status.INCONCLUSIVE));
-      assertThat(Verdict.of(CANARY, broken).passes()).isFalse();
+      assertThat(CampaignOutcome.of(CANARY, broken).passes()).isFalse();
     }
   }
 
   @Test
   void missingVerdictHasAReason() {
     assertThat(cases())
-        .map(each -> Verdict.of(Goal.CORRECT, each.tally()))
+        .map(each -> CampaignOutcome.of(Goal.CORRECT, each.tally()))
         .allMatch(verdict -> verdict.isDecided() || !verdict.reasons().isEmpty());
   }
 
@@ -143,7 +143,8 @@ final class VerdictTest {
   void canaryCountsOnlyForItsOwnViolation() {
     assertThat(cases())
         .allMatch(each ->
-            Verdict.of(CANARY, each.tally()).passes() == each.shows(Kind.STALE_READ::equals));
+            CampaignOutcome.of(CANARY, each.tally()).passes()
+                == each.shows(Kind.STALE_READ::equals));
   }
 
   @ParameterizedTest
@@ -157,13 +158,14 @@ final class VerdictTest {
   void deadSystemIsNotAnExpectedViolation(Kind kind, boolean passes) {
     Tally tally = Tallies.of(Status.INVALID, "", Tallies.violation("Property", kind));
 
-    assertThat(Verdict.of(new Goal(Goal.Kind.VIOLATION, List.of()), tally).passes())
+    assertThat(CampaignOutcome.of(new Goal(Goal.Kind.VIOLATION, List.of()), tally).passes())
         .isEqualTo(passes);
   }
 
   @Test
   void expectedViolationIsNotCalledMissingWithoutRuns() {
-    Verdict verdict = Verdict.of(new Goal(Goal.Kind.VIOLATION, List.of()), Tally.EMPTY);
+    CampaignOutcome verdict =
+        CampaignOutcome.of(new Goal(Goal.Kind.VIOLATION, List.of()), Tally.EMPTY);
 
     assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(verdict.reasons()).singleElement().asString().startsWith("no run has finished");

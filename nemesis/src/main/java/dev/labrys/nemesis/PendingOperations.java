@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Waits for several operations, and collects their failures.
-final class Tally {
+final class PendingOperations {
   private final List<String> failures = new ArrayList<>();
   private final Consumer<List<String>> onDone;
   private int pending = 1;
 
   /// @param onDone receives the failures, once this is [closed][#close] and all operations are done
-  Tally(Consumer<List<String>> onDone) {
+  PendingOperations(Consumer<List<String>> onDone) {
     this.onDone = onDone;
   }
 

@@ -17,33 +17,34 @@ import java.util.stream.Stream;
 /// for another.
 ///
 /// @param reasons what prevents a pass, besides new findings
-public record Verdict(Status status, List<String> reasons) {
-  public static final Verdict PASS = new Verdict(Status.VALID, List.of());
+public record CampaignOutcome(Status status, List<String> reasons) {
+  public static final CampaignOutcome PASS = new CampaignOutcome(Status.VALID, List.of());
 
-  public static Verdict of(Goal goal, Tally tally) {
+  public static CampaignOutcome of(Goal goal, Tally tally) {
     if (goal.expectsViolation()) {
       return problems(tally).and(detection(goal, tally));
     }
-    Verdict decided = obstacles(tally);
+    CampaignOutcome decided = obstacles(tally);
     return tally.hasFound()
-        ? decided.and(new Verdict(Status.INVALID, List.of()))
+        ? decided.and(new CampaignOutcome(Status.INVALID, List.of()))
         : decided.and(validRuns(tally)).and(evidence(tally));
   }
 
   /// Returns `status` if there are any reasons, and otherwise a pass.
-  public static Verdict against(Status status, List<String> reasons) {
-    return reasons.isEmpty() ? PASS : new Verdict(status, reasons);
+  public static CampaignOutcome against(Status status, List<String> reasons) {
+    return reasons.isEmpty() ? PASS : new CampaignOutcome(status, reasons);
   }
 
-  public Verdict and(Verdict other) {
-    return new Verdict(
+  public CampaignOutcome and(CampaignOutcome other) {
+    return new CampaignOutcome(
         status.worse(other.status),
         Stream.concat(reasons.stream(), other.reasons.stream()).distinct().toList());
   }
 
   /// Returns a copy whose reasons name their subject.
-  public Verdict about(String subject) {
-    return new Verdict(status, reasons.stream().map(reason -> subject + ": " + reason).toList());
+  public CampaignOutcome about(String subject) {
+    return new CampaignOutcome(
+        status, reasons.stream().map(reason -> subject + ": " + reason).toList());
   }
 
   public boolean passes() {
@@ -55,19 +56,19 @@ public record Verdict(Status status, List<String> reasons) {
     return passes() || status == Status.INVALID;
   }
 
-  private static Verdict problems(Tally tally) {
+  private static CampaignOutcome problems(Tally tally) {
     return against(Status.INCONCLUSIVE, tally.problems());
   }
 
   /// Returns what no number of valid runs can make up for, besides findings.
-  public static Verdict obstacles(Tally tally) {
+  public static CampaignOutcome obstacles(Tally tally) {
     return tally.undecided().stream()
         .filter(Undecided::preventsPass)
-        .map(runs -> new Verdict(runs.outcome().status(), List.of(runs.describe())))
-        .reduce(problems(tally), Verdict::and);
+        .map(runs -> new CampaignOutcome(runs.outcome().status(), List.of(runs.describe())))
+        .reduce(problems(tally), CampaignOutcome::and);
   }
 
-  private static Verdict validRuns(Tally tally) {
+  private static CampaignOutcome validRuns(Tally tally) {
     long runs = tally.runs(count -> !count.isProbe());
     long valid = tally.runs(RunOutcome.VALID);
     if (runs == 0) {
@@ -75,7 +76,7 @@ public record Verdict(Status status, List<String> reasons) {
           tally.runs() == 0
               ? "no run has finished"
               : "only shrunk or repeated plans have run, which are too narrow for a pass";
-      return new Verdict(Status.VACUOUS, List.of(reason));
+      return new CampaignOutcome(Status.VACUOUS, List.of(reason));
     }
     if (2 * valid >= runs) {
       return PASS;
@@ -97,13 +98,13 @@ public record Verdict(Status status, List<String> reasons) {
         .filter(each -> each.outcome() == usual)
         .findFirst()
         .ifPresent(each -> reasons.add(each.describe()));
-    return new Verdict(usual.status(), reasons);
+    return new CampaignOutcome(usual.status(), reasons);
   }
 
-  private static Verdict evidence(Tally tally) {
+  private static CampaignOutcome evidence(Tally tally) {
     if (tally.runs(RunOutcome.VALID) == 0) {
       // Everything is missing, and the lack of valid runs is the better explanation.
-      return new Verdict(Status.VACUOUS, List.of());
+      return new CampaignOutcome(Status.VACUOUS, List.of());
     }
     return against(
         Status.VACUOUS,
@@ -113,7 +114,7 @@ public record Verdict(Status status, List<String> reasons) {
             .toList());
   }
 
-  private static Verdict detection(Goal goal, Tally tally) {
+  private static CampaignOutcome detection(Goal goal, Tally tally) {
     if (goal.isFoundIn(tally)) {
       return PASS;
     }
@@ -122,7 +123,7 @@ public record Verdict(Status status, List<String> reasons) {
             ? "violation of consistency or of an invariant"
             : goal.symptoms().stream().map(Symptom::name).collect(Collectors.joining(" or "));
     if (tally.runs() == 0) {
-      return new Verdict(
+      return new CampaignOutcome(
           Status.INCONCLUSIVE,
           List.of("no run has finished that could show the expected " + expected));
     }
@@ -133,7 +134,7 @@ public record Verdict(Status status, List<String> reasons) {
                 tally.undecided().stream().map(runs -> "; " + runs.describe()))
             .findFirst()
             .orElse("");
-    return new Verdict(
+    return new CampaignOutcome(
         Status.INCONCLUSIVE,
         List.of(
             "the expected %s was not found in %s%s"

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.evidence.Evidence.Fact;
-import dev.labrys.checker.evidence.Evidence.NeverHappened;
-import dev.labrys.checker.evidence.Evidence.TookEffect;
+import dev.labrys.checker.evidence.OutcomeEvidence.Fact;
+import dev.labrys.checker.evidence.OutcomeEvidence.NeverHappened;
+import dev.labrys.checker.evidence.OutcomeEvidence.TookEffect;
 import dev.labrys.checker.model.Models;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
@@ -19,7 +19,7 @@ import dev.labrys.history.Value;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class EvidenceTest {
+final class OutcomeEvidenceTest {
   private final HistoryBuilder history = new HistoryBuilder();
   private long time;
 
@@ -30,7 +30,7 @@ final class EvidenceTest {
     answer(3, "read", Value.nil(), Value.of(8));
     answer(4, "read", Value.nil(), Value.of(8));
     History recorded = history.build();
-    Evidence log = ops -> List.of(fact(ops.get(0), new TookEffect(4, 5)));
+    OutcomeEvidence log = ops -> List.of(fact(ops.get(0), new TookEffect(4, 5)));
 
     Verdict alone = LinearizabilityChecker.of(Models.register()).check(recorded);
     Verdict informed = LinearizabilityChecker.of(Models.register()).with(log).check(recorded);
@@ -46,7 +46,7 @@ final class EvidenceTest {
     lose(1, "write", Value.of(7));
     answer(3, "read", Value.nil(), Value.of(7));
     History recorded = history.build();
-    Evidence log = ops -> List.of(fact(ops.get(0), new NeverHappened()));
+    OutcomeEvidence log = ops -> List.of(fact(ops.get(0), new NeverHappened()));
 
     assertThat(LinearizabilityChecker.of(Models.register()).decide(recorded))
         .isEqualTo(Status.VALID);
@@ -92,7 +92,7 @@ final class EvidenceTest {
         .hasMessageContaining("called at 2");
   }
 
-  private static Fact fact(Operation operation, Evidence.Resolution resolution) {
+  private static Fact fact(Operation operation, OutcomeEvidence.Resolution resolution) {
     return new Fact(operation, resolution, "the log says so");
   }
 

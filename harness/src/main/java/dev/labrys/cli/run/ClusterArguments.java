@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The cluster options of `labrys run`, `hunt` and `repro`.
-final class ClusterOptions {
+final class ClusterArguments {
   /// The help of the argument that selects what to test.
   static final String SYSTEM =
       "What to test: a name from 'labrys systems', a system file, the cluster file of a running"

@@ -13,7 +13,7 @@ import java.util.List;
 /// Evidence can only narrow the possibilities. It must refer to an operation of unknown outcome and
 /// to a time after its call; anything else is rejected with an [IllegalArgumentException].
 /// Incorrect evidence is therefore no more harmful than an incorrect result in the history.
-public interface Evidence {
+public interface OutcomeEvidence {
 
   /// Returns the evidence on the operations of one key.
   List<Fact> examine(List<Operation> operations);

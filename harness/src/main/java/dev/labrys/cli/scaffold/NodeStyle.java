@@ -3,7 +3,7 @@ package dev.labrys.cli.scaffold;
 import java.util.Optional;
 
 /// How the simulator runs the code of a node.
-enum Driver {
+enum NodeStyle {
   STEPPED,
   GOROUTINES,
   TOKIO,

@@ -39,9 +39,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks a run using only the contents of its folder, whether it has just finished, was killed, or
-/// was copied from another machine.
-public final class RunChecker {
+/// Writes the report of a run from only the contents of its folder, whether it has just finished,
+/// was killed, or was copied from another machine.
+public final class RunReporter {
   /// The default budget for each part of a history.
   private static final SearchBudget DEFAULT_BUDGET =
       SearchBudget.standard().withTimeout(Duration.ofSeconds(60));
@@ -50,10 +50,10 @@ public final class RunChecker {
   private static final SearchBudget SHORT_BUDGET =
       DEFAULT_BUDGET.withTimeout(Duration.ofSeconds(1));
 
-  private RunChecker() {}
+  private RunReporter() {}
 
   /// The result of a run, as a report and as the record and check results behind it.
-  record Result(RunReport report, Trial trial) {}
+  record Result(RunReport report, RunResult result) {}
 
   /// Checks a run that this process has performed, with the default budget.
   ///
@@ -71,7 +71,9 @@ public final class RunChecker {
   static Optional<Result> checkFailed(RunFolder folder) throws IOException {
     RunRecord record = RunRecord.read(folder.files());
     RunCheck check = RunCheck.of(record, SHORT_BUDGET);
-    return Trial.of(record, check).newViolations(folder.readExperiment().huntContext()).isEmpty()
+    return RunResult.of(record, check)
+            .newViolations(folder.readExperiment().huntContext())
+            .isEmpty()
         ? Optional.empty()
         : Optional.of(report(folder, record, check, true));
   }
@@ -160,7 +162,7 @@ public final class RunChecker {
     RunReport report = judged.withStories(stories);
     JsonFiles.write(folder.results(), ResultsFile.of(report));
     AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
-    return new Result(report, Trial.of(record, check));
+    return new Result(report, RunResult.of(record, check));
   }
 
   private static List<RunReport.Loss> losses(RunRecord record, RunCheck check) {

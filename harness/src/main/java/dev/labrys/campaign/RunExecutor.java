@@ -7,8 +7,8 @@ import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Driver;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.Run;
-import dev.labrys.experiment.RunChecker;
-import dev.labrys.experiment.Trial;
+import dev.labrys.experiment.RunReporter;
+import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.store.RunFolder;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /// Executes and judges single runs on one cluster, and owns their folders. A simulated run stays in
 /// memory, and is repeated if its folder is needed. Thread-safe.
-public final class Trials {
+public final class RunExecutor {
   private final Path parent;
   private final Drivers drivers;
   private final Driver driver;
@@ -56,7 +56,7 @@ public final class Trials {
   private volatile boolean endsAtViolation = true;
 
   /// Creates trials with at most one run per processor.
-  public Trials(Path parent, Drivers drivers, ClusterPlan cluster) {
+  public RunExecutor(Path parent, Drivers drivers, ClusterPlan cluster) {
     this(
         parent,
         drivers,
@@ -68,7 +68,7 @@ public final class Trials {
   /// @param cluster that of the runs, which may differ from it in size and settings
   /// @param parallel the number of concurrent runs
   /// @throws InvalidInputException if the cluster does not allow that many
-  public Trials(Path parent, Drivers drivers, ClusterPlan cluster, int parallel) {
+  public RunExecutor(Path parent, Drivers drivers, ClusterPlan cluster, int parallel) {
     if (parallel < 1) {
       throw new InvalidInputException("--parallel must be at least 1");
     }
@@ -88,7 +88,7 @@ public final class Trials {
 
   /// Sets whether a real run may end at its first violation, as it does by default. It then skips
   /// the final reads, which tell a lost write from a stale read.
-  public Trials endingAtViolation(boolean enabled) {
+  public RunExecutor endingAtViolation(boolean enabled) {
     endsAtViolation = enabled;
     return this;
   }
@@ -103,9 +103,9 @@ public final class Trials {
   /// @param isKept returns whether to keep the folder of a real run
   /// @throws IOException if the cluster can't be started
   /// @throws java.util.concurrent.CancellationException if the deadline ends a simulated run
-  Trial perform(Experiment experiment, Deadline deadline, Predicate<Trial> isKept)
+  RunResult perform(Experiment experiment, Deadline deadline, Predicate<RunResult> isKept)
       throws IOException {
-    Optional<Trial> inMemory =
+    Optional<RunResult> inMemory =
         drivers.of(experiment.cluster()).inMemory(experiment, deadline::isOver);
     if (inMemory.isPresent()) {
       return inMemory.get();
@@ -120,11 +120,11 @@ public final class Trials {
     activeRuns.add(run);
     try {
       RunReport _ = run.perform();
-      if (isKept.test(run.trial())) {
+      if (isKept.test(run.result())) {
         discard(experiment);
         kept.put(experiment, folder);
       }
-      return run.trial();
+      return run.result();
     } catch (IOException e) {
       if (deadline.isOver() || hasFailed.getAndSet(true)) {
         throw e;
@@ -158,7 +158,7 @@ public final class Trials {
   /// Returns the stories of a kept run.
   List<Story> stories(RunFolder folder) throws IOException {
     List<Story> known = stories.get(folder);
-    return known == null ? RunChecker.check(folder).stories() : known;
+    return known == null ? RunReporter.check(folder).stories() : known;
   }
 
   /// Repeats a run, and returns whether it showed the violation. The first such run is kept.

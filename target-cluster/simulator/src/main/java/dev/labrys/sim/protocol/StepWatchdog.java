@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /// suspended or stalled does not count. A peer that is working gets the timeout as processor time,
 /// which an overloaded machine can't use up.
 
-final class Watchdog implements AutoCloseable {
+final class StepWatchdog implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /// A peer is idle if it runs for less than this fraction of the time.
@@ -33,7 +33,7 @@ final class Watchdog implements AutoCloseable {
   private volatile boolean hasTimedOut;
   private volatile boolean isStarved;
 
-  Watchdog(Closeable channel, Supplier<Duration> peerCpuTime) {
+  StepWatchdog(Closeable channel, Supplier<Duration> peerCpuTime) {
     this.peerCpuTime = peerCpuTime;
     this.channel = channel;
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /// Counts histories by verdict.
-public final class Tally {
+public final class VerdictCounts {
   /// The verdicts in the order in which they are printed.
   static final List<ExitCode> VERDICTS =
       List.of(
