@@ -2,6 +2,7 @@ package dev.labrys.campaign;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.record.Guarantee;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.management.ManagementFactory;
@@ -69,7 +70,8 @@ final class Batch {
       List<CompletableFuture<Void>> workers = new ArrayList<>();
       for (int number = 0; number < executor.parallel(); number++) {
         boolean isSpare =
-            !executor.isSimulated() && number >= Runtime.getRuntime().availableProcessors();
+            !executor.has(Guarantee.VIRTUAL_TIME)
+                && number >= Runtime.getRuntime().availableProcessors();
         workers.add(CompletableFuture.runAsync(() -> work(isSpare), threads));
       }
       report(workers, listener);
@@ -141,7 +143,7 @@ final class Batch {
   }
 
   private synchronized void finish(PlannedRun run, Campaign.Result result) {
-    if (!executor.isSimulated()) {
+    if (!executor.has(Guarantee.REPEATABLE)) {
       pending.remove(run);
       count(result);
       return;

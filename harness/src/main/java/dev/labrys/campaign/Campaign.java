@@ -4,6 +4,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.record.Guarantee;
 import dev.labrys.report.Seconds;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ public final class Campaign {
         worker.calibrate(run.id(), experiment, result);
       }
       // A simulated run that is cut short throws instead.
-      if (!executor.isSimulated()
+      if (!executor.has(Guarantee.VIRTUAL_TIME)
           && deadline.isOver()
           && result.findings().isEmpty()
           && CampaignOutcome.obstacles(result).passes()) {
@@ -146,7 +147,8 @@ public final class Campaign {
       return cutShort(run.id(), System.nanoTime() - start);
     } catch (IOException e) {
       return failure(
-          Tally.ofFailure(run.id(), executor.isSimulated(), String.valueOf(e.getMessage())),
+          Tally.ofFailure(
+              run.id(), executor.has(Guarantee.VIRTUAL_TIME), String.valueOf(e.getMessage())),
           deadline);
     } catch (RuntimeException | Error e) {
       return failure(Tally.EMPTY.withProblem(run.id() + ": " + e), deadline);
@@ -166,7 +168,8 @@ public final class Campaign {
   /// Stopping a real run can make it fail, and so can an interrupt, which reaches child processes
   /// too.
   private Result failure(Tally result, Deadline deadline) {
-    boolean isStopped = executor.isSimulated() ? deadline.isInterrupted() : deadline.isOver();
+    boolean isStopped =
+        executor.has(Guarantee.VIRTUAL_TIME) ? deadline.isInterrupted() : deadline.isOver();
     return isStopped ? Result.NONE : new Result(result, Optional.empty());
   }
 

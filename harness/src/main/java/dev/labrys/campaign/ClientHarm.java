@@ -30,7 +30,7 @@ final class ClientHarm {
     }
     boolean hasEndedRun =
         violation.kind() == Violation.Kind.INVARIANT || violation.kind() == Violation.Kind.CRASH;
-    if (!hasEndedRun || !executor.isSimulated() || !executor.isDeterministic()) {
+    if (!hasEndedRun || !executor.isDeterministic()) {
       return List.of(describe(RunResult.of(folder), "In this run"));
     }
     long endNanos = System.nanoTime() + TIMEOUT.toNanos();

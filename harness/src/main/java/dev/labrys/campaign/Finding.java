@@ -8,6 +8,7 @@ import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.experiment.story.SourceLines;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunEvents;
 import dev.labrys.report.Story;
 import java.util.Comparator;
@@ -91,7 +92,7 @@ public record Finding(
                     && fault.overlaps(0, violation.timeNanos()));
     Optional<String> fileSystem =
         Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
-            .filter(_ -> cutsPower && events.setup().isSimulated());
+            .filter(_ -> cutsPower && events.setup().has(Guarantee.EXACT_RECORD));
     return new Finding(
         cause.map(accepted::idOfCause).orElse(accepted.id(violation)),
         new Labels(

@@ -3,11 +3,11 @@ package dev.labrys.campaign;
 import dev.labrys.campaign.Spectrum.Block;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.SimulatedRun;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.record.Guarantee;
 import dev.labrys.system.file.BuildMode;
 import dev.labrys.system.file.Fixes;
 import java.io.IOException;
@@ -63,7 +63,7 @@ public final class Hints implements AutoCloseable {
 
   /// Returns whether the nodes of a cluster can be built to report the code that they run.
   public static boolean supports(Experiment.ClusterPlan cluster) {
-    return cluster.deployment() == Deployment.SIMULATION && cluster.tested().isGoAdapter();
+    return cluster.deployment().has(Guarantee.REPEATABLE) && cluster.tested().isGoAdapter();
   }
 
   /// Returns the hints for a violation of a run.

@@ -2,6 +2,7 @@ package dev.labrys.campaign;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.Driver;
@@ -12,6 +13,7 @@ import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.record.Guarantee;
 import dev.labrys.report.RunReport;
 import dev.labrys.report.Story;
 import java.io.IOException;
@@ -40,7 +42,7 @@ public final class RunExecutor {
   private final Drivers drivers;
   private final Driver driver;
   private final Waivers waivers;
-  private final boolean isSimulated;
+  private final Deployment deployment;
   private final int parallel;
   private final Set<Run> activeRuns = ConcurrentHashMap.newKeySet();
   private final Map<Experiment, RunFolder> kept = new ConcurrentHashMap<>();
@@ -80,7 +82,7 @@ public final class RunExecutor {
     this.waivers = cluster.waivers();
     this.drivers = drivers;
     this.driver = drivers.of(cluster);
-    this.isSimulated = driver.simulated().isPresent();
+    this.deployment = cluster.deployment();
     this.parallel = parallel;
     this.replayer = new PatchedReplayer(drivers);
     this.triage = new Triage(cluster.tested().bugs(), replayer);
@@ -192,8 +194,12 @@ public final class RunExecutor {
     return drivers;
   }
 
-  public boolean isSimulated() {
-    return isSimulated;
+  public Deployment deployment() {
+    return deployment;
+  }
+
+  public boolean has(Guarantee guarantee) {
+    return deployment.has(guarantee);
   }
 
   public boolean isDeterministic() throws IOException {

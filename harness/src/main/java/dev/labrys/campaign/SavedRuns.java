@@ -3,6 +3,7 @@ package dev.labrys.campaign;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.record.Guarantee;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class SavedRuns {
         "not saved",
         () -> {
           Experiment experiment = campaign.examples(finding).getFirst();
-          if (executor.isSimulated()
+          if (executor.has(Guarantee.REPEATABLE)
               && !executor.isDeterministic()
               && !repeats(experiment, finding, deadline)) {
             return;

@@ -12,6 +12,7 @@ import dev.labrys.experiment.spec.Experiment.Load;
 import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.TimedFault;
+import dev.labrys.record.Guarantee;
 import dev.labrys.report.Seconds;
 import java.io.Closeable;
 import java.io.IOException;
@@ -183,7 +184,7 @@ public final class Shrinker {
     }
     state().failures().forEach(reason -> monitor.log("a candidate run failed: " + reason));
     String minimality =
-        isReal() || exhaustedSeeds == 0
+        !isRepeatable() || exhaustedSeeds == 0
             ? ""
             : "; no single reduction fails with " + CheckResult.count(exhaustedSeeds, "seed");
     monitor.log(
@@ -202,7 +203,7 @@ public final class Shrinker {
     }
     while (!isStopped() && !isFinished()) {
       int seeds = nextSeeds();
-      boolean hasChanged = reduce() || (!isReal() && normalize());
+      boolean hasChanged = reduce() || (isRepeatable() && normalize());
       if (!hasChanged && !isStopped()) {
         exhaustedSeeds = seeds;
       }
@@ -219,7 +220,7 @@ public final class Shrinker {
   }
 
   private boolean isFinished() {
-    return exhaustedSeeds >= (isReal() ? 1 : maxSeeds());
+    return exhaustedSeeds >= (!isRepeatable() ? 1 : maxSeeds());
   }
 
   private int nextSeeds() {
@@ -263,8 +264,8 @@ public final class Shrinker {
 
   // Attempts
 
-  private boolean isReal() {
-    return !executor.isSimulated();
+  private boolean isRepeatable() {
+    return executor.has(Guarantee.REPEATABLE);
   }
 
   /// Makes `candidate` the best run if it shows the violation, and returns whether it does.
@@ -304,7 +305,7 @@ public final class Shrinker {
           return true;
         }
       }
-      if (isReal() && failures.size() - failed == results.size()) {
+      if (!isRepeatable() && failures.size() - failed == results.size()) {
         // The system does not start in this configuration.
         return false;
       }
@@ -314,7 +315,7 @@ public final class Shrinker {
   }
 
   private int attempts() {
-    if (isReal()) {
+    if (!isRepeatable()) {
       return accepted == 0
           ? INITIAL_REAL_ATTEMPTS
           : Math.min(Math.ceilDiv(2 * attemptsOfAccepted, accepted), MAX_REAL_ATTEMPTS);
@@ -326,9 +327,9 @@ public final class Shrinker {
   /// name to identify their folder.
   private Experiment variant(Experiment candidate, int number) {
     return candidate.toBuilder()
-        .name(isReal() && number > 0 ? name + "." + number : name)
+        .name(!isRepeatable() && number > 0 ? name + "." + number : name)
         .shrunk(true)
-        .seed(isReal() || number == 0 ? candidate.seed() : number)
+        .seed(!isRepeatable() || number == 0 ? candidate.seed() : number)
         .build();
   }
 
@@ -340,7 +341,7 @@ public final class Shrinker {
 
   private Optional<Sample> runUnlessRejected(Experiment experiment) {
     Optional<Sample> result = rejected.contains(experiment) ? Optional.empty() : run(experiment);
-    if (result.isEmpty() && !isReal()) {
+    if (result.isEmpty() && isRepeatable()) {
       rejected.add(experiment);
     }
     return result;
@@ -350,7 +351,7 @@ public final class Shrinker {
     try {
       runs.incrementAndGet();
       RunResult runResult =
-          isReal()
+          !isRepeatable()
               ? executor.perform(experiment, deadline, result -> result.violation(id).isPresent())
               : SimulatedRun.until(
                   horizonNanos(), experiment, executor.drivers(), deadline::isOver);

@@ -7,6 +7,7 @@ import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.experiment.RunReporter;
 import dev.labrys.experiment.RunResult;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.report.RunReport;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ public record Statistics(
   static Statistics of(RunResult result) {
     boolean isPartlyAudited =
         result.conclusion().status() == Status.VALID
-            && !result.record().setup().isSimulated()
+            && !result.record().setup().has(Guarantee.VIRTUAL_TIME)
             && !AuditCheck.coversAllReplicas(result.record());
     return new Statistics(
         result.record().events().entries(Entry.Configured.class).stream()

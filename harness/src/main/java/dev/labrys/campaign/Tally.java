@@ -7,6 +7,7 @@ import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunEvents;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -84,7 +85,7 @@ public record Tally(
         obstacle.map(check ->
             new Undecided(
                 RunOutcome.of(check.status(), List.of()),
-                !events.setup().isSimulated() && !check.isAnomaly(),
+                !events.setup().has(Guarantee.VIRTUAL_TIME) && !check.isAnomaly(),
                 check.cause(),
                 check.reason(),
                 1,
@@ -117,10 +118,16 @@ public record Tally(
 
   /// Returns the result of a run that failed to execute, typically because its cluster did not
   /// start.
-  static Tally ofFailure(RunId run, boolean isSimulated, String reason) {
+  static Tally ofFailure(RunId run, boolean hasVirtualTime, String reason) {
     Undecided failure =
         new Undecided(
-            RunOutcome.INCONCLUSIVE, !isSimulated, "run failed", reason, 1, run, Optional.empty());
+            RunOutcome.INCONCLUSIVE,
+            !hasVirtualTime,
+            "run failed",
+            reason,
+            1,
+            run,
+            Optional.empty());
     return of(
         run, failure.outcome(), Evidence.NONE, List.of(), Optional.of(failure), Statistics.NONE);
   }

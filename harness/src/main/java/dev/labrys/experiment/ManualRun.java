@@ -9,6 +9,7 @@ import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.report.RunReport;
 import java.io.IOException;
@@ -38,7 +39,7 @@ public final class ManualRun {
   private final CompletableFuture<RunReport> report = new CompletableFuture<>();
   private final List<Integer> active = new ArrayList<>();
   private final Map<Long, Fault> faults = new HashMap<>();
-  private final boolean isSimulated;
+  private final boolean hasVirtualTime;
   private final Semaphore callersTurn = new Semaphore(0);
   private final Semaphore simulationsTurn = new Semaphore(0);
   private long virtualNanos;
@@ -48,7 +49,7 @@ public final class ManualRun {
 
   private ManualRun(Experiment experiment, RunFolder folder, Drivers drivers) {
     this.run = new Run(experiment, folder, drivers, Optional.of(this));
-    this.isSimulated = drivers.of(experiment.cluster()) instanceof SimulationDriver;
+    this.hasVirtualTime = experiment.cluster().deployment().has(Guarantee.VIRTUAL_TIME);
   }
 
   /// Starts a run and waits until its clients have started.
@@ -59,7 +60,7 @@ public final class ManualRun {
       throws IOException {
     ManualRun manual = new ManualRun(experiment, folder, drivers);
     Thread.ofPlatform().daemon().name("run").start(manual::perform);
-    if (manual.isSimulated) {
+    if (manual.hasVirtualTime) {
       manual.callersTurn.acquireUninterruptibly();
     }
     try {
@@ -98,7 +99,7 @@ public final class ManualRun {
   }
 
   private long nowNanos() {
-    return isSimulated ? virtualNanos : System.nanoTime();
+    return hasVirtualTime ? virtualNanos : System.nanoTime();
   }
 
   /// Called when the clients start.
@@ -140,7 +141,7 @@ public final class ManualRun {
     if (report.isDone()) {
       throw new IOException("the run has ended");
     }
-    if (isSimulated) {
+    if (hasVirtualTime) {
       advance();
     } else if (!Await.sleep(POLL_INTERVAL)) {
       throw new InterruptedIOException("interrupted");
@@ -201,7 +202,7 @@ public final class ManualRun {
 
   /// Waits for `future`, and fails if the run ends first.
   private <T> T result(CompletableFuture<T> future) throws IOException {
-    while (isSimulated && !future.isDone() && !report.isDone()) {
+    while (hasVirtualTime && !future.isDone() && !report.isDone()) {
       advance();
     }
     try {

@@ -21,6 +21,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.report.RunReport;
@@ -156,7 +157,7 @@ public final class Run {
   public RunReport perform() throws IOException {
     Experiment experiment = context.experiment();
     Progress progress = context.progress();
-    boolean isSimulated = driver instanceof SimulationDriver;
+    boolean hasVirtualTime = experiment.cluster().deployment().has(Guarantee.VIRTUAL_TIME);
     Watchdog watchdog = new Watchdog(context, folder, Watchdog.Limits.of(experiment));
     try (Closeable _ = RunnerMarker.create(folder);
         LiveCheck live =
@@ -164,7 +165,7 @@ public final class Run {
                 context.workload(),
                 progress,
                 context::onViolation,
-                context.endsAtViolation() && isSimulated)) {
+                context.endsAtViolation() && hasVirtualTime)) {
       write(experiment);
       switch (driver) {
         case RealDriver real -> watchdog.perform(new RealRun(context, folder, real, live));
@@ -182,7 +183,7 @@ public final class Run {
       }
       progress.step("judging");
       RunReporter.Result judged =
-          isSimulated
+          hasVirtualTime
               ? RunReporter.checkOwn(folder)
               : watchdog.judge(() -> RunReporter.checkOwn(folder));
       result = Optional.of(judged.result());
@@ -461,7 +462,7 @@ public final class Run {
     private void limitWaitForLeader() {
       long boundNanos = experiment.nemesis().recovery().toNanos();
       nemesis.setLeaderTimeout(boundNanos);
-      if (recorder.events().setup().isSimulated()) {
+      if (recorder.events().setup().has(Guarantee.VIRTUAL_TIME)) {
         nemesis.limitMembershipChanges(MEMBERSHIP_BOUNDS * boundNanos);
       }
     }

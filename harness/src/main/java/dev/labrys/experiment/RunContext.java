@@ -1,6 +1,5 @@
 package dev.labrys.experiment;
 
-import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
@@ -67,7 +66,7 @@ public final class RunContext {
         workload.checkers().stream()
             .map(spec -> new Setup.ModelCheck(spec.model(), spec.checker()))
             .toList(),
-        cluster.deployment() == Deployment.SIMULATION,
+        cluster.deployment().guarantees(),
         experiment.nemesis().recovery().toNanos(),
         cluster.electionTimeout().toNanos(),
         faultSource(),

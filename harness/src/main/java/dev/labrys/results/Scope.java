@@ -1,6 +1,7 @@
 package dev.labrys.results;
 
 import dev.labrys.campaign.RunExecutor;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.experiment.Drivers;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /// @param variedSettings the settings that are drawn from several values
 /// @param caveats further limits of the verdict
 public record Scope(
-    boolean isSimulated,
+    Deployment deployment,
     List<Row> scenarios,
     List<Row> situations,
     List<String> variedSettings,
@@ -34,7 +35,7 @@ public record Scope(
   /// Returns the scope of a campaign that repeats fixed plans.
   public static Scope of(RunExecutor executor, List<String> caveats) {
     return new Scope(
-        executor.isSimulated(),
+        executor.deployment(),
         List.of(),
         List.of(),
         List.of(),

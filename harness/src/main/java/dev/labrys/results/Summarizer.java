@@ -14,6 +14,7 @@ import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.node.Situation;
 import dev.labrys.report.Story;
 import dev.labrys.report.Summary;
@@ -278,7 +279,10 @@ public record Summarizer(
                     : "It has a symptom of %s, but may have another cause.".formatted(report)));
     labels.known().ifPresent(entry -> details.add("It is accepted by %s.".formatted(entry)));
     Continuation.after(finding.violation().property())
-        .filter(_ -> scope.isSimulated() && !finding.isNew() && labels.cause().isEmpty())
+        .filter(_ ->
+            scope.deployment().has(Guarantee.EXACT_RECORD)
+                && !finding.isNew()
+                && labels.cause().isEmpty())
         .ifPresent(next ->
             details.add("Its runs continued without checking %s.".formatted(next.suspended())));
     if (labels.fileSystem().isPresent()) {
@@ -307,7 +311,8 @@ public record Summarizer(
       for (String command :
           kind == Origin.Kind.TEST
               ? List.of("replay")
-              : List.of("replay", scope.isSimulated() ? "keep" : "shrink")) {
+              : List.of(
+                  "replay", scope.deployment().has(Guarantee.REPEATABLE) ? "keep" : "shrink")) {
         steps.add(
             new Summary.Step(command, Replay.command(command, directories.getLast(), options)));
       }

@@ -37,7 +37,7 @@ final class Adversarial {
           "adversary",
           "An adversary decides about each message, and deposes every leader",
           new Scenario.Weight(80, 1, 1),
-          List.of(Need.SIMULATION, Need.SPARE_NODE, Need.fault(ADVERSARY.on(ALL))),
+          List.of(Need.VIRTUAL_TIME, Need.SPARE_NODE, Need.fault(ADVERSARY.on(ALL))),
           Adversarial::draw);
 
   /// Only the tactics that make logs diverge. Independent draws would rarely leave out all others.
@@ -56,7 +56,7 @@ final class Adversarial {
           "Leaders change while entries and snapshots wait for a slow disk",
           new Scenario.Weight(80, 1, 1),
           List.of(
-              Need.SIMULATION,
+              Need.VIRTUAL_TIME,
               Need.SPARE_NODE,
               Need.fault(ADVERSARY.on(ALL)),
               Need.fault(DISK_STALL.on(ONE))),

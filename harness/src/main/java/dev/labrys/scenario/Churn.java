@@ -46,7 +46,7 @@ final class Churn {
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
     if (run.cluster().nodes() > 3
-        && run.cluster().profile() == Profile.SIMULATED
+        && run.cluster().runsLibrary()
         && run.cluster().allows(KILL.on(ONE))
         && draw.chance(40)) {
       return drawWithLostNode(run);

@@ -20,6 +20,7 @@ import dev.labrys.nemesis.FaultOption;
 import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Target;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.system.file.SystemUnderTest;
 import java.util.EnumSet;
 import java.util.List;
@@ -55,6 +56,16 @@ record DrawnCluster(
     return plan.nodes();
   }
 
+  boolean hasVirtualTime() {
+    return plan.deployment().has(Guarantee.VIRTUAL_TIME);
+  }
+
+  /// Returns whether the nodes are a library behind an adapter, and not whole servers. Their runs
+  /// are cheap, and they need no operator.
+  boolean runsLibrary() {
+    return profile == Profile.LIBRARY;
+  }
+
   /// Returns whether each fault must leave a majority of the nodes untouched.
   boolean sparesMajority() {
     return plan.running().filter(file -> !file.allowMajorityLoss()).isPresent();
@@ -63,12 +74,12 @@ record DrawnCluster(
   /// Returns whether the system is simulated and its clients send only `get`, `put` and `cas`, as
   /// for adapters in a child process.
   boolean hasKeyValueClients() {
-    return profile.isSimulated() && plan.operations().models().isEmpty();
+    return hasVirtualTime() && plan.operations().models().isEmpty();
   }
 
   /// Returns whether a removed node must reach the others to rejoin, which rules out other faults.
   boolean rejoinsEmpty() {
-    return (profile == Profile.BINARIES || !profile.isSimulated())
+    return (profile == Profile.BINARIES || !hasVirtualTime())
         && system.rejoinsEmpty(plan.systemSettings());
   }
 
@@ -117,7 +128,7 @@ record DrawnCluster(
   private boolean toleratesChange(Fault change) {
     boolean readmits = tolerances.contains(Tolerance.MEMBERSHIP_CHANGES);
     return change.has(FaultEffect.RETIRES_NODE)
-        ? tolerances.contains(Tolerance.REPLACEMENTS) || (readmits && profile == Profile.SIMULATED)
+        ? tolerances.contains(Tolerance.REPLACEMENTS) || (readmits && runsLibrary())
         : readmits;
   }
 

@@ -68,15 +68,15 @@ final class Idle {
     if (draw.chance(50) && run.cluster().allows(lossy)) {
       steps.add(inject(lossy, draw.exactly(Steps.MAX_FAILOVER)).at(draw.nanos(start)));
     }
-    boolean isSimulated = run.cluster().profile().isSimulated();
+    boolean hasVirtualTime = run.cluster().hasVirtualTime();
     return run.build(
         new Plan(
             List.of(batch(steps)),
             new Plan.Ending(
                 draw.nanos(end),
                 List.of(),
-                isSimulated ? Plan.Ending.UNTIL_RECOVERED : 0,
-                isSimulated && draw.chance(75)
+                hasVirtualTime ? Plan.Ending.UNTIL_RECOVERED : 0,
+                hasVirtualTime && draw.chance(75)
                     ? List.of(new Condition(Condition.Kind.SETTLED, 1))
                     : List.of(),
                 draw.nanos(start + Steps.MAX_FAILOVER))));
@@ -86,9 +86,7 @@ final class Idle {
   /// after them.
   private static List<Step> faults(RunBuilder run, double start) {
     Draw draw = run.draw();
-    if (run.cluster().profile() == Profile.SIMULATED
-        && run.cluster().nodes() > 2
-        && draw.chance(40)) {
+    if (run.cluster().runsLibrary() && run.cluster().nodes() > 2 && draw.chance(40)) {
       List<Fault> tactics = Adversarial.faults(run, Tactic.Kind.values());
       if (!tactics.isEmpty()) {
         return tactics.stream()

@@ -65,7 +65,7 @@ final class Interruption {
     boolean isFinal =
         draw.chance(35)
             && !operation.start().changesMembers()
-            && run.cluster().profile() == Profile.SIMULATED
+            && run.cluster().runsLibrary()
             && run.cluster().allows(KILL.on(ACTOR));
     if (!isFinal) {
       steps.add(interrupt(run, stage).when(Condition.of(stage)));

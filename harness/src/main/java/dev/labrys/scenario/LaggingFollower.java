@@ -36,8 +36,8 @@ final class LaggingFollower {
 
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
-    boolean isReal = !run.cluster().profile().isSimulated();
-    double down = isReal ? Math.clamp((double) MIN_REAL_DOWNTIME / draw.nanos(1), 4, 10) : 4;
+    boolean isRealTime = !run.cluster().hasVirtualTime();
+    double down = isRealTime ? Math.clamp((double) MIN_REAL_DOWNTIME / draw.nanos(1), 4, 10) : 4;
     // A former leader may also have entries that conflict with the snapshot.
     Fault kill = KILL.on(draw.chance(65) ? MINORITY_WITHOUT_LEADER : MINORITY_WITH_LEADER);
     Experiment drawn =
@@ -47,6 +47,6 @@ final class LaggingFollower {
                     kill, draw.exactly(down), delay(draw.exactly(down - 1)), begin(SNAPSHOT_ALL))
                 : inject(kill, draw.exactly(down)));
     int maxRate = run.cluster().plan().running().map(ClusterFile::maxRate).orElse(REAL_RATE);
-    return isReal ? drawn.toBuilder().rate(Math.min(REAL_RATE, maxRate)).build() : drawn;
+    return isRealTime ? drawn.toBuilder().rate(Math.min(REAL_RATE, maxRate)).build() : drawn;
   }
 }

@@ -60,11 +60,11 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   }
 
   Experiment.Load load(Duration time, Duration timeout, Client.Routing routing) {
-    boolean isReal = !cluster.profile().isSimulated();
-    Choice choice = workload(isReal);
+    boolean isRealTime = !cluster.hasVirtualTime();
+    Choice choice = workload(isRealTime);
     int clients =
         (int)
-            (isReal || cluster.profile() == Profile.BINARIES
+            (isRealTime || cluster.profile() == Profile.BINARIES
                 ? draw.any(10, 20)
                 : draw.any(2, 5, 10, 20));
     double rate =
@@ -117,7 +117,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     return Math.max(MIN_REAL_RATE, Math.ceil(scale * draw.any(50, 100, 300)));
   }
 
-  private Choice workload(boolean isReal) {
+  private Choice workload(boolean isRealTime) {
     SystemUnderTest system = cluster.system();
     List<String> own = SupportedWorkloads.of(cluster.plan()).own();
     boolean ownsAll =
@@ -141,10 +141,10 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     // With only get, put and cas, other workloads read and rewrite an ever-growing value.
     if (cluster.hasKeyValueClients()
         || cluster.profile() == Profile.BINARIES
-        || (isReal && !ownsAll && draw.chance(60))) {
+        || (isRealTime && !ownsAll && draw.chance(60))) {
       return draw.anyOf(List.of(REGISTER, REGISTER, READS, CAS, CAS));
     }
-    return isReal && draw.chance(40) ? READS : draw.anyOf(ALL_WORKLOADS);
+    return isRealTime && draw.chance(40) ? READS : draw.anyOf(ALL_WORKLOADS);
   }
 
   /// Draws the operations per second. The rate is relative to the election timeout, and is limited

@@ -14,20 +14,17 @@ interface Need {
   Need SPARE_NODE = nodes(3);
 
   /// Faults can follow each other faster than a real cluster could inject them.
-  Need SIMULATION =
-      that(cluster -> cluster.profile().isSimulated(), "it needs a simulated cluster");
+  Need VIRTUAL_TIME = that(cluster -> cluster.hasVirtualTime(), "it needs a simulated cluster");
 
   /// The nemesis can react to single steps of the nodes.
   Need STEPS =
       cluster ->
-          SIMULATION
+          VIRTUAL_TIME
               .unmetBy(cluster)
               .or(() -> cluster.capabilities().unsupportedReason(Capability.OBSERVE_STEPS));
 
   /// The many runs of a simulated library reach the same states by chance.
-  Need SERVERS =
-      that(
-          cluster -> cluster.profile() != Profile.SIMULATED, "it needs servers, real or simulated");
+  Need SERVERS = that(cluster -> !cluster.runsLibrary(), "it needs servers, real or simulated");
 
   /// Libraries reach the same states sooner under the adversary.
   Need SIMULATED_SERVERS =

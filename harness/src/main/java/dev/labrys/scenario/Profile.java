@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// Simulated runs are cheap, so they are short and many. Real clusters are slow to start and to
 /// recover, so their runs have several phases.
 enum Profile {
-  SIMULATED(1.7, 0, 15, 45, 95),
+  LIBRARY(1.7, 0, 15, 45, 95),
   /// Simulated servers. Like real ones, they are mostly observed through their clients.
   SERVERS(1.7, 50, 50, 35, 100),
   /// Simulated binaries, which are also started and administered like real ones.
@@ -76,15 +76,11 @@ enum Profile {
     if (cluster.tested().simulatesBinaries(cluster.deployment())) {
       return BINARIES;
     }
-    return cluster.tested().simulatesServers(cluster.deployment()) ? SERVERS : SIMULATED;
+    return cluster.tested().simulatesServers(cluster.deployment()) ? SERVERS : LIBRARY;
   }
 
   static Profile ifReal(ClusterPlan cluster) {
     return cluster.electionTimeout().toNanos() <= SECOND ? FAST : SLOW;
-  }
-
-  boolean isSimulated() {
-    return this == SIMULATED || simulatesServers();
   }
 
   boolean simulatesServers() {
@@ -92,7 +88,7 @@ enum Profile {
   }
 
   static List<Integer> sizes(ClusterPlan cluster) {
-    return of(cluster) != SIMULATED
+    return of(cluster) != LIBRARY
         ? List.of(3, 3, 3, 3, 4, 5)
         : List.of(3, 3, 3, 5, 5, 5, 4, 4, 2, 7, 1);
   }
@@ -100,12 +96,12 @@ enum Profile {
   /// Returns whether membership changes are among the faults of a [FaultMix]. A real node may be
   /// unable to join during other faults.
   boolean mixesMembershipChanges() {
-    return this == SIMULATED;
+    return this == LIBRARY;
   }
 
   Timing timing(Draw draw, DrawnCluster cluster) {
     long recovery = draw.nanos(10);
-    if (isSimulated()) {
+    if (cluster.hasVirtualTime()) {
       long timeout = this == BINARIES ? shortTimeout(draw) : draw.nanos(draw.any(2, 5, 10));
       // Each step of a child process costs a round trip.
       double length =

@@ -119,7 +119,7 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
     if (!draw.chance(cluster.profile().lostMinorityPercent) || !cluster.allows(KILL.on(LEADER))) {
       return healed(steps, end);
     }
-    if (cluster.profile() != Profile.SIMULATED) {
+    if (!cluster.runsLibrary()) {
       // These runs are too few to spend any on an ending that may need no election.
       return build(lost(steps, end, LEADER));
     }
@@ -182,7 +182,7 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
     // partitions, and so get the other endings, keep ineligible nodes from disrupting it.
     boolean mayBeBare =
         failedNodes > 0
-            && cluster.profile() == Profile.SIMULATED
+            && cluster.runsLibrary()
             && plan.ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED;
     return timing.recoveryNanos()
         + retirements(plan) * timing.timeoutNanos()

@@ -37,7 +37,7 @@ final class Snapshots {
           "Nodes keep falling behind, and their snapshots are late or interrupted",
           new Scenario.Weight(110, 1, 1),
           List.of(
-              Need.SIMULATION,
+              Need.VIRTUAL_TIME,
               Need.SPARE_NODE,
               Need.fault(ADVERSARY.on(ALL)),
               Need.fault(ISOLATE.on(ONE)),

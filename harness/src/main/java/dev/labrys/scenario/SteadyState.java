@@ -16,9 +16,7 @@ final class SteadyState {
           "A single failover is followed by a long period without faults",
           new Scenario.Weight(20, 1, 1),
           List.of(
-              Need.that(
-                  cluster -> cluster.profile() == Profile.SIMULATED,
-                  "it needs a simulated library"),
+              Need.that(cluster -> cluster.runsLibrary(), "it needs a simulated library"),
               Need.SPARE_NODE,
               Need.fault(ISOLATE.on(LEADER))),
           SteadyState::draw);

@@ -32,6 +32,7 @@ import static dev.labrys.nemesis.Target.Role.MAJORITY;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
+import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.nemesis.Fault;
@@ -122,7 +123,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
     // Without a leader, the next messages and writes are those of the election.
     Target voters = draw.any(ONE, FOLLOWERS, FOLLOWERS);
     Fault failure =
-        cluster.profile().isSimulated() && draw.chance(40)
+        cluster.capabilities().has(Capability.OBSERVE_WRITES) && draw.chance(40)
             ? DISK_ERROR.on(ONE)
             : new FaultMix(draw, cluster).crashAfterMessage(voters);
     return mayRestart && draw.chance(60) && cluster.allows(failure)
@@ -202,9 +203,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
               .until(draw.nanos(length), draw.range(0.05, 0.5)));
     }
     slowNetwork(length).filter(_ -> draw.chance(25)).ifPresent(steps::add);
-    if (cluster.profile() == Profile.SIMULATED
-        && draw.chance(35)
-        && cluster.allows(SNAPSHOT.on(ALL))) {
+    if (cluster.runsLibrary() && draw.chance(35) && cluster.allows(SNAPSHOT.on(ALL))) {
       steps.add(
           begin(SNAPSHOT.on(draw.any(ALL, LEADER))).until(draw.nanos(length), draw.range(0.2, 1)));
     }
@@ -215,7 +214,7 @@ record Steps(Draw draw, DrawnCluster cluster) {
   /// Sometimes draws crashes between the writes of rare updates. A crash at any write would almost
   /// always hit a plain append.
   Optional<Step> tornUpdates(double end) {
-    if (!cluster.profile().isSimulated() || !draw.chance(35)) {
+    if (!cluster.capabilities().has(Capability.OBSERVE_WRITES) || !draw.chance(35)) {
       return Optional.empty();
     }
     Fault crash =

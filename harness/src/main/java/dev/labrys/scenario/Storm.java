@@ -27,7 +27,7 @@ final class Storm {
           "storm",
           "Leaders fail in quick succession, on slow and lossy links",
           new Scenario.Weight(70, 1, 1),
-          List.of(Need.SIMULATION, Need.SPARE_NODE, Need.anyFault(Steps.DEPOSING)),
+          List.of(Need.VIRTUAL_TIME, Need.SPARE_NODE, Need.anyFault(Steps.DEPOSING)),
           Storm::draw);
 
   private Storm() {}

@@ -10,6 +10,7 @@ import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.history.Seed;
+import dev.labrys.record.Guarantee;
 import dev.labrys.system.file.SystemUnderTest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -200,7 +201,9 @@ public final class Swarm {
     }
     long[] counts = new long[weights.length];
     double firstPass =
-        Profile.of(cluster).isSimulated() ? 1.0 / (MIN_FIRST_WEIGHT * SAMPLE_SIZE) : 0;
+        cluster.deployment().has(Guarantee.VIRTUAL_TIME)
+            ? 1.0 / (MIN_FIRST_WEIGHT * SAMPLE_SIZE)
+            : 0;
     IntToDoubleFunction pass =
         i -> counts[i] == 0 ? Math.min(firstPass, 0.5 / weights[i]) : counts[i] / weights[i];
     return Stream.generate(() -> {

@@ -17,6 +17,7 @@ import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.experiment.spec.HuntContext;
 import dev.labrys.experiment.spec.KnownFindings;
 import dev.labrys.history.Seed;
+import dev.labrys.record.Guarantee;
 import dev.labrys.results.Part;
 import dev.labrys.results.Scope;
 import dev.labrys.scenario.Swarm;
@@ -133,7 +134,7 @@ final class CellRun {
     return !streams.isEmpty()
         && !campaign.isAborted()
         && !cell.goal().isFoundIn(campaign.tally())
-        && (executor.isSimulated() || deadline.remaining().compareTo(turnTime()) > 0);
+        && (executor.has(Guarantee.VIRTUAL_TIME) || deadline.remaining().compareTo(turnTime()) > 0);
   }
 
   /// Performs a turn, whose number is counted from 0.

@@ -7,6 +7,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.ProbeLog;
 import dev.labrys.experiment.spec.Experiment;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
@@ -36,7 +37,7 @@ final class TriageTest {
               new Setup(
                   List.of("n1"),
                   List.of(new Setup.ModelCheck("register", "linearizable")),
-                  true,
+                  List.of(Guarantee.values()),
                   SECOND,
                   SECOND,
                   Setup.FaultSource.NONE,

@@ -12,6 +12,7 @@ import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
@@ -101,7 +102,7 @@ final class VersionedWorkloadsTest {
             new Setup(
                 List.of("n1"),
                 checks,
-                true,
+                List.of(Guarantee.values()),
                 1,
                 1,
                 Setup.FaultSource.NONE,

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 public record Setup(
     List<String> nodes,
     List<ModelCheck> checks,
-    boolean isSimulated,
+    List<Guarantee> guarantees,
     long recoveryNanos,
     long electionNanos,
     FaultSource faultSource,
@@ -30,11 +30,16 @@ public record Setup(
   public Setup {
     nodes = List.copyOf(nodes);
     checks = List.copyOf(checks);
+    guarantees = List.copyOf(guarantees);
     toleratedDamage = List.copyOf(toleratedDamage);
     requestedFaults = Collections.unmodifiableMap(new TreeMap<>(requestedFaults));
     if (nodes.isEmpty() || checks.isEmpty() || recoveryNanos <= 0 || electionNanos <= 0) {
       throw new IllegalArgumentException("a run needs nodes, checks and positive timeouts");
     }
+  }
+
+  public boolean has(Guarantee guarantee) {
+    return guarantees.contains(guarantee);
   }
 
   /// The name of a model, and of the checker for its operations.

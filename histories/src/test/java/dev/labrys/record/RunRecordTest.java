@@ -37,7 +37,7 @@ final class RunRecordTest {
       new Setup(
           List.of("n1", "n2"),
           List.of(new Setup.ModelCheck("register", "linearizable")),
-          false,
+          List.of(),
           5,
           1,
           Setup.FaultSource.NEMESIS,

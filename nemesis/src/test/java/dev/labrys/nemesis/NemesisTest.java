@@ -13,6 +13,7 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
@@ -458,7 +459,7 @@ final class NemesisTest {
         new Setup(
             List.of("n1"),
             List.of(new Setup.ModelCheck("register", "linearizable")),
-            true,
+            List.of(Guarantee.values()),
             1,
             1,
             Setup.FaultSource.NEMESIS,

@@ -1,6 +1,8 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.record.Guarantee;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -14,6 +16,14 @@ public enum Deployment {
   SIMULATION,
   /// An existing cluster that Labrys did not start.
   RUNNING;
+
+  public List<Guarantee> guarantees() {
+    return this == SIMULATION ? List.of(Guarantee.values()) : List.of();
+  }
+
+  public boolean has(Guarantee guarantee) {
+    return guarantees().contains(guarantee);
+  }
 
   /// Parses the name of a deployment whose nodes Labrys starts.
   ///

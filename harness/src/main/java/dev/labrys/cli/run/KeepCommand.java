@@ -10,7 +10,6 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.DurationArgument;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
-import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.RunResult;
 import dev.labrys.experiment.spec.Experiment;
@@ -21,6 +20,7 @@ import dev.labrys.experiment.spec.SourcePaths;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.hunt.Calibration;
+import dev.labrys.record.Guarantee;
 import dev.labrys.report.Seconds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ public final class KeepCommand implements Callable<Integer> {
     StoredRunOptions options = StoredRunOptions.of(run, trust);
     RunFolder source = options.folder(terminal);
     Experiment saved = source.readExperiment();
-    if (saved.cluster().deployment() != Deployment.SIMULATION) {
+    if (!saved.cluster().deployment().has(Guarantee.REPEATABLE)) {
       throw CommandFailure.usage(
           "%s was not simulated; test a fix with 'labrys replay %1$s --seeds 10'".formatted(run));
     }

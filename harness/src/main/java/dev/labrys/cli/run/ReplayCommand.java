@@ -12,6 +12,7 @@ import dev.labrys.cli.terminal.CommandFailure;
 import dev.labrys.cli.terminal.Diagnosis;
 import dev.labrys.cli.terminal.ExitCode;
 import dev.labrys.cli.terminal.Terminal;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.experiment.Divergence;
 import dev.labrys.experiment.Drivers;
@@ -27,6 +28,7 @@ import dev.labrys.experiment.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.hunt.Retest;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunRecord;
 import dev.labrys.report.RunReport;
 import dev.labrys.results.Nights;
@@ -225,8 +227,8 @@ public final class ReplayCommand implements Callable<Integer> {
         withLogLevel(
             original.authorize(
                 exactFaults ? withRecordedFaults(stored, source) : stored, terminal, used));
-    boolean isSimulated = used.of(experiment.cluster()).simulated().isPresent();
-    if ((isTraced || session.isPresent()) && !isSimulated) {
+    Deployment deployment = experiment.cluster().deployment();
+    if ((isTraced || session.isPresent()) && !deployment.has(Guarantee.EXACT_RECORD)) {
       throw CommandFailure.usage("--trace, --json and --debug require a simulated run");
     }
     if (session.isPresent()
@@ -265,7 +267,7 @@ public final class ReplayCommand implements Callable<Integer> {
         hintsFor(experiment, run.result().mainViolation(source), deadline)
             .forEach(line -> verdict.accept(line + "\n"));
       }
-      if (isSimulated && !exactFaults && !deadline.isInterrupted()) {
+      if (deployment.has(Guarantee.REPEATABLE) && !exactFaults && !deadline.isInterrupted()) {
         compare(source, run.result().record());
       }
       return ExitCode.of(report.conclusion().status()).code();
@@ -320,7 +322,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private void compare(RunFolder source, RunRecord replay) {
     try {
       RunRecord saved = RunRecord.read(source.files());
-      if (saved.setup().isSimulated()) {
+      if (saved.setup().has(Guarantee.REPEATABLE)) {
         if (!version(saved).equals(version(replay))) {
           terminal.warn("labrys: the saved run tested %s%n".formatted(version(saved)));
         }

@@ -14,6 +14,7 @@ import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.store.Replay;
 import dev.labrys.history.Seed;
+import dev.labrys.record.Guarantee;
 import dev.labrys.report.Summary;
 import dev.labrys.results.Nights;
 import dev.labrys.results.Part;
@@ -207,7 +208,10 @@ public final class SuiteCommand {
         throw CommandFailure.unavailable(Diagnosis.messageOf(e));
       }
       List<Part> parts = run.results().parts();
-      long real = parts.stream().filter(part -> !part.scope().isSimulated()).count();
+      long real =
+          parts.stream()
+              .filter(part -> !part.scope().deployment().has(Guarantee.VIRTUAL_TIME))
+              .count();
       Duration min = suite.time().multipliedBy(real).dividedBy(parallel);
       screen.log(
           "%s, seed %d%s"

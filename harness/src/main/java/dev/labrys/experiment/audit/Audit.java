@@ -12,6 +12,7 @@ import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.OperationEffects;
@@ -159,7 +160,8 @@ public final class Audit {
   ///
   /// @param nonLocal the reads that can't be performed locally
   private List<Action> probes(List<Action> nonLocal) {
-    if (events.setup().isSimulated() && experiment.load().routing() != Client.Routing.OWN_NODE) {
+    if (events.setup().has(Guarantee.VIRTUAL_TIME)
+        && experiment.load().routing() != Client.Routing.OWN_NODE) {
       return List.of();
     }
     // Without transfers, this is the only chance to reach the data of a follower.
@@ -301,7 +303,7 @@ public final class Audit {
     boolean hasWaited =
         events.entries(Entry.Audited.class).stream()
                 .anyMatch(step -> step.step() == AuditStep.TRANSFER)
-            && (events.setup().isSimulated() || cluster.leader().isEmpty());
+            && (events.setup().has(Guarantee.VIRTUAL_TIME) || cluster.leader().isEmpty());
     RetryBudget budget = retryBudget(hasWaited ? 0 : REPLICA_BOUNDS);
     String error = "";
     long nextRequestNanos = 0;
@@ -328,7 +330,7 @@ public final class Audit {
     if (term.isEmpty()) {
       return false;
     }
-    if (events.setup().isSimulated()) {
+    if (events.setup().has(Guarantee.VIRTUAL_TIME)) {
       awaitCommit(node);
     }
     ReadBack pass = readThrough(node, reads, retryBudget(1));

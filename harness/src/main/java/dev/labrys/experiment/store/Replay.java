@@ -1,8 +1,8 @@
 package dev.labrys.experiment.store;
 
-import dev.labrys.cluster.Deployment;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.RunBudget;
+import dev.labrys.record.Guarantee;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
   /// Returns the command that makes a regression test of a simulated run, or that tests a fix with
   /// a real one.
   public String regressionTest() {
-    return experiment.cluster().deployment() == Deployment.SIMULATION
+    return experiment.cluster().deployment().has(Guarantee.REPEATABLE)
         ? command("keep")
         : command() + " --seeds " + defaultSeeds(experiment);
   }

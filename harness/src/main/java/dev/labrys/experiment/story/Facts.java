@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SimulatedSystem;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecord;
@@ -247,7 +248,7 @@ record Facts(
   List<String> log(Moment moment) {
     return report.nodes().get(moment.node - 1).log().stream()
         .filter(line ->
-            record.setup().isSimulated()
+            record.setup().has(Guarantee.EXACT_RECORD)
                 && !moment.isCrash()
                 && line.timeNanos() >= moment.nanos - originNanos()
                 && line.timeNanos() <= moment.endNanos - originNanos())

@@ -7,6 +7,7 @@ import dev.labrys.history.Value;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.Timed;
 import dev.labrys.report.RunReport;
@@ -493,7 +494,7 @@ final class Selection {
 
   private void addNotes() {
     // The times of a real node's log are unknown.
-    if (facts.record().setup().isSimulated() && violation.kind().isLiveness()) {
+    if (facts.record().setup().has(Guarantee.EXACT_RECORD) && violation.kind().isLiveness()) {
       facts
           .complaints(_ -> true, stallNanos(), RunReport.Level.WARNING)
           .limit(MAX_COMPLAINTS)

@@ -107,7 +107,7 @@ final class AuditTest {
             new Setup(
                 List.of("n1", "n2", "n3"),
                 List.of(new Setup.ModelCheck("register", "linearizable")),
-                false,
+                List.of(),
                 5 * SECOND,
                 SECOND,
                 Setup.FaultSource.NONE,

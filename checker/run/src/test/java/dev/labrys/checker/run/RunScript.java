@@ -10,6 +10,7 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.RunEvents;
@@ -50,7 +51,7 @@ public final class RunScript {
     return new Setup(
         nodes,
         List.of(new Setup.ModelCheck(model, "linearizable-by-key")),
-        false,
+        List.of(),
         5 * SECOND,
         SECOND,
         Setup.FaultSource.NEMESIS,
@@ -66,7 +67,7 @@ public final class RunScript {
         new Setup(
             NODES,
             real.checks(),
-            true,
+            List.of(Guarantee.values()),
             real.recoveryNanos(),
             real.electionNanos(),
             real.faultSource(),
@@ -82,7 +83,7 @@ public final class RunScript {
         new Setup(
             NODES,
             plain.checks(),
-            false,
+            List.of(),
             plain.recoveryNanos(),
             plain.electionNanos(),
             plain.faultSource(),

@@ -12,6 +12,7 @@ import dev.labrys.nemesis.links.LinkProxies;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunRecorder;
 import dev.labrys.record.Setup;
 import dev.labrys.sim.SimCluster;
@@ -122,7 +123,7 @@ final class PlansOnProcessesTest {
         new Setup(
             List.of("n1"),
             List.of(new Setup.ModelCheck("register", "linearizable")),
-            true,
+            List.of(Guarantee.values()),
             1,
             1,
             Setup.FaultSource.NEMESIS,

@@ -6,6 +6,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.liveness.UnusableReplies;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.RunRecord;
 import dev.labrys.record.Timed;
@@ -87,7 +88,8 @@ public final class AuditCheck {
       return results;
     }
     // A single inconclusive run fails a simulated hunt.
-    Status incomplete = record.setup().isSimulated() ? Status.VACUOUS : Status.INCONCLUSIVE;
+    Status incomplete =
+        record.setup().has(Guarantee.VIRTUAL_TIME) ? Status.VACUOUS : Status.INCONCLUSIVE;
     results.add(
         result(
             groups.keySet().stream().allMatch(Replicas.Extent::isComplete)

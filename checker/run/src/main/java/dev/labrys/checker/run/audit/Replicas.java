@@ -11,6 +11,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.record.AuditStep;
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.ReplicaHash;
@@ -164,7 +165,7 @@ public final class Replicas {
   }
 
   private boolean hasAdapter() {
-    return record.setup().isSimulated()
+    return record.setup().has(Guarantee.EXACT_RECORD)
         && events.entries(Entry.FeaturesDeclared.class).stream()
             .noneMatch(declared -> declared.features().contains(Feature.PROCESS));
   }

@@ -2,6 +2,7 @@ package dev.labrys.checker.run.coverage;
 
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.Milestone;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
@@ -51,7 +52,8 @@ public record Coverage(
             .<Map<String, Long>>map(Entry.Reached::situations)
             .findFirst()
             .orElse(Map.of()),
-        events.setup().isSimulated() && events.all(Entry.MilestoneLogged.class).isEmpty()
+        events.setup().has(Guarantee.EXACT_RECORD)
+                && events.all(Entry.MilestoneLogged.class).isEmpty()
             ? Map.of()
             : milestones(events));
   }
@@ -90,7 +92,7 @@ public record Coverage(
   /// Counts the snapshots that events show, and those that the statuses of real nodes show.
   private static long snapshots(RunEvents events) {
     Stream<Entry.SnapshotSeen> polled =
-        events.setup().isSimulated()
+        events.setup().has(Guarantee.EXACT_RECORD)
             ? Stream.empty()
             : events.entries(Entry.Polled.class).stream()
                 .flatMap(poll ->

@@ -3,6 +3,7 @@ package dev.labrys.checker.run.coverage;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.OperationEffects;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunRecord;
@@ -32,7 +33,7 @@ final class PartitionLeaks {
   }
 
   Optional<Leak> find() {
-    if (record.setup().isSimulated() || record.setup().nodes().size() == 1) {
+    if (record.setup().has(Guarantee.EXACT_RECORD) || record.setup().nodes().size() == 1) {
       return Optional.empty();
     }
     // Of the faults that impair links, only cuts may depose a leader.

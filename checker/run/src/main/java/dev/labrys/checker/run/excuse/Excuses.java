@@ -10,6 +10,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
@@ -97,7 +98,7 @@ public record Excuses(RunEvents events) {
 
   private boolean mayStop(RecordedFault fault, String node, long nanos) {
     return (fault.has(FAILS_WRITES)
-            && !events.setup().isSimulated()
+            && !events.setup().has(Guarantee.EXACT_RECORD)
             && nanos - GRACE_NANOS <= fault.healedNanos())
         || (fault.has(LOSES_UNSYNCED_DATA)
             && !events.setup().toleratesPowerLoss()
@@ -105,7 +106,7 @@ public record Excuses(RunEvents events) {
   }
 
   private boolean mayHaveLostWrites(RecordedFault fault, String node) {
-    return events.setup().isSimulated()
+    return events.setup().has(Guarantee.EXACT_RECORD)
         ? events.damagedBy(fault).contains(node)
         : !fault.has(FaultEffect.MAY_RESTART_PROCESS) || events.hasFired(fault, node);
   }

@@ -35,10 +35,10 @@ final class Convergence {
   /// @param fromNanos the time from which no fault was active
   /// @param electionNanos the maximum election timeout
   /// @param nanos how long the cluster must be observed before it can fail
-  /// @param isSimulated whether nodes never lack CPU time, so that one that is silent or stalls is
-  ///   stuck
+  /// @param hasVirtualTime whether nodes never lack CPU time, so that one that is silent or stalls
+  ///   is stuck
   record Requirement(
-      Set<String> nodes, long fromNanos, long electionNanos, long nanos, boolean isSimulated) {}
+      Set<String> nodes, long fromNanos, long electionNanos, long nanos, boolean hasVirtualTime) {}
 
   /// Checks a cluster from its snapshots, which are in chronological order.
   static LivenessVerdict judge(Requirement requirement, List<ClusterSnapshot> snapshots) {
@@ -98,7 +98,7 @@ final class Convergence {
   /// progress for the whole bound.
   private boolean hasStalledReplica(Leader leader) {
     long from = snapshots.getLast().nanos() - requirement.nanos();
-    if (!requirement.isSimulated() || from < requirement.fromNanos()) {
+    if (!requirement.hasVirtualTime() || from < requirement.fromNanos()) {
       return false;
     }
     ClusterSnapshot first = since(from).getFirst();
@@ -172,7 +172,7 @@ final class Convergence {
 
   private Optional<Violated> diagnoseUnresponsiveNode() {
     return requirement.nodes().stream()
-        .filter(node -> requirement.isSimulated() && latest(node).isEmpty())
+        .filter(node -> requirement.hasVirtualTime() && latest(node).isEmpty())
         .findFirst()
         .map(node ->
             new Violated(

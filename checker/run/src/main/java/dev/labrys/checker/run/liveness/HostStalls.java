@@ -1,6 +1,7 @@
 package dev.labrys.checker.run.liveness;
 
 import dev.labrys.record.Entry;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.RunEvents;
 import dev.labrys.record.Timed;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ public final class HostStalls {
             .toList();
     this.boundNanos = events.setup().recoveryNanos();
     this.monitoredNanos =
-        events.isComplete() || events.setup().isSimulated()
+        events.isComplete() || events.setup().has(Guarantee.VIRTUAL_TIME)
             ? Long.MAX_VALUE
             : events.hostMonitored().untilNanos();
     long sum = 0;

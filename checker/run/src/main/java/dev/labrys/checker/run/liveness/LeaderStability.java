@@ -6,6 +6,7 @@ import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.history.Interval;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
@@ -36,7 +37,7 @@ record LeaderStability(RunEvents events) {
   private static final int MIN_TIMEOUTS = 10;
 
   Optional<CheckResult> check() {
-    if (!events.setup().isSimulated()) {
+    if (!events.setup().has(Guarantee.VIRTUAL_TIME)) {
       return Optional.empty();
     }
     long electionNanos = events.setup().electionNanos();

@@ -7,6 +7,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodePeriod;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunEvents;
@@ -122,7 +123,8 @@ record Recovery(
             .filter(fault -> fault.healedNanos() > outages.getFirst().fromNanos())
             .filter(fault ->
                 !fault.has(FaultEffect.CHANGES_MEMBERSHIP)
-                    || !(events.setup().isSimulated() || isLeaderless(outages.getFirst())))
+                    || !(events.setup().has(Guarantee.VIRTUAL_TIME)
+                        || isLeaderless(outages.getFirst())))
             .findFirst();
     Optional<Interval> confirmedOutage =
         outages.stream()

@@ -6,6 +6,7 @@ import dev.labrys.record.Entry;
 import dev.labrys.record.FaultDescription;
 import dev.labrys.record.FaultEffect;
 import dev.labrys.record.FaultPhase;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.RunEvents;
@@ -161,7 +162,7 @@ final class Replication {
                 fromNanos,
                 setup.electionNanos(),
                 elections * setup.electionNanos(),
-                setup.isSimulated()),
+                setup.has(Guarantee.VIRTUAL_TIME)),
             snapshots));
   }
 

@@ -23,7 +23,7 @@ final class BrokerScript {
             new Setup(
                 RunScript.NODES,
                 List.of(new Setup.ModelCheck(model, Setup.ModelCheck.GUARANTEES)),
-                false,
+                List.of(),
                 5 * RunScript.SECOND,
                 RunScript.SECOND,
                 Setup.FaultSource.NEMESIS,

@@ -23,7 +23,7 @@ final class LostWritesTest {
             new Setup(
                 RunScript.NODES,
                 List.of(new Setup.ModelCheck("stream", Setup.ModelCheck.GUARANTEES)),
-                false,
+                List.of(),
                 RunScript.SECOND,
                 RunScript.SECOND,
                 Setup.FaultSource.NONE,

@@ -30,7 +30,7 @@ final class StoreScript {
             new Setup(
                 RunScript.NODES,
                 List.of(new Setup.ModelCheck(model, Setup.ModelCheck.GUARANTEES)),
-                false,
+                List.of(),
                 5 * RunScript.SECOND,
                 RunScript.SECOND,
                 Setup.FaultSource.NONE,

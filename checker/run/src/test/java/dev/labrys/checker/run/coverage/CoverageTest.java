@@ -40,7 +40,7 @@ final class CoverageTest {
             new Setup(
                 base.nodes(),
                 base.checks(),
-                false,
+                List.of(),
                 base.recoveryNanos(),
                 base.electionNanos(),
                 source,

@@ -6,6 +6,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.record.Entry;
 import dev.labrys.record.FaultEffect;
+import dev.labrys.record.Guarantee;
 import dev.labrys.record.NodeState;
 import dev.labrys.record.NodeStatus;
 import dev.labrys.record.Setup;
@@ -83,7 +84,7 @@ final class ReplicationTest {
             new Setup(
                 base.nodes(),
                 base.checks(),
-                isSimulated,
+                isSimulated ? List.of(Guarantee.values()) : List.of(),
                 base.recoveryNanos(),
                 base.electionNanos(),
                 base.faultSource(),
