@@ -22,9 +22,8 @@ final class GradleScaffold {
     String project = ":" + directory.replace('/', ':');
     Path groovy = root.resolve("settings.gradle");
     Path settings = Files.exists(groovy) ? groovy : root.resolve("settings.gradle.kts");
-    scaffold.add(
-        scaffold.relative(settings),
-        Files.readString(settings) + "\ninclude(\"%s\")\n".formatted(project));
+    scaffold.note(
+        "Add this line to %s:\n\ninclude(\"%s\")".formatted(scaffold.displayed(settings), project));
     String library =
         Files.isDirectory(root.resolve("src/main"))
             ? "testImplementation project(':')"

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Joins a Maven project through one profile, which adds a module to an aggregator, or test sources
-/// to any other POM.
+/// Joins a Maven project through one profile, which the user copies into the POM. It adds a module
+/// to an aggregator, or test sources to any other POM.
 ///
 /// Either way, the adapter is built in one reactor with the library, and never against a copy in
 /// the local repository.
@@ -90,7 +90,7 @@ final class MavenScaffold {
                 "JAVA", javaLevel(),
                 "DEPENDENCIES", dependencies.toString(),
                 "ENFORCER_VERSION", pluginVersion("maven-enforcer-plugin", "3.6.3"))));
-    addProfile(render("module-profile.xml", Map.of("DIRECTORY", directory())));
+    printProfile(render("module-profile.xml", Map.of("DIRECTORY", directory())));
     scaffold.note(
         scaffold.name()
             + "/pom.xml depends on the project's jar modules. Remove those that you don't need.");
@@ -118,7 +118,7 @@ final class MavenScaffold {
     Optional<String> annotation = testAnnotation();
     // Unlike its successors, JUnit 4 runs with the default Surefire of every Maven version.
     String framework = annotation.isPresent() ? "" : dependency("junit", "junit", "4.13.2");
-    addProfile(
+    printProfile(
         render(
             "sources-profile.xml",
             Map.of(
@@ -194,8 +194,10 @@ final class MavenScaffold {
         "dependency.xml", Map.of("GROUP", group, "ARTIFACT", artifact, "VERSION", version));
   }
 
-  private void addProfile(String profile) throws IOException {
-    scaffold.add(scaffold.relative(pom.directory().resolve(Pom.FILE)), pom.withProfile(profile));
+  private void printProfile(String profile) {
+    scaffold.note(
+        "Add this to the <profiles> of %s:\n\n%s"
+            .formatted(scaffold.displayed(pom.directory().resolve(Pom.FILE)), profile));
   }
 
   private String directory() {

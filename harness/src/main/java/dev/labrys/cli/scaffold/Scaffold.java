@@ -58,6 +58,11 @@ final class Scaffold {
     return directory.relativize(Files.exists(target) ? target.toRealPath() : target).toString();
   }
 
+  /// Returns the path of a file from the working directory.
+  Path displayed(Path file) {
+    return directory.resolveSibling("").relativize(file);
+  }
+
   /// Adds or replaces a file, given its path from the new directory.
   void add(String file, String text) {
     files.put(directory.resolve(file).normalize(), text);
@@ -139,7 +144,7 @@ final class Scaffold {
       String verb = Files.exists(path) ? "changed" : "created";
       Files.createDirectories(Objects.requireNonNull(path.getParent()));
       Files.writeString(path, file.getValue());
-      terminal.print("%s %s%n".formatted(verb, directory.resolveSibling("").relativize(path)));
+      terminal.print("%s %s%n".formatted(verb, displayed(path)));
     }
     Workspace.vendorSdk(Systems.named(systemFile().toString()))
         .ifPresent(copy ->

@@ -17,35 +17,17 @@ final class JavaScaffoldTest {
     project = new SampleProject(root);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "<profiles />",
-        "<profiles><profile><id>other</id></profile></profiles>",
-        "<!-- </profiles> --><name><![CDATA[</project>]]></name>",
-        "<properties><profiles a=\"/>\">x</profiles></properties>"
-      })
-  void addsItsProfileAtTheTopLevel(String content) throws IOException {
-    project.writePom("pom.xml", "tiny", content);
-
-    project.join(".");
-
-    Pom pom = Pom.read(project.root());
-    assertThat(pom.values("profiles")).hasSize(1);
-    assertThat(pom.values("profiles/profile/id")).endsWith("labrys");
-    assertThat(project.read("pom.xml") + project.read("labrys/labrys.yaml"))
-        .doesNotContain("@", project.root().toString());
-  }
-
   @Test
-  void keepsTheLayoutOfThePom() throws IOException {
-    String start = "<project>\r\n\t<modelVersion/>\r\n\t<profiles>\r\n";
-    String end = "\t</profiles>\r\n</project>";
-    project.write("pom.xml", start + end);
+  void printsItsProfileAndLeavesThePomUnchanged() throws IOException {
+    project.writePom("pom.xml", "tiny", "");
+    String pom = project.read("pom.xml");
 
-    assertThat(Pom.read(project.root()).withProfile("<profile/>"))
-        .isEqualTo(start + "\t\t<profile/>\r\n" + end);
+    String output = project.join(".");
+
+    assertThat(project.read("pom.xml")).isEqualTo(pom);
+    assertThat(output).contains("<id>labrys</id>");
+    assertThat(output + project.read("labrys/labrys.yaml"))
+        .doesNotContain("@", project.root().toString());
   }
 
   @ParameterizedTest
@@ -55,11 +37,11 @@ final class JavaScaffoldTest {
     project.writePom("pom.xml", "tiny", "");
     project.write("src/test/java/OldTest.java", "import " + annotation + ";");
 
-    project.join(".");
+    String output = project.join(".");
 
     assertThat(project.read("labrys/src/test/java/labrys/RegressionTest.java"))
         .contains(annotation);
-    assertThat(project.read("pom.xml")).doesNotContain("junit");
+    assertThat(output).doesNotContain("junit");
   }
 
   @ParameterizedTest
@@ -75,10 +57,10 @@ final class JavaScaffoldTest {
             .formatted(level));
     project.writePom("core/pom.xml", "tiny", "");
 
-    project.join("core");
+    String output = project.join("core");
 
     assertThat(project.read("core/labrys/labrys.yaml")).contains("-pl 'core' -am", "{here}/../..");
-    assertThat(project.read("core/pom.xml").contains("testRelease>17")).isEqualTo(isRaised);
+    assertThat(output.contains("testRelease>17")).isEqualTo(isRaised);
   }
 
   @Test
@@ -104,9 +86,9 @@ final class JavaScaffoldTest {
     project.write(settings, "// mine");
     project.write("src/main/java/Tiny.java", "");
 
-    project.join(".");
+    assertThat(project.join(".")).contains(settings, "include(\":labrys\")");
 
-    assertThat(project.read(settings)).isEqualTo("// mine\ninclude(\":labrys\")\n");
+    assertThat(project.read(settings)).isEqualTo("// mine");
     assertThat(project.read("labrys/build.gradle")).contains("project(':')");
   }
 }

@@ -104,7 +104,7 @@ final class JoinedProjectTest {
   private void joinJavaLibrary(String file) throws IOException {
     project.write(
         file, "package tiny; public class Tiny { public static boolean readsLocally = true; }");
-    project.join(".");
+    project.paste(project.join("."));
     project.replace(
         "labrys/src/test/java/labrys/RaftNode.java",
         "if (readsLocally",

@@ -47,6 +47,12 @@ record SampleProject(Path root) {
     return result.out();
   }
 
+  /// Copies the profile that [#join] has printed into the POM.
+  void paste(String output) throws IOException {
+    String profile = output.substring(output.indexOf("<profile>"), output.indexOf("</profile>"));
+    replace("pom.xml", "</project>", "<profiles>" + profile + "</profile></profiles></project>");
+  }
+
   /// Runs a shell command in which `$LABRYS` is the code under test, and returns its output.
   String run(int expectedExitCode, String command) throws IOException, InterruptedException {
     write(
