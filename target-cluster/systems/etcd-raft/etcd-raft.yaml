@@ -9,6 +9,7 @@ adapter-functions: 'main\.(?!check\(|logger\.)'
 needs:
   go: "install Go 1.26 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}", "{patches}"]
+driver: adapter
 simulate: "{build}/node"
 environment:
   GOCOVERDIR: "{build}"

@@ -9,6 +9,7 @@ adapter-functions: 'main\.(?!fatal\()'
 needs:
   go: "install Go 1.20 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}", "{patches}"]
+driver: adapter
 simulate: ["{build}/tool"]
 environment:
   GOCOVERDIR: "{build}"

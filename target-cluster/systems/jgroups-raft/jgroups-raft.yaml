@@ -12,6 +12,7 @@ build:
   - -cp
   - "{classpath}:{labrys-sim-jar}"
   - "{here}/JgroupsNode.java"
+driver: jvm
 start:
   - "{java-home}/bin/java"
   - -Xmx256m

@@ -14,6 +14,7 @@ build:
   - "{here}/FileLog.java"
   - "{here}/JraftNode.java"
   - "{here}/ObservedNode.java"
+driver: jvm
 start:
   - "{java-home}/bin/java"
   - -Xmx256m

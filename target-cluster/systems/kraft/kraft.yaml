@@ -20,6 +20,7 @@ build:
   - raft
   - org/apache/kafka/raft/KafkaRaftClient.java
   - "{coverage}"
+driver: adapter
 simulate:
   - "{java-home}/bin/java"
   - "@{build}/options"

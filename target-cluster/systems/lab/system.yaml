@@ -5,6 +5,7 @@ description: a Raft from the MIT 6.824 or 6.5840 labs
 needs:
   go: "install Go 1.19 or later, such as Debian's package golang-go, or see https://go.dev/dl"
 build: [sh, "{here}/../../simulator/goroutines/build.sh", lab, "{raft-directory}"]
+driver: adapter
 simulate: ["{build}/tool"]
 # The course's tests allow five seconds for an election and ten for an agreement.
 election-timeout: 1s

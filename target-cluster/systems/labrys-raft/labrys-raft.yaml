@@ -1,5 +1,6 @@
 name: labrys-raft
 description: "Labrys's own Raft: the default"
+driver: built-in
 client: {class: dev.labrys.system.raft.RaftSystem}
 election-timeout: "{election-max}"
 status: true

@@ -3,6 +3,7 @@ description: libraft, the C library behind dqlite and LXD, in the simulator
 needs:
   gcc: "install Debian's packages gcc and libraft-dev"
 build: ["/bin/sh", "{here}/build.sh", "{here}", "{build}/node", "{library}"]
+driver: adapter
 simulate: "{build}/node"
 # The library draws a timeout of 150 to 300 ms, and checks it every 30 ms.
 election-timeout: 330ms

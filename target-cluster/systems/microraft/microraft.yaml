@@ -22,6 +22,7 @@ build:
   - microraft
   - io/microraft/RaftNode.java
   - "{coverage}"
+driver: adapter
 simulate:
   - "{java-home}/bin/java"
   - "@{build}/options"

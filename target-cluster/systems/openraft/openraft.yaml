@@ -8,6 +8,7 @@ adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
 build: [sh, "{here}/build.sh", "{leaders-per-term}", "{library}", "{cache}", "{coverage}", "{patches}"]
+driver: adapter
 simulate: "{build}/node"
 environment:
   LOG_LEVEL: "{log-level}"

@@ -8,6 +8,7 @@ adapter-functions: "node::"
 needs:
   cargo: "install Rust 1.91 or later; see https://rustup.rs"
 build: [sh, "{here}/../rust-crate/build.sh", "{here}", raft, "{library}", "{cache}", "{coverage}", "{patches}"]
+driver: adapter
 simulate: "{build}/node"
 environment:
   LLVM_PROFILE_FILE: "{build}/%m.profraw"

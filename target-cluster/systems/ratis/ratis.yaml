@@ -15,6 +15,7 @@ build:
   - -cp
   - "{classpath}:{labrys-sim-jar}"
   - "{here}/RatisNode.java"
+driver: jvm
 start:
   - "{java-home}/bin/java"
   - -Xmx256m

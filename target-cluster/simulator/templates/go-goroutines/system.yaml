@@ -9,6 +9,7 @@ build:
   - "{labrys-simulator}/goroutines/build.sh"
   - adapter
   - "{here}"
+driver: adapter
   # The packages whose goroutines Labrys may delay, such as example.com/raft/...@PACKAGES@
 simulate: ["{build}/tool"]
 # A panic in these functions is an error of the adapter. Any other is a bug in the library.

@@ -5,6 +5,7 @@ needs:
 # Keeps the copy of the SDK in .labrys up to date.
 vendor-sdk: go
 build: [env, GOWORK=, sh, "{labrys-simulator}/goroutines/stepped.sh", "{here}"]
+driver: adapter
 simulate: "{build}/node"
 # A panic in these functions is an error of the adapter. Any other is a bug in the library.
 adapter-functions: 'main\.(?!fatal\()'

@@ -1,6 +1,7 @@
 # docs/reference/system-file.md in Labrys describes all fields.
 name: @SYSTEM@
 @BUILD@
+driver: jvm
 start:
   - "{java-home}/bin/java"
   - -ea

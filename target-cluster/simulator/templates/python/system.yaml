@@ -3,6 +3,7 @@ name: @SYSTEM@
 needs: {python3: install Python 3.8 or newer}
 # Keeps the copy of the SDK in .labrys up to date.
 vendor-sdk: python
+driver: adapter
 simulate: python3 -B {here}/node.py
 environment:
   PYTHONPATH: "{here}/.labrys/sdk/python/src@PROJECT@"

@@ -9,6 +9,7 @@ import dev.labrys.experiment.spec.KnownFinding;
 import dev.labrys.system.file.Field;
 import dev.labrys.system.file.Placeholder;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ final class SystemFileReferenceTest {
       ```yaml
       name: myraft
       build: go build -C {here} -o {build}/adapter .
+      driver: adapter
       simulate: "{build}/adapter"
       election-timeout: 300ms
       status: true
@@ -98,7 +100,7 @@ final class SystemFileReferenceTest {
           """
           Java servers in the simulator
 
-          If `start` runs `java`, and there is no `simulate` or `gateway`, `--deploy simulation`
+          With `driver: jvm`, `--deploy simulation`
           [simulates the server](../how-to/java-servers.md). Such a system also has the setting
           `file-system`, which decides what a power loss may lose: `ext4` by default, or `posix`.
           """;
@@ -113,7 +115,10 @@ final class SystemFileReferenceTest {
         type.defaultValue()
             .map(SystemFileReferenceTest::code)
             .orElse(type.isRequired() ? "required" : "none");
-    return row(code(field), type.name(), absent, field.description());
+    String form = type.form().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    String choices =
+        type.choices().isEmpty() ? "" : ": `" + String.join("`, `", type.choices()) + "`";
+    return row(code(field), form + choices, absent, field.description());
   }
 
   private static String placeholders() {

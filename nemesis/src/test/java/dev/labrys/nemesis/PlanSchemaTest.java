@@ -3,74 +3,49 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.labrys.cluster.config.Yaml;
-import dev.labrys.cluster.config.YamlReader;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import com.networknt.schema.ValidationMessage;
 import dev.labrys.record.node.Situation;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.SequencedCollection;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Checks that the published schema matches the code.
+/// Generates the schema of plans from the tables of the parser, and checks that the two agree.
 final class PlanSchemaTest {
-  private final PlanSchema schema;
-
-  PlanSchemaTest() throws IOException {
-    schema = PlanSchema.read();
-  }
-
-  private static SequencedCollection<String> names(Yaml fields) {
-    return List.copyOf(((Yaml.Mapping) fields).fields().keySet());
-  }
-
-  /// Returns the alternatives of a pattern.
-  private List<String> words(String definition) {
-    String pattern = PlanSchema.text(schema.part("$defs", definition, "pattern"));
-    return Arrays.stream(pattern.split("[^a-z-]+"))
-        .filter(word -> word.matches("[a-z][a-z-]*"))
-        .toList();
-  }
+  private static final Path FILE = Path.of("../docs/plan.schema.json");
+  private static final String TIME = "[0-9]+(ns|us|ms|s|m|h)";
+  private static final String RANGE = TIME + "([.][.]" + TIME + ")?";
 
   @Test
-  void listsAllFaults() {
-    assertThat(words("fault"))
-        .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(FaultKind.values()).map(FaultKind::toString).toList());
-  }
-
-  @Test
-  void listsAllConditions() {
-    assertThat(words("condition"))
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(
-                    Arrays.stream(Condition.Kind.values())
-                        .filter(kind -> kind != Condition.Kind.NOW),
-                    Arrays.stream(Situation.values()))
-                .map(Object::toString)
-                .toList());
-  }
-
-  @Test
-  void listsAllStepFields() {
-    for (int i = 0; i < PlanReader.TASKS.size(); i++) {
-      String task = PlanReader.TASKS.get(i);
-      Yaml step = schema.part("$defs", "step", "oneOf", Integer.toString(i), "properties");
-
-      assertThat(names(step)).first().isEqualTo(task);
-      assertThat(names(step))
-          .filteredOn(name -> !name.equals("weight"))
-          .containsExactlyElementsOf(PlanReader.known(task));
+  void publishedSchemaIsCurrent() throws IOException {
+    String text =
+        new ObjectMapper()
+                .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .withDefaultPrettyPrinter()
+                .writeValueAsString(schema())
+            + "\n";
+    if (Boolean.getBoolean("golden.rewrite")) {
+      Files.writeString(FILE, text);
     }
-    assertThat(((Yaml.Sequence) schema.part("$defs", "step", "oneOf")).items())
-        .hasSameSizeAs(PlanReader.TASKS);
-    assertThat(names(schema.part("properties"))).containsExactly("plan", "end");
-    assertThat(names(schema.part("$defs", "end", "properties")))
-        .containsExactlyElementsOf(PlanReader.END);
+
+    assertThat(FILE).as("the schema is stale: run `make generate`").hasContent(text);
   }
 
   @ParameterizedTest
@@ -89,7 +64,7 @@ final class PlanSchemaTest {
       })
   void acceptsValidPlans(String yaml) {
     assertThat(Plan.parse(yaml).steps()).isNotEmpty();
-    assertThat(schema.allows(YamlReader.read(yaml))).isTrue();
+    assertThat(errors(yaml)).isEmpty();
   }
 
   @ParameterizedTest
@@ -112,7 +87,106 @@ final class PlanSchemaTest {
         "plan: [{wait: 1s}]\nend: {until: 1s}"
       })
   void parserRejectsWhatSchemaRejects(String yaml) {
-    assertThat(schema.allows(YamlReader.read(yaml))).isFalse();
+    assertThat(errors(yaml)).isNotEmpty();
     assertThatIllegalArgumentException().isThrownBy(() -> PlanReader.read(yaml, Duration.ZERO));
+  }
+
+  private static Set<ValidationMessage> errors(String yaml) {
+    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+        .getSchema(new ObjectMapper().<JsonNode>valueToTree(schema()))
+        .validate(yaml, InputFormat.YAML);
+  }
+
+  private static Map<String, Object> schema() {
+    Object end = object(PlanReader.END, List.of(), PlanSchemaTest::endField);
+    Object plan = anyOf(List.of(ref("steps"), Map.of("type", "string")));
+    Map<String, Object> schema =
+        new HashMap<>(
+            object(List.of("plan", "end"), List.of("plan"), Map.of("plan", plan, "end", end)::get));
+    schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
+    schema.put("title", "Labrys plan");
+    schema.put("description", "The faults of a run: see docs/reference/faults.md.");
+    schema.put(
+        "$defs",
+        Map.of(
+            "steps", list(anyOf(PlanReader.TASKS.stream().map(PlanSchemaTest::step).toList())),
+            "fault", pattern("(" + alternatives(Stream.of(FaultKind.values())) + ")(:.*)?"),
+            "condition",
+                pattern(alternatives(Stream.concat(conditions(), Stream.of(Situation.values()))))));
+    return schema;
+  }
+
+  private static Stream<String> conditions() {
+    return Stream.of(Condition.Kind.values())
+        .filter(kind -> kind != Condition.Kind.NOW)
+        .map(kind -> kind + (kind.isCounted() ? "(=[0-9]+)?" : ""));
+  }
+
+  private static Object step(String task) {
+    List<String> fields = new ArrayList<>(PlanReader.known(task));
+    fields.add("weight");
+    return object(
+        fields,
+        task.equals("faults") ? List.of(task, "for") : List.of(task),
+        PlanSchemaTest::stepField);
+  }
+
+  private static Object stepField(String name) {
+    return switch (name) {
+      case "fault" -> ref("fault");
+      case "faults" -> Map.of("type", "string");
+      case "steps", "together", "mix", "during" -> ref("steps");
+      case "when" -> ref("condition");
+      case "at", "within", "until", "every" -> pattern(TIME);
+      case "wait", "quiet" -> pattern(RANGE);
+      case "for" -> pattern(RANGE + "|" + PlanReader.REST_OF_PLAN);
+      case "repeat", "weight" ->
+          Map.of("type", "integer", "minimum", 1, "maximum", Plan.MAX_FAULTS);
+      default -> throw new AssertionError("no type is given for the field " + name);
+    };
+  }
+
+  private static Object endField(String name) {
+    return switch (name) {
+      case "at", "from" -> pattern(TIME);
+      case "when" -> anyOf(List.of(ref("condition"), list(ref("condition"))));
+      case "permanent" -> anyOf(List.of(ref("fault"), list(ref("fault"))));
+      case "quiet" -> pattern(TIME + "|until-recovered");
+      default -> throw new AssertionError("no type is given for the field " + name);
+    };
+  }
+
+  private static Map<String, Object> object(
+      List<String> fields, List<String> required, Function<String, Object> type) {
+    Map<String, Object> properties = fields.stream().collect(Collectors.toMap(name -> name, type));
+    return Map.of(
+        "type",
+        "object",
+        "required",
+        required,
+        "properties",
+        properties,
+        "additionalProperties",
+        false);
+  }
+
+  private static String alternatives(Stream<?> words) {
+    return words.map(Object::toString).collect(Collectors.joining("|"));
+  }
+
+  private static Object pattern(String regex) {
+    return Map.of("type", "string", "pattern", "^(" + regex + ")$");
+  }
+
+  private static Object list(Object item) {
+    return Map.of("type", "array", "minItems", 1, "items", item);
+  }
+
+  private static Object anyOf(List<Object> types) {
+    return Map.of("anyOf", types);
+  }
+
+  private static Object ref(String name) {
+    return Map.of("$ref", "#/$defs/" + name);
   }
 }

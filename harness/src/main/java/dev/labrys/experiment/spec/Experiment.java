@@ -284,8 +284,8 @@ public record Experiment(
                         .collect(Collectors.joining(" or ")),
                     deployment,
                     deployment == Deployment.SIMULATION
-                        ? ", which needs a system file with 'simulate', or with a 'start' that runs"
-                            + " 'java' directly"
+                        ? ", which needs 'driver: adapter', or a 'start' command without 'image'"
+                              + " and 'client'"
                         : ""));
       }
     }

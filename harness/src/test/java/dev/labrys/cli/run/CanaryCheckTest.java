@@ -21,6 +21,7 @@ final class CanaryCheckTest {
         folder.resolve("raft.yaml"),
         """
         name: raft
+        driver: built-in
         client: {class: dev.labrys.system.raft.RaftSystem}
         election-timeout: 800ms
         settings: {reads: index}

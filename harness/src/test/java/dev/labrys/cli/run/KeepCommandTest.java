@@ -122,7 +122,7 @@ final class KeepCommandTest {
         folder.resolve("broken.yaml"),
         "name: broken\n"
             + "build: \"false\"\n"
-            + "simulate: node\n"
+            + "driver: adapter\nsimulate: node\n"
             + "election-timeout: 1s\n"
             + "settings: {mutant: none}\n");
 

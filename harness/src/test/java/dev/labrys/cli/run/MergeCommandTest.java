@@ -132,7 +132,7 @@ final class MergeCommandTest {
     Path adapter = Files.createDirectory(project.resolve("labrys"));
     Files.writeString(
         adapter.resolve("labrys.yaml"),
-        "name: mine\nsimulate: python3 {here}/node.py\nelection-timeout: 200ms\n");
+        "name: mine\ndriver: adapter\nsimulate: python3 {here}/node.py\nelection-timeout: 200ms\n");
     Files.writeString(
         adapter.resolve("node.py"),
         """

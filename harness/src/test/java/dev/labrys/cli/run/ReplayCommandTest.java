@@ -116,7 +116,8 @@ final class ReplayCommandTest {
   void systemFileIsFoundFromAnyWorkingDirectory() throws IOException {
     Path system =
         Files.writeString(
-            folder.resolve("mine.yaml"), "name: mine\nsimulate: node\nelection-timeout: 1s\n");
+            folder.resolve("mine.yaml"),
+            "name: mine\ndriver: adapter\nsimulate: node\nelection-timeout: 1s\n");
     Path relative = Path.of("").toAbsolutePath().relativize(system);
 
     Path file =

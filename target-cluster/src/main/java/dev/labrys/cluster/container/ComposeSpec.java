@@ -29,7 +29,7 @@ public record ComposeSpec(
     List<String> awaited,
     Map<String, Content> mounts,
     Credentials credentials) {
-  private static final Set<String> FIELDS =
+  public static final Set<String> FIELDS =
       Set.of(
           "file",
           "nodes",

@@ -78,7 +78,7 @@ public record JvmRuntime(Path folder) {
     return system.equals("Linux") && jdk == JDK
         ? Optional.empty()
         : Optional.of(
-            "simulating a JVM needs JDK %d on Linux, but Labrys runs on JDK %d on %s"
+            "the patch needs JDK %d on Linux, but Labrys runs on JDK %d on %s"
                 .formatted(JDK, jdk, system));
   }
 

@@ -218,7 +218,8 @@ final class Builds implements AutoCloseable {
     return values;
   }
 
-  private void warn(String message) {
+  /// Prints a warning, unless it has been printed before.
+  void warn(String message) {
     if (warnings.add(message)) {
       System.err.println("labrys: warning: " + message);
     }
@@ -250,10 +251,7 @@ final class Builds implements AutoCloseable {
   /// Returns the command that hosts a Java program in the simulator. The patched JDK and the
   /// rewritten program are cached.
   static List<String> jvmHost(JavaCommand program) throws IOException {
-    Optional<String> obstacle = JvmRuntime.obstacle();
-    if (obstacle.isPresent()) {
-      throw new IOException(obstacle.get());
-    }
+
     BuildCache cache = new BuildCache(cacheFolder());
     Path sources = simulatorSources().resolve("jvm/runtime");
     String key =

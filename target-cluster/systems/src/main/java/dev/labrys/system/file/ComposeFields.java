@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class ComposeFields {
   private static final List<Field> NODE_FIELDS =
       List.of(
+          Field.DRIVER,
           Field.START,
           Field.SIMULATE,
           Field.PREFER_SIMULATION,

@@ -2,6 +2,7 @@ package dev.labrys.system.file;
 
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.Tolerance;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The fields of a system file. The parser takes their names and defaults from this table, and
-/// `docs/reference/system-file.md` is generated from it.
+/// `docs/reference/system-file.md` and `docs/system.schema.json` are generated from it.
 public enum Field {
   NAME("name", Type.STRING.required(), Scope.ALL, "The name in messages and reports."),
   EXTENDS(
@@ -29,6 +30,14 @@ public enum Field {
       Type.STRING,
       Scope.ALL,
       "A one-line summary, which `labrys systems` shows for built-in systems."),
+  DRIVER(
+      "driver",
+      Type.STRING.among(Recipe.Driver.class).orElse("binary"),
+      Scope.ALL,
+      "How the simulator runs the nodes. `binary`: `start`, on [a simulated"
+          + " Linux](../how-to/binaries.md). `jvm`: `start`, on [a patched"
+          + " JDK](../how-to/java-servers.md). `adapter`: `simulate`. `built-in`: the class of"
+          + " `client`, as for labrys-raft."),
   ELECTION_TIMEOUT(
       "election-timeout",
       Type.DURATION.required(),
@@ -80,7 +89,7 @@ public enum Field {
       "The default of `run --faults`. Impossible ones are skipped."),
   DOES_NOT_TOLERATE(
       "does-not-tolerate",
-      Type.listOf(Hazard.values()),
+      Type.RULES.among(Hazard.class),
       Scope.ALL,
       "What hunts, the default faults and `--faults auto` avoid. `kill` covers every fault"
           + " that may terminate a node. Reports list these exclusions."
@@ -98,7 +107,7 @@ public enum Field {
       "Programs that must be on the `PATH`, each with a hint: `{go: install Go}`."),
   VENDOR_SDK(
       "vendor-sdk",
-      Type.STRING,
+      Type.STRING.among(VendoredSdk.class),
       Scope.BUILDS,
       "`go`, `rust`, `python` or `java`. Each build first updates a copy of that SDK in `.labrys`,"
           + " beside this file. Commit it."),
@@ -160,9 +169,9 @@ public enum Field {
       "start",
       Type.COMMAND,
       Scope.SERVERS,
-      "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`."
-          + " It runs in `{data}`, and must recover from there after a kill. Required unless there"
-          + " is `simulate` or a built-in `client`."),
+      "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`. It runs"
+          + " in `{data}`, and must recover from there after a kill. Required by the drivers"
+          + " `binary` and `jvm`."),
   MEMBER_FORMAT(
       "member-format",
       Type.STRING.orElse("{id}={dial}"),
@@ -170,7 +179,7 @@ public enum Field {
       "The text for each node in `{others}` and `{all}`."),
   ADDRESSES(
       "addresses",
-      Type.STRING.orElse("per-link"),
+      Type.STRING.among(Recipe.Addresses.class).orElse("per-link"),
       Scope.SERVERS,
       "`per-link`: each node dials a peer at a different address, that of the link's proxy."
           + " `common`: all use the same host name, as libraries that replicate addresses need;"
@@ -224,7 +233,7 @@ public enum Field {
       "Its jars and directories, relative to this file."),
   CREDENTIALS(
       "credentials",
-      Type.listOf(Credentials.Kind.values()),
+      Type.LIST.among(Credentials.Kind.class),
       Scope.SERVERS,
       "The credentials of a cluster file that the gateway reads from its environment."
           + " `tls`: `LABRYS_TLS`, `LABRYS_TLS_CA`, `LABRYS_TLS_CERT`, `LABRYS_TLS_KEY`."
@@ -232,7 +241,7 @@ public enum Field {
           + " `LABRYS_PASSWORD`."),
   ADMIN(
       "admin",
-      Type.LIST,
+      Type.LIST.among(Administration.Request.class),
       Scope.SERVERS,
       "The admin requests of the line protocol that nodes implement: any of `members`,"
           + " `transfer`, `snapshot`, `prefix`, `local-get` and `hash`."),
@@ -403,7 +412,7 @@ public enum Field {
       "Restricts the numbers of nodes, each from 1 to 9: `[3, 5]`."),
   TOLERATES(
       "tolerates",
-      Type.LIST,
+      Type.RULES.among(Tolerance.class),
       Scope.HUNTS,
       "[Conditions](#conditions) that hunts create only if they are listed. `CONDITION: {SETTING:"
           + " VALUE}` holds only with all of those values; repeat the condition for alternatives,"
@@ -447,7 +456,7 @@ public enum Field {
           + " tests can fail."),
   VERIFY_EXPECT(
       "verify.expect",
-      Type.of("string or list").required(),
+      Type.of(Form.STRING_OR_LIST).required(),
       Scope.VERIFICATION,
       "`valid`, or a list of the violations that the run is meant to cause: `%s`, or an adapter's own invariant. No other counts."
           .formatted(String.join("`, `", Symptom.builtIn().stream().map(Symptom::name).toList()))),
@@ -473,34 +482,49 @@ public enum Field {
     VERIFICATION
   }
 
-  /// The form of a field's value, and what its absence means.
-  public record Type(String name, boolean isRequired, Optional<String> defaultValue) {
-    private static final Type STRING = of("string");
-    private static final Type BOOLEAN = of("boolean").orElse("false");
-    private static final Type DURATION = of("duration");
-    private static final Type COMMAND = of("command");
-    private static final Type LIST = of("list");
-    private static final Type MAP = of("map");
-    private static final Type FIELDS = of("object");
-    private static final Type ENTRIES = of("list of objects");
+  /// The structure of a value in YAML.
+  public enum Form {
+    STRING,
+    BOOLEAN,
+    DURATION,
+    COMMAND,
+    STRING_OR_LIST,
+    LIST,
+    LIST_OF_RULES,
+    LIST_OF_OBJECTS,
+    MAP,
+    OBJECT
+  }
 
-    private static Type of(String name) {
-      return new Type(name, false, Optional.empty());
+  /// The form of a field's value, and what its absence means.
+  ///
+  /// @param choices the permitted values or items; empty if any is permitted
+  public record Type(
+      Form form, List<String> choices, boolean isRequired, Optional<String> defaultValue) {
+    private static final Type STRING = of(Form.STRING);
+    private static final Type BOOLEAN = of(Form.BOOLEAN).orElse("false");
+    private static final Type DURATION = of(Form.DURATION);
+    private static final Type COMMAND = of(Form.COMMAND);
+    private static final Type LIST = of(Form.LIST);
+    private static final Type RULES = of(Form.LIST_OF_RULES);
+    private static final Type MAP = of(Form.MAP);
+    private static final Type FIELDS = of(Form.OBJECT);
+    private static final Type ENTRIES = of(Form.LIST_OF_OBJECTS);
+
+    private static Type of(Form form) {
+      return new Type(form, List.of(), false, Optional.empty());
     }
 
-    private static Type listOf(Enum<?>[] choices) {
-      return of(
-          Stream.of(choices)
-              .map(Object::toString)
-              .collect(Collectors.joining("`, `", "list of `", "`")));
+    private <E extends Enum<E>> Type among(Class<E> type) {
+      return new Type(form, SystemFile.names(type), isRequired, defaultValue);
     }
 
     private Type required() {
-      return new Type(name, true, Optional.empty());
+      return new Type(form, choices, true, Optional.empty());
     }
 
     private Type orElse(String value) {
-      return new Type(name, false, Optional.of(value));
+      return new Type(form, choices, false, Optional.of(value));
     }
   }
 

@@ -33,7 +33,7 @@ record OperatorFields(
 
   /// The effects that a command may declare. The others need evidence that only Labrys's own faults
   /// record.
-  private static final List<FaultEffect> EFFECTS =
+  static final List<FaultEffect> EFFECTS =
       List.of(
           FaultEffect.MAY_CRASH,
           FaultEffect.MAY_DEPOSE_LEADER,

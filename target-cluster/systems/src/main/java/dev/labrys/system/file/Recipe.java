@@ -6,7 +6,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.ProgramFactory;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.watch.Readiness;
-import dev.labrys.sim.jvm.JavaCommand;
+import dev.labrys.sim.jvm.JvmRuntime;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,6 +20,7 @@ record Recipe(
     Path file,
     Optional<Path> base,
     String name,
+    Driver driver,
     DeclaredSettings settings,
     OperatorFields operator,
     Operations operations,
@@ -43,6 +44,18 @@ record Recipe(
     Optional<ComposeSpec> compose,
     Administration admin,
     Map<NodeFiles.Part, String> dataFiles) {
+  /// How the simulator runs the nodes.
+  enum Driver {
+    /// The `start` command runs on the simulated Linux.
+    BINARY,
+    /// The `start` command runs on the patched JDK or, if there is none, like any binary.
+    JVM,
+    /// The `simulate` command hosts all nodes.
+    ADAPTER,
+    /// The class of the `client` provides the nodes, in every deployment.
+    BUILT_IN
+  }
+
   /// How nodes address each other.
   enum Addresses {
     /// Each node can use a different address for the same peer, so every link can have its own
@@ -64,7 +77,7 @@ record Recipe(
   /// Returns the Java client, if it also launches the nodes.
   Optional<ProgramFactory> factory() {
     return client
-        .filter(_ -> start.isEmpty() && compose.isEmpty())
+        .filter(_ -> driver == Driver.BUILT_IN)
         .map(named -> named.create(ProgramFactory.class, Recipe.class.getClassLoader()));
   }
 
@@ -73,25 +86,18 @@ record Recipe(
     return simulatesJava() || simulatesBinaries();
   }
 
-  /// A JVM would lose its compiled code at each restart, and a Java client uses real sockets.
+  /// A Java client uses real sockets, and the programs of an image are not on this machine.
   boolean simulatesBinaries() {
-    return simulate.isEmpty()
-        && client.isEmpty()
-        && compose.isEmpty()
-        && image.isEmpty()
-        && start.isPresent()
-        && Stream.concat(start.stream(), gateway.stream())
-            .noneMatch(command -> JavaCommand.isJava(command.words().getFirst()));
+    return switch (driver) {
+      case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty();
+      case JVM -> !simulatesJava();
+      case ADAPTER, BUILT_IN -> false;
+    };
   }
 
-  /// Returns whether it is a Java program that serves the line protocol.
+  /// Returns whether the nodes run on the patched JDK.
   boolean simulatesJava() {
-    return simulate.isEmpty()
-        && gateway.isEmpty()
-        && operator.templates().isEmpty()
-        && operator.setup().isEmpty()
-        && client.isEmpty()
-        && start.filter(command -> JavaCommand.isJava(command.words().getFirst())).isPresent();
+    return driver == Driver.JVM && JvmRuntime.obstacle().isEmpty();
   }
 
   /// Returns whether the commands, the environment or the files of a node have a placeholder.

@@ -22,6 +22,8 @@ public record Setting(
     String defaultValue,
     boolean isRequired,
     String description) {
+  static final Set<String> KEYS = Set.of("default", "type", "values", "description");
+
   /// The form of a value.
   public enum Type {
     BOOLEAN("true|false", "true or false"),
@@ -69,7 +71,7 @@ public record Setting(
     if (yaml instanceof Yaml.Scalar(int _, String text)) {
       return of(name, text);
     }
-    YamlFields fields = YamlFields.of(yaml, Set.of("default", "type", "values", "description"));
+    YamlFields fields = YamlFields.of(yaml, KEYS);
     String defaultValue = fields.optional("default", YamlFields::text).orElse("");
     Setting setting =
         new Setting(

@@ -11,6 +11,7 @@ import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.record.Milestone;
+import dev.labrys.sim.jvm.JavaCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -85,10 +86,12 @@ final class SystemFile {
     TemplateParser plain =
         new TemplateParser(Set.copyOf(settings.names()), library.isPresent(), addresses);
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
+    Recipe.Driver driver = driver(fields, templates);
     return new Recipe(
         file,
         Inheritance.base(fields),
         settings.system(),
+        driver,
         settings,
         OperatorFields.parse(fields, templates, settings),
         Operations.of(fields.items(Field.OPERATIONS.key(), YamlFields::text)),
@@ -100,9 +103,7 @@ final class SystemFile {
             fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),
         library,
         fields.optional(Field.ADAPTER_FUNCTIONS.key(), AdapterFunctions::parse),
-        has(fields, Field.SIMULATE) || has(fields, Field.COMPOSE) || has(fields, Field.CLIENT)
-            ? templates.optional(fields, Field.START)
-            : Optional.of(templates.required(fields, Field.START)),
+        templates.optional(fields, Field.START),
         templates.optional(fields, Field.SIMULATE),
         fields.optional(Field.CLIENT.key(), yaml -> client(yaml, fields, templates)),
         addresses,
@@ -119,6 +120,35 @@ final class SystemFile {
         fields.optional(Field.COMPOSE.key(), yaml -> ComposeFields.parse(yaml, file, fields)),
         Administration.parse(fields, templates),
         fields.optional(Field.FILES.key(), SystemFile::dataFiles).orElse(Map.of()));
+  }
+
+  /// Returns the driver that the file names, after checking that its fields suit that driver.
+  private static Recipe.Driver driver(YamlFields fields, TemplateParser templates) {
+    Yaml name = fields.required(Field.DRIVER.key());
+    Recipe.Driver driver = constant(Recipe.Driver.class, name);
+    if (has(fields, Field.SIMULATE) && driver != Recipe.Driver.ADAPTER) {
+      throw fields.required(Field.SIMULATE.key()).error("'simulate' requires 'driver: adapter'");
+    }
+    Field required =
+        switch (driver) {
+          case BINARY -> has(fields, Field.COMPOSE) ? Field.COMPOSE : Field.START;
+          case JVM -> Field.START;
+          case ADAPTER -> Field.SIMULATE;
+          case BUILT_IN -> Field.CLIENT;
+        };
+    Yaml _ = fields.required(required.key());
+    if (driver == Recipe.Driver.BUILT_IN && has(fields, Field.START)) {
+      throw name.error("'driver: built-in' ignores 'start'; use 'driver: binary'");
+    }
+    if (driver == Recipe.Driver.JVM
+        && (!JavaCommand.isJava(templates.required(fields, Field.START).words().getFirst())
+            || Stream.of(Field.GATEWAY, Field.CLIENT, Field.TEMPLATES, Field.SETUP)
+                .anyMatch(field -> has(fields, field)))) {
+      throw name.error(
+          "'driver: jvm' requires a 'start' that runs 'java' directly, and no 'gateway', 'client',"
+              + " 'templates' or 'setup'; use 'driver: binary'");
+    }
+    return driver;
   }
 
   private static String defaultWorkload(Operations operations) {

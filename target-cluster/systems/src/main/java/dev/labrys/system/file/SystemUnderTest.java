@@ -99,7 +99,7 @@ public record SystemUnderTest(
   /// Returns the operations that clients can use. Only get, put and compare-and-set pass through
   /// the simulator protocol, or can be confined to a key prefix by a built-in system.
   public Operations operations(Deployment deployment) {
-    boolean isBuiltIn = hasJavaClient() && recipe.start().isEmpty();
+    boolean isBuiltIn = recipe.driver() == Recipe.Driver.BUILT_IN;
     return deployment == (isBuiltIn ? Deployment.RUNNING : Deployment.SIMULATION)
             && !recipe.simulatesBinaries()
         ? Operations.KEY_VALUE
@@ -130,7 +130,7 @@ public record SystemUnderTest(
     if (recipe.start().isPresent() || recipe.client().isPresent()) {
       deployments.addAll(List.of(Deployment.PROCESSES, Deployment.CONTAINERS));
     }
-    if (recipe.simulate().isPresent()
+    if (recipe.driver() == Recipe.Driver.ADAPTER
         || recipe.simulatesServers()
         || recipe.factory().orElse(null) instanceof ProgramFactory.InProcess) {
       deployments.add(Deployment.SIMULATION);
@@ -153,8 +153,8 @@ public record SystemUnderTest(
   /// request, since it may need more than the model has.
   public Deployment fastestDeployment() {
     boolean isOnRequest =
-        recipe.simulatesBinaries()
-            || (recipe.simulatesJava() && !ReadyMadeSystems.contains(recipe.file()));
+        recipe.driver() == Recipe.Driver.BINARY
+            || (recipe.driver() == Recipe.Driver.JVM && !ReadyMadeSystems.contains(recipe.file()));
     return deployments().contains(Deployment.SIMULATION) && !isOnRequest
         ? Deployment.SIMULATION
         : defaultDeployment();
@@ -260,7 +260,7 @@ public record SystemUnderTest(
           "excluded from hunts and default faults, because %s does not tolerate them: %s"
               .formatted(name, hazards));
     }
-    if (simulatesServers(deployment)) {
+    if (deployment == Deployment.SIMULATION && recipe.simulatesJava()) {
       recipe
           .replaced()
           .forEach(part -> sentences.add("replaced in simulation, and so not tested: " + part));

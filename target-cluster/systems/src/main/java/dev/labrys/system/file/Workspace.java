@@ -11,6 +11,7 @@ import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.keyvalue.line.Dialer;
 import dev.labrys.sim.jvm.JavaCommand;
+import dev.labrys.sim.jvm.JvmRuntime;
 import dev.labrys.sim.protocol.Adapter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -123,6 +124,11 @@ public final class Workspace implements AutoCloseable {
     }
     Launcher launcher = new Launcher(recipe, builds, settings, "");
     if (recipe.simulatesBinaries()) {
+      if (recipe.driver() == Recipe.Driver.JVM) {
+        builds.warn(
+            "%s runs as a simulated binary, which is slower and does not repeat the runs of the patched JDK: %s"
+                .formatted(system.name(), JvmRuntime.obstacle().orElseThrow()));
+      }
       launcher.check();
       return new SimulatedBinaries(
           system, launcher, chosen.with(settings), binaries, Optional.empty());

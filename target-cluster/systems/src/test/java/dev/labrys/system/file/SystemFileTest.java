@@ -14,8 +14,6 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.Tolerance;
-import dev.labrys.cluster.config.Yaml;
-import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.keyvalue.line.LineStatus;
 import dev.labrys.record.NodeStatus;
 import java.io.Closeable;
@@ -271,22 +269,17 @@ final class SystemFileTest {
         .hasMessageContaining("unknown field 'wal'; expected one of log, snapshot, vote");
   }
 
-  /// Uses the YAML parser, since JSON is a subset of YAML.
-  @Test
-  void schemaHasTheSameFields() throws IOException {
-    Yaml schema = YamlReader.read(Files.readString(Path.of("../../docs/system.schema.json")));
-
-    assertThat(schema)
-        .isInstanceOfSatisfying(
-            Yaml.Mapping.class,
-            document ->
-                assertThat(document.fields().get("properties"))
-                    .isInstanceOfSatisfying(
-                        Yaml.Mapping.class,
-                        properties ->
-                            assertThat(properties.fields().keySet())
-                                .containsExactlyInAnyOrderElementsOf(
-                                    Field.withPrefix("").stream().map(Field::key).toList())));
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "simulate: node | driver: adapter",
+        "driver: adapter | simulate",
+        "driver: jvm | driver: binary",
+        "driver: docker | expected one of"
+      })
+  void rejectsFieldsThatDoNotSuitTheDriver(String field, String hint) {
+    assertThatThrownBy(() -> system(STORE + field)).hasMessageContaining(hint);
   }
 
   @Test

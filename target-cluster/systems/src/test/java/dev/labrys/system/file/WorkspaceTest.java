@@ -68,6 +68,7 @@ final class WorkspaceTest {
     SystemUnderTest system =
         system(
             """
+            driver: adapter
             simulate: python3 -B {here}/node.py {here}/pids
             environment: {PYTHONPATH: "{labrys-simulator}/sdk/python/src"}
             """);
@@ -99,6 +100,7 @@ final class WorkspaceTest {
             name: mixed
             election-timeout: 1s
             settings: {term: {default: 1, type: per-node}}
+            driver: adapter
             simulate: sh {here}/node.sh
             """);
     List<Output> outputs = new ArrayList<>();

@@ -14,7 +14,7 @@ public record Waivers(Set<Invariant> invariants) {
 
   /// The rules that a correct design may replace. The checks of the other invariants don't rely on
   /// them.
-  private static final List<Invariant> OPTIONAL =
+  public static final List<Invariant> OPTIONAL =
       List.of(
           Invariant.COMMITMENT,
           Invariant.OWN_TERM_COMMITMENT,
