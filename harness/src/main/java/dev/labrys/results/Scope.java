@@ -71,7 +71,7 @@ public record Scope(
             .filter(name ->
                 !cluster.settings().has(name) && !name.equals(SimulatedSystem.FILE_SYSTEM_SETTING))
             .toList();
-    return new Scope(simulated.isPresent(), scenarios, situations, varied, caveats);
+    return new Scope(swarm.cluster().deployment(), scenarios, situations, varied, caveats);
   }
 
   /// Names each patch that does not apply to the library under test.

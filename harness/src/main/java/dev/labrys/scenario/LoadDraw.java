@@ -69,7 +69,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
                 : draw.any(2, 5, 10, 20));
     double rate =
         switch (cluster.profile()) {
-          case SIMULATED, SERVERS, BINARIES -> simulatedRate(choice, time);
+          case LIBRARY, SERVERS, BINARIES -> simulatedRate(choice, time);
           // The processors are the limit, and are better spent on elections than on requests.
           case FAST -> draw.any(25, 25, 50, 100);
           case SLOW -> slowRate();

@@ -34,7 +34,7 @@ public record Scenario(
 
     int of(DrawnCluster cluster) {
       return switch (cluster.profile()) {
-        case SIMULATED -> simulated;
+        case LIBRARY -> simulated;
         case SERVERS -> simulated + 2 * fast;
         case BINARIES ->
             simulated / 2 + 2 * (Profile.ifReal(cluster.plan()) == Profile.FAST ? fast : slow);

@@ -7,6 +7,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.result.Violation.Kind;
 import dev.labrys.checker.run.Symptom;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.history.Seed;
 import dev.labrys.results.Merge;
 import dev.labrys.results.Origin;
@@ -201,7 +202,7 @@ final class CampaignOutcomeTest {
     Map<Integer, List<Sample>> runs =
         whole.runs().stream().collect(Collectors.groupingBy(_ -> random.nextInt(1, 4)));
     Origin origin = Origin.of(Origin.Kind.HUNT, "raft", "", List.of(), List.of());
-    Scope scope = new Scope(true, List.of(), List.of(), List.of(), List.of());
+    Scope scope = new Scope(Deployment.SIMULATION, List.of(), List.of(), List.of(), List.of());
     SortedMap<Path, Results> shards = new TreeMap<>();
     for (int number = 1; number <= 3; number++) {
       Tally tally =

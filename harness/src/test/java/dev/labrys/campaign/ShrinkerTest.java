@@ -61,12 +61,7 @@ final class ShrinkerTest {
   private static Shrinker shrinker(RunExecutor executor, Deadline deadline) throws IOException {
     RunResult original = SimulatedRun.inMemory(stale(Deployment.SIMULATION));
     Violation.Id id = original.violations().getFirst().id();
-    return new Shrinker(
-        executor,
-        stale(executor.isSimulated() ? Deployment.SIMULATION : Deployment.PROCESSES),
-        original,
-        id,
-        deadline);
+    return new Shrinker(executor, stale(executor.deployment()), original, id, deadline);
   }
 
   @Test

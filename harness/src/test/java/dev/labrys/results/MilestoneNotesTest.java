@@ -6,6 +6,7 @@ import static dev.labrys.record.Milestone.SNAPSHOT_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.record.Milestone;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class MilestoneNotesTest {
   private static final Scope HUNT =
       new Scope(
-          false,
+          Deployment.PROCESSES,
           List.of(new Scope.Row("membership", "", "it needs at least 3 nodes")),
           List.of(),
           List.of(),

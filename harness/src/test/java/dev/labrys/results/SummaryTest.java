@@ -15,6 +15,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.report.Summary;
 import dev.labrys.report.Summary.Novelty;
 import dev.labrys.report.SummaryText;
@@ -46,7 +47,7 @@ final class SummaryTest {
             shard.map(Shard::number).orElse(1),
             new Part.Label("raft", "3 nodes", "register", "kill"),
             Goal.CORRECT,
-            new Scope(false, List.of(), List.of(), List.of(), List.of()),
+            new Scope(Deployment.PROCESSES, List.of(), List.of(), List.of(), List.of()),
             tally);
     return Results.of(
         ORIGIN,

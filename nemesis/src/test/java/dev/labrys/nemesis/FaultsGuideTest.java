@@ -2,7 +2,6 @@ package dev.labrys.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.config.YamlReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,13 +38,12 @@ final class FaultsGuideTest {
 
   @Test
   void parsesPlanExamples() throws IOException {
-    PlanSchema schema = PlanSchema.read();
 
     assertThat(found(PLAN))
         .hasSize(2)
         .allSatisfy(yaml -> {
           assertThat(Plan.parse(yaml).steps()).isNotEmpty();
-          assertThat(schema.allows(YamlReader.read(yaml))).isTrue();
+          assertThat(PlanSchemaTest.errors(yaml)).isEmpty();
         });
   }
 

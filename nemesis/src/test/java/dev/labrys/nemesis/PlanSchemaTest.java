@@ -91,7 +91,7 @@ final class PlanSchemaTest {
     assertThatIllegalArgumentException().isThrownBy(() -> PlanReader.read(yaml, Duration.ZERO));
   }
 
-  private static Set<ValidationMessage> errors(String yaml) {
+  static Set<ValidationMessage> errors(String yaml) {
     return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
         .getSchema(new ObjectMapper().<JsonNode>valueToTree(schema()))
         .validate(yaml, InputFormat.YAML);
