@@ -57,7 +57,7 @@
     <version.archunit>1.5.0</version.archunit>
     <!-- Where the exec plugin finds java and jlink. No toolchain is selected if Maven itself runs on JDK 25. -->
     <jdk.bin>${java.home}/bin/</jdk.bin>
-    <jdk.missing>Labrys needs a JDK 25 or newer. Install one (such as Debian's openjdk-25-jdk-headless, Homebrew's openjdk, or Eclipse Temurin from https://adoptium.net), and set JAVA_HOME to it.</jdk.missing>
+    <jdk.missing>Labrys needs a JDK 25 or newer. Run ./labrys, which prints the command that installs one on this system.</jdk.missing>
     <!-- Mutation tests are not bound to a phase unless -Pmutation is given. -->
     <pit.phase>none</pit.phase>
     <!-- PIT ignores the selected toolchain, and forks the JDK that runs Maven. -->
@@ -68,8 +68,9 @@
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- The number of concurrent test classes. Those that need the whole machine are @Isolated. -->
     <test.classes-at-once>2</test.classes-at-once>
-    <!-- The JUnit tag of the second tier of tests, which only run with -Pfull. -->
-    <test.excluded-tags>full</test.excluded-tags>
+    <!-- A JUnit tag expression. The tests of the first tier have no tag. -->
+    <tags>none()</tags>
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Whether randomized tests run all of their cases. -->
     <test.full>false</test.full>
     <version.jackson>2.22.3</version.jackson>
@@ -366,7 +367,7 @@
           <configuration>
             <!-- Labrys calls the C library, and Testcontainers loads a native library. -->
             <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
-            <excludedGroups>${test.excluded-tags}</excludedGroups>
+            <groups>${tags}</groups>
             <systemPropertyVariables>
               <test.full>${test.full}</test.full>
             </systemPropertyVariables>
@@ -483,11 +484,30 @@
   </build>
   <profiles>
     <profile>
-      <!-- Adds Error Prone, NullAway and the second tier of tests, which needs the tools that .ci/run installs. -->
-      <id>full</id>
+      <!-- Maven resolves test libraries even if it compiles no tests, as in the launcher's build. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Adds Error Prone and NullAway to the compilation of the main code. -->
+      <id>analysis</id>
       <properties>
-        <test.excluded-tags/>
-        <test.full>true</test.full>
         <!-- Warnings fail the build (failOnWarning), so the default severities suffice. -->
         <error-prone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone>
       </properties>
@@ -560,7 +580,6 @@
                   <goal>clean</goal>
                 </goals>
                 <configuration>
-                  <skip>${quick}</skip>
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
                     <fileset>
@@ -573,18 +592,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- With -Dquick, -Pfull adds only the tests. -->
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <error-prone>-proc:none</error-prone>
-      </properties>
     </profile>
     <profile>
       <!-- If Maven runs on an older JDK, the exec plugin finds programs through the toolchain. -->

@@ -96,16 +96,6 @@
       <groupId>dev.labrys</groupId>
       <artifactId>labrys-systems</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <!-- The launcher runs target/labrys.jar, whose manifest lists the jars in target/lib. -->

@@ -20,20 +20,13 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - name: Run static analysis and both tiers of tests
+      - uses: ./.github/actions/prerequisites
+      - name: Run the gate
         # The script installs packages, and the tests create namespaces and loop devices.
         run: |
-          sudo git config --system --add safe.directory '*'
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-reports
-          path: '**/target/surefire-reports'
+          path: target/gate

@@ -100,7 +100,7 @@ final class PropertyTest {
   }
 
   @TestFactory
-  @Tag("full")
+  @Tag("night-random")
   Stream<DynamicTest> mediumHistoriesObeyEveryLaw() {
     return Arrays.stream(ObjectKind.values())
         .flatMap(kind ->

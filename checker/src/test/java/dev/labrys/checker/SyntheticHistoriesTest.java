@@ -138,7 +138,7 @@ final class SyntheticHistoriesTest {
 
   @ParameterizedTest
   @EnumSource(Adversary.class)
-  @Tag("full")
+  @Tag("night-random")
   void largeHardHistoriesAreDecidedUnlessIntractable(Adversary adversary) {
     for (int size : new int[] {30, 70}) {
       History history = adversary.make(size, new Seed(size));

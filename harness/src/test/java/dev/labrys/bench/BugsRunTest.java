@@ -97,7 +97,7 @@ final class BugsRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-bugs")
   void repeatsShorterMissAndDetectsTheBug() throws IOException {
     Path log = folder.resolve("results.tsv");
     String id = "etcd-raft/sole-voter";
@@ -112,7 +112,7 @@ final class BugsRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-bugs")
   void runIsTheSameWithoutTheFixesThatItDoesNotAskFor() throws IOException {
     try (Drivers drivers = new Drivers()) {
       Set<String> asked = new HashSet<>();
@@ -154,7 +154,7 @@ final class BugsRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-bugs")
   void countsNoSymptomThatIsUntracedOrLacksItsLogLine() throws IOException {
     List<KnownFinding> symptoms =
         Stream.of("stale-read", "inconsistent-history")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the adapter for hashicorp/raft, and with it the Go driver's build of a library.
-@Tag("full")
+@Tag("night-systems")
 final class HashicorpRaftTest {
   @Test
   void runWithSnapshotsPassesAndReplaysExactly() throws IOException {

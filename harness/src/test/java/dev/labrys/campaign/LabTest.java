@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the Go driver and the lab adapter with a small Raft that has the interface of the MIT
 /// labs.
-@Tag("full")
+@Tag("night-languages")
 final class LabTest {
   /// Go 1.26 randomizes addresses, and with them the order of maps whose keys are pointers.
   private static final String PRINT_HEAP_BASE = "fmt.Println(fmt.Sprintf(\"%d\", &r.me)[:4]); ";

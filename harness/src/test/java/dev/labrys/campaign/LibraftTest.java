@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the C template and the adapter against the installed libraft.
-@Tag("full")
+@Tag("night-systems")
 final class LibraftTest {
   private static final Path HEADER = Path.of("/usr/include/raft.h");
   private static final int MAX_RUNS = 200;

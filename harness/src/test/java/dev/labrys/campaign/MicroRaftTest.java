@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the adapter for MicroRaft, which runs as a Java child process.
-@Tag("full")
+@Tag("night-systems")
 final class MicroRaftTest {
   private static Experiment draw(long seed, String reads) throws IOException {
     Experiment.ClusterPlan cluster =

@@ -141,7 +141,7 @@ final class ShrinkerTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void realRunIsFirstCutAtItsViolation() throws Exception {
     RunExecutor executor = executor(Deployment.PROCESSES, 1);
     Deadline deadline = Deadline.none();

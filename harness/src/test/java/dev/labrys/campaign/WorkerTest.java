@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("night-systems")
 @Timeout(600)
 final class WorkerTest {
   private static final RunId RUN = new RunId(1, "test", false);

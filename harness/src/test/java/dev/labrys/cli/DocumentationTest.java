@@ -40,7 +40,7 @@ final class DocumentationTest {
 
   /// Its commands need Go and Python, and run real clusters for 40 seconds.
   @Test
-  @Tag("full")
+  @Tag("night-pages")
   void readmeCommandsPrintDocumentedOutput() throws IOException {
     check(ROOT.resolve("README.md"));
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the workloads of etcd's own operations, with a correct gateway and with their canaries.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(600)
 final class EtcdOperationsTest {
   @TempDir private Path folder;

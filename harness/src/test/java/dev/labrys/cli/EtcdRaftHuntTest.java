@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hunts on etcd's raft library, which also cover the Go side of the simulator protocol.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(300)
 final class EtcdRaftHuntTest {
   private static final String REMOVALS =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Upgrades etcd from 3.6 to 3.7, with faults while the versions are mixed.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(900)
 final class EtcdUpgradeTest {
   private static final String PLAN =

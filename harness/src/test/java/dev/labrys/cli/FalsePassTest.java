@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Sabotaged systems that must not pass.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class FalsePassTest {
   private static final String FILE = "mystore/mystore.yaml";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 @Isolated("CPU contention from other tests would make the expected outage inconclusive.")
 final class FullDiskRestartTest {

@@ -22,9 +22,7 @@ public final class GeneratedPage {
     if (Boolean.getBoolean("golden.rewrite")) {
       Files.writeString(page, expected);
     }
-    assertThat(page)
-        .as("%s is stale: run this test with -Dgolden.rewrite=true", name)
-        .hasContent(expected);
+    assertThat(page).as("%s is stale: run `make generate`", name).hasContent(expected);
   }
 
   static String tableHead(String... titles) {

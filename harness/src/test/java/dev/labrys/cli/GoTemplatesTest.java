@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("night-languages")
 @Timeout(900)
 final class GoTemplatesTest {
   @TempDir private Path folder;

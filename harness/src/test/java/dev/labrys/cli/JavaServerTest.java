@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One system file, the Java template, in simulation and on processes.
-@Tag("full")
+@Tag("night-languages")
 @Timeout(300)
 final class JavaServerTest {
   private static final String RUN =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `labrys run` with nodes written for Maelstrom.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(300)
 final class MaelstromRunTest {
   @TempDir private Path folder;

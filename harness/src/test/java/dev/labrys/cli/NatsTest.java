@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what the short run of [ReadyMadeSystemsTest] does not reach in the gateway of NATS.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(600)
 final class NatsTest {
   @TempDir private Path folder;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a server that has its own operations, and no get, put or compare-and-set.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class OwnOperationsTest {
   private static final Path SYSTEM =

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Builds every system that `labrys systems` lists, and runs it briefly. There are hardly any
 /// faults, because these would expose the known bugs of some systems.
-@Tag("full")
+@Tag("night-systems")
 final class ReadyMadeSystemsTest {
   private static final int INCONCLUSIVE = 4;
   private static final int MAX_ATTEMPTS = 3;

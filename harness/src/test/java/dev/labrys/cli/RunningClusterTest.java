@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Tests runs on existing clusters, whose hosts are reached over SSH. Requires root. `-Dkills=100`
 /// kills 100 runners instead of two.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(1800)
 @Isolated("Under CPU contention, faults over SSH take so long that a run is inconclusive.")
 final class RunningClusterTest {

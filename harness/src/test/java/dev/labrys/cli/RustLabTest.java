@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hunts in a small threaded Raft that has the interface of the Rust version of the MIT labs.
-@Tag("full")
+@Tag("night-languages")
 @Timeout(600)
 final class RustLabTest {
   private static final Path SOLUTION = Path.of("src/test/resources/rust-lab").toAbsolutePath();

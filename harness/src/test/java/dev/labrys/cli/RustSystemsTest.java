@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the Rust templates, and that the Rust systems replay exactly.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(900)
 final class RustSystemsTest {
   private static final Path CLUSTER = Path.of("../target-cluster");

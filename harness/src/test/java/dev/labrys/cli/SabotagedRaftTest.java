@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Breaks the simulated Python Raft in ways that leave its histories linearizable.
-@Tag("full")
+@Tag("night-languages")
 final class SabotagedRaftTest {
   private static final String RUN =
       "run py/py.yaml --nodes 3 --time 5s --rate 50 --seed 1 --faults ./faults --workload ";

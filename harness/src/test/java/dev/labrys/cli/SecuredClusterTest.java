@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests a real etcd that requires TLS, client certificates and passwords.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class SecuredClusterTest {
   private static final String TLS = "tls: {ca: ca.pem, cert: client.pem, key: client.key}\n";

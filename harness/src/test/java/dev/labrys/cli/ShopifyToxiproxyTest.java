@@ -35,7 +35,7 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /// Tests complete runs through Shopify's Toxiproxy. A statically linked `toxiproxy-server` must be
 /// on the `PATH`.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(600)
 final class ShopifyToxiproxyTest {
   private static final String LOOPBACK = "127.0.0.1";
@@ -104,9 +104,20 @@ final class ShopifyToxiproxyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"CORRECT, containers, outbound", "BROKEN, processes, both"})
+  @CsvSource({"CORRECT, outbound", "BROKEN, both"})
+  @Tag("gate")
   @ResourceLock("container engine")
-  void injectsFaultsThroughAContainer(Variant variant, String deployment, String direction)
+  void injectsFaultsBetweenContainers(Variant variant, String direction) throws IOException {
+    runThroughAContainer(variant, "containers", direction);
+  }
+
+  @Test
+  @ResourceLock("container engine")
+  void injectsFaultsBetweenProcessesThroughAContainer() throws IOException {
+    runThroughAContainer(Variant.BROKEN, "processes", "both");
+  }
+
+  private void runThroughAContainer(Variant variant, String deployment, String direction)
       throws IOException {
     Engine engine = Engine.find();
     String image =

@@ -3,6 +3,7 @@ package dev.labrys.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cli.terminal.CommandLineResult;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.experiment.store.RunStore;
 import dev.labrys.record.RecordedFault;
 import dev.labrys.record.RunFiles;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs unmodified programs on the simulated Linux.
-@Tag("full")
+@Tag("night-systems")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Timeout(900)
 final class SimulatedBinariesTest {
@@ -215,5 +216,26 @@ final class SimulatedBinariesTest {
   @Test
   void scenarioDoesNotWaitForTheFirstElectionWhichPrecedesTheRun() {
     assertThat(simulate("hunt etcd --runs 1 --scenario lost-quorum").out()).contains("1 valid");
+  }
+
+  /// Uses Debian's etcd, which needs no build.
+  @Test
+  @Tag("gate")
+  void findsAndReplaysARealBugOfEtcd() throws IOException {
+    CommandLineResult hunt =
+        simulate(
+            "hunt etcd --set version=installed --scenario sole-first-start --runs 40 --fail-fast"
+                + " --no-shrink");
+    assertThat(hunt.out()).as("%s", hunt).contains("docs/findings/etcd/first-start/report.md");
+    Path run =
+        FileTrees.tree(folder).stream()
+            .filter(file -> file.endsWith("history.jsonl"))
+            .findFirst()
+            .orElseThrow()
+            .getParent();
+
+    CommandLineResult replay = CommandLineResult.in(folder, "replay", run.toString(), "--trust");
+
+    assertThat(replay.exitCode()).as("%s", replay).isOne();
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests systems that `labrys systems new --simulated` creates.
-@Tag("full")
+@Tag("night-languages")
 final class SimulatedSystemFileTest {
   private static final String FILE = "myraft/myraft.yaml";
 

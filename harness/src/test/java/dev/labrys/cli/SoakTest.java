@@ -21,9 +21,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 /// Runs with one fault each, half of which are killed. Checks that `labrys clean` removes all
 /// leftovers, and that the file system is intact.
 ///
-/// The full build performs three runs. `-Dsoak=400` performs 400, cycling through all faults, which
-/// takes an hour.
-@Tag("full")
+/// By default, it performs three runs. The night tier performs 400, cycling through all faults,
+/// which takes an hour.
+@Tag("night-soak")
 @Isolated("It looks for leftovers on the whole machine.")
 final class SoakTest {
   private static final List<FaultKind> FEW =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `labrys run` with a system that a file describes.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class SystemFileRunTest {
   private static final String FILE = "mystore/mystore.yaml";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Tests the example Compose file, overridden with what real ones tend to have.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(600)
 @ResourceLock("container engine")
 final class ComposeRunTest {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests complete runs in containers.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(600)
 @ResourceLock("container engine")
 final class ContainerRunTest {

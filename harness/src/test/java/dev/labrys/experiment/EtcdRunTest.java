@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests complete runs on etcd.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(300)
 final class EtcdRunTest {
   private static final String SCHEDULE =

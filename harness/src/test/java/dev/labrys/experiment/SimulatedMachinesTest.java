@@ -91,7 +91,7 @@ final class SimulatedMachinesTest {
     "lease,-0.1%,50%,INVALID",
     "index,-50%,50%,VALID"
   })
-  @Tag("full")
+  @Tag("night-random")
   void leasesTolerateOnlyBoundedClockDrift(
       String reads, String leader, String followers, Status status) throws IOException {
     String plan =

@@ -74,7 +74,7 @@ final class SimulatedRunTest {
 
   @ParameterizedTest
   @MethodSource("workloads")
-  @Tag("full")
+  @Tag("night-random")
   void correctRaftIsValidWithEveryWorkload(String workload) throws IOException {
     Experiment experiment = Samples.small(workload, FAULTS, 81);
     Run run = Run.of(experiment, make(experiment), new Drivers()).endingAtViolation(true);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Systems that are described in a file, with their nodes in containers.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 @ResourceLock("container engine")
 final class SystemFileInContainersTest {

@@ -22,7 +22,7 @@ final class StreamingTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JSONL", "EDN"})
-  @Tag("full")
+  @Tag("night-random")
   void streamsHistoryLargerThanHeap(HistoryFormat format) throws Exception {
     Process reader =
         new ProcessBuilder(

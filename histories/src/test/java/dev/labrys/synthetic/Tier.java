@@ -6,7 +6,8 @@ public final class Tier {
 
   private Tier() {}
 
-  /// Returns the number of random cases to run: `full` with `-Pfull`, and otherwise a fifth of it.
+  /// Returns the number of random cases to run: `full` in the night tier, and otherwise a fifth of
+  /// it.
   public static int cases(int full) {
     return Boolean.getBoolean("test.full") ? full : Math.ceilDiv(full, FIRST_TIER_DIVISOR);
   }

@@ -108,7 +108,7 @@ final class BudgetTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-random")
   void doesNotExhaustTheHeap() throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(

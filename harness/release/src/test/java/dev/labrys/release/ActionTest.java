@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("night-release")
 final class ActionTest {
   private final Map<String, String> inputs =
       new HashMap<>(

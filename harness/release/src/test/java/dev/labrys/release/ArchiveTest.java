@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the archive in a root directory that has only a shell and the C library.
+@Tag("night-release")
 final class ArchiveTest {
   private static final Pattern LIBRARY = Pattern.compile("/\\S+");
 

@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the documents in the archive.
+@Tag("night-release")
 final class ContentsTest {
   private static final Pattern CODE =
       Pattern.compile("(?s)```.*?```|`[^`\n]*`|<code.*?</code>|<base .*?>");

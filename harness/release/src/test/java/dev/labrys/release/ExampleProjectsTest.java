@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Uses the example projects as a maintainer would after a fresh clone, with only the archive.
-@Tag("full")
+@Tag("night-release")
 @Timeout(600)
 final class ExampleProjectsTest {
   @TempDir private Path project;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("night-release")
 final class PackagesTest {
   /// Staging the jars rebuilds this checkout, so only `dry-run.sh` covers Java.
   @ParameterizedTest

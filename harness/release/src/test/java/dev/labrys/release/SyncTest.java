@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that the root POM is the only source of the project's address and version.
-@Tag("full")
+@Tag("night-release")
 final class SyncTest {
   private final Shell checkout = Shell.in(Path.of("../.."));
 

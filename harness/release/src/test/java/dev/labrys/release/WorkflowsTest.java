@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Sets up the Go example as the guide says, and runs its workflows with fewer runs and shards.
-@Tag("full")
+@Tag("night-release")
 final class WorkflowsTest {
   private final Map<String, String> context =
       new HashMap<>(
@@ -52,7 +52,6 @@ final class WorkflowsTest {
   void workflowsPassActionlint() {
     // actionlint silently skips the scripts if ShellCheck is missing.
     repository.output("shellcheck --version; actionlint");
-    Shell.in(Path.of("../..")).output("actionlint; shellcheck harness/release/*.sh");
   }
 
   @Test

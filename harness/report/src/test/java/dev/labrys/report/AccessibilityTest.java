@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the pages with axe, in both light and dark mode.
-@Tag("full")
+@Tag("night-pages")
 final class AccessibilityTest {
   private static final String FAULTS =
       "axe.run(document, {resultTypes: ['violations']}).then(found => found.violations.map(each =>"

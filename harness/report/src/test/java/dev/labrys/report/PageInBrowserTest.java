@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the verdict page in a real browser, with keyboard and mouse input.
-@Tag("full")
+@Tag("night-pages")
 final class PageInBrowserTest {
   private static final int SHIFT = 8;
 

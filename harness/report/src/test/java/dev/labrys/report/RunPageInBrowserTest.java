@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the run report in a real browser, with keyboard and mouse input.
-@Tag("full")
+@Tag("night-pages")
 final class RunPageInBrowserTest {
   private static final int SHIFT = 8;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xml.sax.InputSource;
 
 /// Tests the story of a violation in a real browser, with keyboard and mouse input.
-@Tag("full")
+@Tag("night-pages")
 final class StoryInBrowserTest {
   private static final String SELECTED = ".story li[aria-selected=true]";
 

@@ -98,7 +98,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("gate")
   void allStopsLiveRunBeforeRemovingItsResources() throws IOException {
     Process cleaning = CleanedRun.start(folder);
     try {
@@ -117,7 +117,7 @@ final class CleanCommandTest {
 
   /// Deleting a file on a stalled disk would block forever.
   @Test
-  @Tag("full")
+  @Tag("gate")
   void prunesKilledRunWithItsDisks() throws IOException {
     Path run = Files.createDirectories(folder.resolve("runs/killed"));
     Files.writeString(run.resolve("experiment.json"), "{}");
@@ -131,7 +131,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("gate")
   void cleaningContainersRequiresEngine() {
     CommandLineResult result =
         CommandLineResult.in(folder, "clean", "--deploy", "containers", "--dry-run");
@@ -146,7 +146,7 @@ final class CleanCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("gate")
   void skipsContainersWithoutEngine() {
     CommandLineResult result = labrys("clean", "--dry-run");
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("full")
+@Tag("night-clusters")
 final class CanaryCheckTest {
   @ParameterizedTest
   @CsvSource({"stale-read, 0", "crash, 1"})

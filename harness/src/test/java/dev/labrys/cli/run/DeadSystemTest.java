@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests hunts and suites of a Raft that cannot handle any message.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class DeadSystemTest {
   private static final String CRASH = "raise RuntimeError('broken')";

@@ -61,7 +61,7 @@ final class HuntReportTest {
     assertThat(result.err()).contains("the field 'coverage'").doesNotContain("hunting");
   }
 
-  @Tag("full")
+  @Tag("night-systems")
   @Timeout(300)
   @ParameterizedTest
   @CsvSource({"etcd-raft, raft/v3/raft.go, .pb.go (", "microraft, io.microraft.impl, >default<"})

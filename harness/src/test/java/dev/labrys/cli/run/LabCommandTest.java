@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// All tests share one tree, so that it is built only once.
-@Tag("full")
+@Tag("night-languages")
 final class LabCommandTest {
   @TempDir private static Path tree;
 

@@ -123,7 +123,7 @@ final class MergeCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-languages")
   void annotatesTheLineOfACrashInTheProject(@TempDir Path project) throws Exception {
     Files.createDirectory(project.resolve(".git"));
     Files.writeString(

@@ -46,7 +46,7 @@ final class RunListTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void dependsOnTheSystem() {
     List<String> parts = list("etcd");
 

@@ -77,7 +77,7 @@ final class ShrinkCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void huntTimeLimitAbortsRealRunsWithoutCountingThem() {
     long start = System.nanoTime();
 

@@ -54,13 +54,13 @@ final class SleepStallCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("gate")
   void reproducesTheStallOnProcesses() {
     assertStalls("processes");
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   @ResourceLock("container engine")
   void reproducesTheStallInContainers() {
     assertStalls("containers");
@@ -93,7 +93,7 @@ final class SleepStallCommandTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void stopsTheNodesWhenInterrupted() throws Exception {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Debugs a crash in the template of each driver, with the real debugger.
-@Tag("full")
+@Tag("night-languages")
 @Timeout(600)
 final class DebuggingTest {
   private static final String RUN =

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the goroutine driver with the two newest releases of Go.
-@Tag("full")
+@Tag("night-languages")
 @Timeout(900)
 final class GoReleasesTest {
   /// Makes the messages depend on each source of randomness that the driver controls.

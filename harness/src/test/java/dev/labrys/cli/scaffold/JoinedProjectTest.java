@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a regression test with the project's own tools. The library decides whether reads are
 /// stale.
-@Tag("full")
+@Tag("night-languages")
 @Timeout(600)
 final class JoinedProjectTest {
   private static final String JAVA_8 =

@@ -114,7 +114,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void externallyKilledNodeDoesNotPass() throws IOException {
     Experiment defaults = experiment("register", Duration.ofSeconds(4));
     Experiment experiment =
@@ -161,7 +161,7 @@ final class ProcessRunTest {
 
   /// Skipped where disks that can lose power are unavailable.
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void replaysViolationBetweenSimulationAndProcesses() throws IOException {
     Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
     String schedule =
@@ -205,7 +205,7 @@ final class ProcessRunTest {
 
   /// No leader can be elected before the planned end of the load, but recovery is within its bound.
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void extendsLoadUntilRecoveryIsDecided() throws IOException {
     Experiment experiment =
         Samples.recoveringLate(Deployment.PROCESSES, 1, "election-min=3s", "election-max=4s");
@@ -222,7 +222,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void healsAndCleansUpExternalToxiproxy() throws IOException {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
@@ -240,7 +240,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void healsAndCleansUpKernelLinks() throws IOException {
     KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS).ifPresent(Assumptions::abort);
     LinkPlan links = LinkPlan.parse("kernel");
@@ -269,7 +269,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void stopsAtViolationOnRequest() throws IOException {
     Experiment experiment = experiment("register", Duration.ofMinutes(4), "reads=local");
     RunFolder made = make(experiment);
@@ -282,7 +282,7 @@ final class ProcessRunTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void runOfKilledRunnerIsCheckedAndLeavesNothingBehind() throws IOException, InterruptedException {
     try (ToxiproxyServer server =
         ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {

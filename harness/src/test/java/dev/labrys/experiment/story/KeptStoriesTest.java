@@ -19,23 +19,36 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the story of each bug's regression test with the `story.txt` beside it.
-@Tag("full")
+@Tag("night-bugs")
 @Timeout(600)
 final class KeptStoriesTest {
   private static final Path FINDINGS = Path.of("../docs/findings");
 
-  /// These need few builds, and their runs are fast. `-Dbugs=REGEX` selects others.
-  private static final String LIBRARIES =
-      "(etcd-raft|hashicorp-raft|raft-rs|libraft|microraft|kraft)/.*|openraft/late-flush";
-
+  /// `-Dbugs=REGEX` selects some of them.
   static Stream<String> bugs() {
     return Systems.all().stream()
         .flatMap(system -> system.bugs().stream())
         .map(bug -> bug.system() + "/" + bug.name())
-        .filter(name -> name.matches(System.getProperty("bugs", LIBRARIES)))
+        .filter(name -> name.matches(System.getProperty("bugs", ".*")))
         .filter(name -> Files.exists(FINDINGS.resolve(name + "/regression.json")));
+  }
+
+  /// Step functions in Go and Java, goroutines, tokio, and the patched JDK.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "etcd-raft/async-term",
+        "microraft/commit-index",
+        "hashicorp-raft/torn-vote",
+        "openraft/late-flush",
+        "zookeeper/lost-epoch"
+      })
+  @Tag("gate")
+  void eachDriverReplaysARealBug(String bug, @TempDir Path folder) throws Exception {
+    storyIsTheRecordedOne(bug, folder);
   }
 
   @ParameterizedTest
@@ -63,6 +76,6 @@ final class KeptStoriesTest {
     if (Boolean.getBoolean("golden.rewrite")) {
       Files.writeString(golden, text);
     }
-    assertThat(golden).as("review the change, then add -Dgolden.rewrite=true").hasContent(text);
+    assertThat(golden).as("review the change, then run `make stories`").hasContent(text);
   }
 }

@@ -2,16 +2,40 @@ package dev.labrys.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BuildTest {
   @TempDir private Path folder;
+
+  /// A test with any other tag would never run.
+  @Test
+  void everyTagBelongsToATier() throws IOException {
+    String night = Files.readString(Checkout.ROOT.resolve(".ci/night"));
+    List<String> areas = List.of(night.split("areas=\\(")[1].split("\\)")[0].split(" "));
+    Pattern tag = Pattern.compile("@Tag\\(\"(.*)\"\\)");
+    List<String> tags = new ArrayList<>(List.of("lint", "gate"));
+    areas.stream()
+        .filter(area -> !List.of("suite", "kubernetes").contains(area))
+        .forEach(area -> tags.add("night-" + area));
+
+    assertThat(
+            Checkout.files(".java").stream()
+                .flatMap(file -> tag.matcher(Checkout.text(file).orElseThrow()).results())
+                .map(match -> match.group(1)))
+        .hasSameElementsAs(tags);
+    assertThat(Checkout.ROOT.resolve(".github/workflows/night.yml"))
+        .content()
+        .contains("area: " + areas);
+  }
 
   /// A bare name is looked up on the PATH, whose Java may be too old.
   @Test
@@ -25,8 +49,8 @@ final class BuildTest {
   }
 
   @Test
-  @Tag("full")
-  void fullBuildAnalyzesClassesThatAreAlreadyCompiled() throws Exception {
+  @Tag("night-release")
+  void analysisCoversClassesThatAreAlreadyCompiled() throws Exception {
     String parent = Files.readString(Checkout.ROOT.resolve("pom.xml"));
     Files.writeString(folder.resolve("pom.xml"), parent);
     Path module = folder.resolve("sample");
@@ -54,19 +78,19 @@ final class BuildTest {
     Map<String, String> environment =
         Map.of("MAVEN_OPTS", Files.readString(Checkout.ROOT.resolve(".mvn/jvm.config")));
 
-    maven(0, pom, environment, "-Pfull", "-Dquick", "compile");
+    maven(0, pom, environment, "compile");
 
-    assertThat(maven(1, pom, environment, "-Pfull", "compile")).contains("[NullAway]");
+    assertThat(maven(1, pom, environment, "-Panalysis", "compile")).contains("[NullAway]");
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-release")
   void saysHowToGetMissingJdk() throws Exception {
     Map<String, String> noJdk = Map.of("LABRYS_JAVA_HOME", folder.toString());
     Path pom = Checkout.ROOT.resolve("pom.xml");
 
     assertThat(maven(1, pom, noJdk, "-Panother-jdk", "-N", "validate"))
-        .contains("needs a JDK 25", "openjdk-25-jdk-headless")
+        .contains("needs a JDK 25", "Run ./labrys")
         .doesNotContain("toolchains.xml");
     maven(0, pom, Map.of(), "-Panother-jdk", "-N", "validate");
   }

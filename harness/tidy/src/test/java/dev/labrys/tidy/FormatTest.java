@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Every Java file is exactly what google-java-format prints. `-Dtidy.fix=true` rewrites those that
 /// are not.
-@Tag("full")
+@Tag("lint")
 final class FormatTest {
   private static final boolean FIX = Boolean.getBoolean("tidy.fix");
 
@@ -42,7 +42,7 @@ final class FormatTest {
       return List.of();
     }
     long line = 1 + actual.chars().limit(difference).filter(each -> each == '\n').count();
-    return List.of("line %d is not formatted; run with -Dtidy.fix=true".formatted(line));
+    return List.of("line %d is not formatted; run `make format`".formatted(line));
   }
 
   @Test

@@ -130,10 +130,27 @@ final class LauncherTest {
 
     assertThat(eight).exists();
     assertThat(ending.code()).isEqualTo(69);
-    assertThat(ending.err().lines()).hasSize(1);
     assertThat(ending.err())
         .contains("needs a JDK 25 or newer")
-        .contains("openjdk-25-jdk-headless");
+        .doesNotContainIgnoringCase("maven");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "apt-get apt-cache, apt-get install openjdk-25-jdk-headless maven",
+    "apt-get conda, conda create -y -p ~/.jdks/labrys -c conda-forge openjdk=25 maven",
+    "apt-get, ~/.local/bin/micromamba create",
+    "dnf, dnf install java-25-openjdk-devel maven",
+    "brew, brew install openjdk maven"
+  })
+  void namesAllThatIsMissingWithACommandForThisSystem(String programs, String command)
+      throws Exception {
+    Files.delete(machine.resolve("tools/mvn"));
+    for (String program : programs.split(" ")) {
+      script(machine.resolve("tools/" + program), "#!/bin/sh\necho found");
+    }
+
+    assertThat(run(Map.of(), "--version").err()).contains("a JDK 25 or newer and Maven", command);
   }
 
   @Test
@@ -278,7 +295,6 @@ final class LauncherTest {
     Ending ending = run(Map.of(), "--version");
 
     assertThat(ending.code()).isEqualTo(69);
-    assertThat(ending.err().lines()).hasSize(1);
     assertThat(ending.err()).contains("needs Maven 3.8.7 or newer");
   }
 

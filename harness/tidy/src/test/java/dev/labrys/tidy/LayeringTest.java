@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Enforces the dependencies in ARCHITECTURE.md, and restricts the use of the JDK in some modules.
-@Tag("full")
+@Tag("lint")
 final class LayeringTest {
   static final JavaClasses CLASSES = new ClassFileImporter().importPackages("dev.labrys");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that every package is `@NullMarked`.
-@Tag("full")
+@Tag("lint")
 final class NullMarkedTest {
   @Test
   void everyPackageIsNullMarked() {

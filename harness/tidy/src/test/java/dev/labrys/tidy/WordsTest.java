@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks all files for forbidden text. This file, which contains examples of it, is exempt.
-@Tag("full")
+@Tag("lint")
 final class WordsTest {
   private static final Map<String, Pattern> NOT_IN_SOURCES =
       new TreeMap<>(

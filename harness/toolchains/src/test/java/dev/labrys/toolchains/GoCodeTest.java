@@ -13,28 +13,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs `gofmt`, `go vet` and the unit tests of the Go code.
-@Tag("full")
+/// Runs `go vet` and the unit tests of the Go code.
+@Tag("night-languages")
 @Timeout(900)
 final class GoCodeTest {
   private static final Path CLUSTER = ROOT.resolve("target-cluster");
 
   @TempDir private Path folder;
-
-  @Test
-  void everyFileIsFormatted() throws Exception {
-    assertThat(
-            run(
-                ROOT,
-                "gofmt",
-                "-d",
-                "target-cluster",
-                "harness/src",
-                "harness/bench",
-                "docs",
-                "examples"))
-        .isEmpty();
-  }
 
   @ParameterizedTest
   @ValueSource(

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs `cargo fmt`, `clippy` and the tests of the Rust code.
-@Tag("full")
+/// Runs `clippy` and the tests of the Rust code.
+@Tag("night-languages")
 @Timeout(900)
 final class RustCodeTest {
   private static final Path CLUSTER = Tool.ROOT.resolve("target-cluster");
@@ -20,7 +20,7 @@ final class RustCodeTest {
   @ParameterizedTest
   @CsvSource({"simulator/sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
   void checksCrate(String directory, boolean hasTests) throws Exception {
-    cargo(directory, "fmt --check");
+
     // The features of openraft's adapter exclude each other.
     String features = directory.endsWith("openraft") ? "--features one" : "--all-features";
     cargo(directory, "clippy --locked --all-targets %s -- -D warnings".formatted(features));

@@ -92,7 +92,7 @@ final class LinkProxiesTest {
   }
 
   @Nested
-  @Tag("full")
+  @Tag("night-clusters")
   final class OnShopifyServer extends LinkProxiesContract {
     private final Address address;
     private final Process server;

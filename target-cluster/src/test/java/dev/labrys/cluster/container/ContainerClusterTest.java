@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// All tests share one cluster, and each injects faults into a different node.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 final class ContainerClusterTest {
   private static final NodeId KILLED = NodeId.numbered(1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 final class ContainerLeftoversTest {
   @TempDir private Path folder;

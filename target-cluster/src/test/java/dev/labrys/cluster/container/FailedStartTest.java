@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 @Isolated("It looks for containers of other tests, too.")
 final class FailedStartTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 final class ImageBuildTest {
   private static final String NAME = "localhost/labrys-test:build";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests kernel packet faults between containers and their clients. Skipped where they are
 /// unsupported.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class KernelLinksTest {
   private static final NodeId N1 = NodeId.numbered(1);

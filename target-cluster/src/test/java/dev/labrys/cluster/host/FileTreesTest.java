@@ -67,7 +67,7 @@ final class FileTreesTest {
 
   /// Runs in a separate mount namespace, which disappears with the process.
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void doesNotDeleteAcrossMountPoints() throws Exception {
     Path place = Files.createDirectory(tree.resolve("a place"));
     String mount = "mount --bind \"$1\" \"$2\" || { echo SKIP; exit; }; shift 2; exec \"$@\"";

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Skipped where loop devices are unavailable.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 final class LoopDiskTest {
   private static final int MAX_LOOKS = 1_000;

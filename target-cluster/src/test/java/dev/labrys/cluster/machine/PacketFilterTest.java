@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Tests the packet filter of a runner in another process, in a dedicated network namespace.
 /// Skipped where that is unsupported.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 final class PacketFilterTest {
   private Process keeper;

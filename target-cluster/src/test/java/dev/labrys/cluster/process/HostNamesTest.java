@@ -35,7 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("night-clusters")
 @EnabledOnOs(OS.LINUX)
 final class HostNamesTest {
   private static final NodeId N1 = NodeId.numbered(1);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests kernel-level partitions between nodes. Skipped where they are unsupported.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class KernelCutTest {
   private static final NodeId N1 = NodeId.numbered(1);

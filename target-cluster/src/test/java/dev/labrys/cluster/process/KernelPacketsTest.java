@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests kernel-level packet loss and delay between nodes. Skipped where it is unsupported.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class KernelPacketsTest {
   private static final NodeId N1 = NodeId.numbered(1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /// Skipped where network namespaces cannot be created.
-@Tag("full")
+@Tag("gate")
 @Timeout(120)
 @Isolated("It looks for the only network of this JVM.")
 final class NamespacesTest {

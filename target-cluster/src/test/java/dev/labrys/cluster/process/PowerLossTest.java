@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests power loss with an arbitrary program on a loop device. Skipped where those are
 /// unavailable.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(120)
 final class PowerLossTest {
   private static final NodeId N1 = NodeId.numbered(1);

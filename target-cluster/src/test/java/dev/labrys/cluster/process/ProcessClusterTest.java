@@ -20,7 +20,6 @@ import dev.labrys.record.NodeState;
 import dev.labrys.record.UnexpectedExit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,9 +97,7 @@ final class ProcessClusterTest {
   private String stateOfProcess() throws IOException {
     StringBuilder states = new StringBuilder();
     for (ProcessHandle node : Processes.below(folder)) {
-      long pid = node.pid();
-      Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", Long.toString(pid)).start();
-      states.append(new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+      states.append(Processes.state(node));
     }
     return states.toString();
   }

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -104,7 +104,7 @@ final class ProcessGroupTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void starvedProcessIsStoppedOncePaused() throws IOException {
     Sleeper patient =
         new Sleeper(
@@ -135,7 +135,10 @@ final class ProcessGroupTest {
 
   /// Returns the kernel's state codes for the node and its descendants.
   private List<String> statesOfAll() throws IOException {
-    return ExternalCommand.run("ps", "-o", "stat=", "-s", "" + node().pid()).lines().toList();
+    return Stream.concat(Stream.of(node()), node().descendants())
+        .filter(process -> !List.of(process.info().arguments().orElseThrow()).contains("guard"))
+        .map(Processes::state)
+        .toList();
   }
 
   @Test

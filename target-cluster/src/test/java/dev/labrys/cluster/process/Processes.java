@@ -1,5 +1,6 @@
 package dev.labrys.cluster.process;
 
+import dev.labrys.cluster.host.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,5 +23,10 @@ final class Processes {
       // The process has exited.
       return false;
     }
+  }
+
+  /// Returns the kernel's code for the state of a process, such as `T` if it is stopped.
+  static String state(ProcessHandle process) {
+    return ProcessStat.read(Path.of("/proc/" + process.pid())).orElseThrow().state();
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("night-clusters")
 final class UndoTimerTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

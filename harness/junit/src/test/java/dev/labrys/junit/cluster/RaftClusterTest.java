@@ -33,7 +33,7 @@ final class RaftClusterTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void failsWithExplanationOnBuggyCluster() {
     events("readsOldValues")
         .assertThatEvents()

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the same cases on the real JDK and on the simulated one.
-@Tag("full")
+@Tag("night-languages")
 final class JdkConformanceTest {
   private static final int SEEDS = 5;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests what the real JDK can't show: faults, determinism, and the limits of the simulation.
-@Tag("full")
+@Tag("night-languages")
 final class OperatingSystemTest {
   private static final long SECOND = 1_000_000_000;
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs one suite of system calls on the real kernel and on its model.
-@Tag("full")
+@Tag("night-languages")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Timeout(300)
 final class LinuxConformanceTest {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("night-languages")
 final class ChildPoolTest {
   private static final Duration GENEROUS_TIMEOUT = Duration.ofMinutes(1);
   private static final Input TIMER = new Input.Timer(7);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the protocol's test vectors against each client library.
-@Tag("full")
+@Tag("night-languages")
 @Timeout(300)
 final class ConformanceTest {
   private static final Path VECTORS = Path.of("sdk/conformance/vectors.txt");

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests three containers of etcd, with proxies between them.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(600)
 final class EtcdInContainersTest {
   @AutoClose private final Workspace workspace = new Workspace();

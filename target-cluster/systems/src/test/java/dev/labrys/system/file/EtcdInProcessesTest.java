@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests three etcd processes, with proxies between them.
-@Tag("full")
+@Tag("night-systems")
 @Timeout(600)
 final class EtcdInProcessesTest {
 

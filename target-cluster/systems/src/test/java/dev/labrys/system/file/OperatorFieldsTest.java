@@ -64,7 +64,7 @@ final class OperatorFieldsTest {
   @AutoClose private final Workspace workspace = new Workspace();
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void installsEachReleaseOnceAndRestartsWithTheSelectedOne() throws IOException {
     Path config = Files.writeString(folder.resolve("my.conf"), "node {number}");
     try (ProcessCluster cluster =
@@ -86,7 +86,7 @@ final class OperatorFieldsTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void repeatsAStepUntilItSucceedsButNotACommand() throws IOException {
     String fields =
         """
@@ -104,7 +104,7 @@ final class OperatorFieldsTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void usesTheStartTimeout() throws IOException {
     Program silent = program(STORE.replace("READY", "NEVER") + "start-timeout: 50ms");
 
@@ -112,7 +112,7 @@ final class OperatorFieldsTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-clusters")
   void gatewaysMayWaitForEachOther() throws IOException {
     Program program =
         program(

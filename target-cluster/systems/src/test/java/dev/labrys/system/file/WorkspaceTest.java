@@ -55,7 +55,7 @@ final class WorkspaceTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("night-languages")
   void sharesAChildProcessAndStopsItWhenClosed() throws IOException {
     Files.writeString(
         folder.resolve("node.py"),

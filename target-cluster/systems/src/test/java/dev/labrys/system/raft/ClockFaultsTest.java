@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests clock faults on real servers, as the servers observe them.
-@Tag("full")
+@Tag("night-clusters")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

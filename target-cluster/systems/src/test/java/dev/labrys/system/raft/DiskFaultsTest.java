@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests disk faults on real servers.
-@Tag("full")
+@Tag("night-clusters")
 final class DiskFaultsTest {
   private static final long MILLI = 1_000_000;
 

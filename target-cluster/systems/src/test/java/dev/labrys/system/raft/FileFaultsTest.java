@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests changes to the files of real servers while they are down. Skipped if the user may not
 /// modify the engine's volumes.
-@Tag("full")
+@Tag("night-clusters")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

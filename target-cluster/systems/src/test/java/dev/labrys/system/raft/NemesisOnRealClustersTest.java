@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests the nemesis on three labrys-raft servers, as processes and in containers, with proxies
 /// between them. `-Dnightly` runs more rounds of random faults.
-@Tag("full")
+@Tag("night-clusters")
 @ParameterizedClass
 @MethodSource("dev.labrys.system.raft.RealCluster#deployments")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

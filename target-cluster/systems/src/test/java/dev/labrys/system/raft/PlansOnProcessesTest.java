@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests conditional plans, and schedules from simulation, on three labrys-raft processes.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(1200)
-@Tag("full")
+@Tag("night-clusters")
 final class PlansOnProcessesTest {
   private static final Seed SEED = new Seed(20_262);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that links are cut, delayed and healed on an existing cluster with an externally managed
 /// Toxiproxy.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class ProxiesOfARunningClusterTest {
   private static final Pattern PROXY =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests labrys-raft in containers.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(600)
 final class RaftInContainersTest {
   @TempDir private Path folder;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests labrys-raft in network namespaces. Skipped where they cannot be created.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(300)
 final class RaftInNamespacesTest {
   @TempDir private Path folder;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests killing and restarting labrys-raft processes on the loopback interface.
 @Timeout(600)
-@Tag("full")
+@Tag("night-clusters")
 final class RaftInProcessesTest {
   private static final NodeId N1 = NodeId.numbered(1);
   private static final Pattern PID = Pattern.compile("\"pid\":(\\d+)");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests power loss on real servers, which requires root.
-@Tag("full")
+@Tag("night-clusters")
 @Timeout(600)
 // Each test starts its own cluster first.
 @SuppressWarnings("NullAway.Init")

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nodes as processes, over real sockets and files.
-@Tag("full")
+@Tag("night-clusters")
 final class NodeTest {
   @TempDir private Path folder;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// In a cluster of two, every commit needs a message from n1 to n2, whichever is the leader: either
 /// entries or their acknowledgment.
-@Tag("full")
+@Tag("night-clusters")
 final class PeerLinkTest {
   @TempDir private Path folder;
 

@@ -1,0 +1,12 @@
+# Everything that the gate and the night tier need. They start their own Docker engine, which needs
+# a privileged container, and a volume for its temporary files.
+FROM debian:12
+
+COPY --from=eclipse-temurin:25 /opt/java/openjdk /opt/java/openjdk
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+ENV JAVA_HOME=/opt/java/openjdk
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates maven
+
+COPY apt-packages.txt environment.yml /opt/setup/
+COPY .ci/install .ci/lib.sh /opt/setup/.ci/
+RUN /opt/setup/.ci/install && git config --system --add safe.directory '*'
