@@ -36,7 +36,7 @@ lint-scripts: ## Check the scripts, the workflows, and the formatting of Go and 
 	shellcheck --external-sources .ci/* harness/release/*.sh || failed=1; \
 	actionlint || failed=1; \
 	! git ls-files '*.go' | xargs gofmt -l 2>&1 | grep . || failed=1; \
-	for crate in target-cluster/simulator/sdk/rust target-cluster/systems/{raft-rs,openraft}; do (cd $$crate && cargo fmt --check) || failed=1; done; \
+	for crate in sdk/rust systems/{raft-rs,openraft}; do (cd $$crate && cargo fmt --check) || failed=1; done; \
 	exit $$failed
 
 docs: ## Serve the documentation
@@ -56,7 +56,7 @@ night: ## Run or resume the night tier, or only AREAS="bugs soak"; AREAS=--help 
 ##@ Bugs on record
 
 bugs: ## Check that they reproduce and that their fixes work, or only BUG=SYSTEM[/NAME]
-	docs/findings/verify $(BUG)
+	systems/verify-bugs $(BUG)
 
 stories: ## Rewrite their stories, or only those of BUG=SYSTEM[/NAME]
 	$(NAMED)=KeptStoriesTest '-Dbugs=$(BUG).*' -Dgolden.rewrite=true

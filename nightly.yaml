@@ -7,7 +7,7 @@ deploy: containers
 systems:
   - {system: labrys-raft, workloads: [mixed, register, list-append, queue, fencing]}
   - {system: etcd, workloads: [mixed, register, list-append, revision, watch]}
-  # Pauses are left out, because they often end leases early: see docs/findings/etcd/early-expiry/report.md.
+  # Pauses are left out, because they often end leases early: see docs/findings/etcd/early-expiry.md.
   - {system: etcd, workloads: [lease], faults: [partition, latency, kill]}
   - system: nats
     # Otherwise NATS is known to lose messages: see docs/findings.
@@ -31,6 +31,6 @@ faults:
   - hunt
 nodes: [3]
 known:
-  - {finding: incomplete-event, version: 3.7.5, issue: docs/findings/etcd/missing-prev-kv/report.md}
+  - {finding: incomplete-event, version: 3.7.5, issue: docs/findings/etcd/missing-prev-kv.md}
   # A hunt may still combine leases with pauses.
-  - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd/early-expiry/report.md}
+  - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd/early-expiry.md}

@@ -27,14 +27,14 @@
   <modules>
     <!-- Depends on no module, and so uses the processors that the first ones leave idle. -->
     <module>harness/toolchains</module>
-    <module>histories/protocol</module>
+    <module>sdk/java</module>
     <module>histories</module>
     <module>checker</module>
     <module>checker/run</module>
     <module>target-cluster</module>
-    <module>target-cluster/systems/labrys-raft</module>
-    <module>target-cluster/simulator</module>
-    <module>target-cluster/systems</module>
+    <module>systems/labrys-raft</module>
+    <module>simulator</module>
+    <module>harness/systemfile</module>
     <module>workload</module>
     <module>nemesis</module>
     <module>harness/report</module>
@@ -99,7 +99,7 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
-        <artifactId>labrys-sim</artifactId>
+        <artifactId>labrys-sdk</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -109,7 +109,7 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
-        <artifactId>labrys-run-checker</artifactId>
+        <artifactId>labrys-checker-run</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -124,7 +124,7 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
-        <artifactId>labrys-cluster</artifactId>
+        <artifactId>labrys-target-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -144,7 +144,7 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
-        <artifactId>labrys-systems</artifactId>
+        <artifactId>labrys-systemfile</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

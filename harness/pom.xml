@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim</artifactId>
+      <artifactId>labrys-sdk</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-run-checker</artifactId>
+      <artifactId>labrys-checker-run</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
@@ -49,7 +49,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-cluster</artifactId>
+      <artifactId>labrys-target-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
@@ -94,7 +94,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-systems</artifactId>
+      <artifactId>labrys-systemfile</artifactId>
     </dependency>
   </dependencies>
   <build>

@@ -17,11 +17,11 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim</artifactId>
+      <artifactId>labrys-sdk</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-cluster</artifactId>
+      <artifactId>labrys-target-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>eu.rekawek.toxiproxy</groupId>

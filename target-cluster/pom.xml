@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
-  <artifactId>labrys-cluster</artifactId>
+  <artifactId>labrys-target-cluster</artifactId>
   <name>${project.artifactId}</name>
   <description>Clusters of processes and containers, with link proxies and machine faults.</description>
   <properties>
@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim</artifactId>
+      <artifactId>labrys-sdk</artifactId>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>

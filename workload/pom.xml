@@ -17,7 +17,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-cluster</artifactId>
+      <artifactId>labrys-target-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

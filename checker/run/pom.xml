@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>labrys-run-checker</artifactId>
+  <artifactId>labrys-checker-run</artifactId>
   <name>${project.artifactId}</name>
   <description>The checks of a run: consistency, Raft's invariants, liveness, crashes and coverage.</description>
   <dependencies>
@@ -17,7 +17,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim</artifactId>
+      <artifactId>labrys-sdk</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>

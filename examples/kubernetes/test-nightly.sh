@@ -12,7 +12,7 @@ tar --extract --file ../../harness/release/target/labrys-*-linux-*.tar.gz --dire
 ln -s "/opt/$(ls "$root/opt")/bin/labrys" "$root/bin/labrys"
 find "$root/opt" -name '*.so' -exec ldd {} + | grep -o ' /lib[^ ]*' | sort -u |
   xargs cp --parents --dereference --target-directory "$root"
-CGO_ENABLED=0 go build -C ../../target-cluster/systems/etcd -buildvcs=false -o "$root/bin/labrys-etcd-gateway"
+CGO_ENABLED=0 go build -C ../../systems/etcd -buildvcs=false -o "$root/bin/labrys-etcd-gateway"
 ./cluster.sh build-image labrys "$root" "$(command -v etcd)"
 
 results=/var/lib/nightly-$$

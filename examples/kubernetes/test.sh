@@ -15,7 +15,7 @@ if [[ ${1:-} != --on-node ]]; then
   # The node cannot download Go modules.
   gateways=$(mktemp -d)
   trap 'rm -r "$gateways"' EXIT
-  CGO_ENABLED=0 go build -C "$here/../../target-cluster/systems/etcd" -buildvcs=false -o "$gateways/labrys-etcd-gateway"
+  CGO_ENABLED=0 go build -C "$here/../../systems/etcd" -buildvcs=false -o "$gateways/labrys-etcd-gateway"
   PATH=$gateways:$PATH
   if ! "$here/cluster.sh" in true 2>/dev/null; then
     trap 'rm -r "$gateways"; "$here/cluster.sh" down' EXIT

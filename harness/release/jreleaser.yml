@@ -35,7 +35,7 @@ files:
     - path: target/dist/go/labrys-go-{{projectVersion}}.zip
     - path: target/dist/rust/labrys-{{projectVersion}}.crate
     - path: target/dist/python/labrys-{{projectVersion}}-py3-none-any.whl
-    - path: target/dist/java/dev/labrys/labrys-sim/{{projectVersion}}/labrys-sim-{{projectVersion}}.jar
+    - path: target/dist/java/dev/labrys/labrys-sdk/{{projectVersion}}/labrys-sdk-{{projectVersion}}.jar
 
 deploy:
   maven:

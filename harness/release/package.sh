@@ -9,7 +9,7 @@ language=${1:?expected go, rust, python or java}
 mkdir -p "${2:?expected a directory}/$language"
 out=$(cd "$2/$language" && pwd)
 root=$(cd "$(dirname "$0")/../.." && pwd)
-sdk=$root/target-cluster/simulator/sdk
+sdk=$root/sdk
 address=$("$root/harness/release/sync.py" --print address)
 go_module=${address#https://}-go
 maven_version=$("$root/harness/release/sync.py" --print version)
@@ -98,7 +98,7 @@ consume_java() {
   cp "$sdk/../src/test/java/dev/labrys/sim/protocol/ConformanceNode.java" src/main/java
   cp "$root/harness/release/src/test/sample-pom.xml" pom.xml
   mvn -B -ntp -Dmaven.repo.local=cache -Dstaging="file://$out" compiler:compile
-  expect_greeting "$JAVA_HOME/bin/java" -cp "target/classes:cache/dev/labrys/labrys-sim/$maven_version/*" \
+  expect_greeting "$JAVA_HOME/bin/java" -cp "target/classes:cache/dev/labrys/labrys-sdk/$maven_version/*" \
     dev.labrys.sim.protocol.ConformanceNode
 }
 

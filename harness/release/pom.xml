@@ -96,7 +96,7 @@
             </goals>
             <configuration>
               <executable>${jdk.bin}javadoc</executable>
-              <commandlineArgs>-quiet -notimestamp -Xdoclint:none -cp %classpath -sourcepath "${release.root}/histories/protocol/src/main/java" -d "${project.build.directory}/javadoc" dev.labrys.sdk dev.labrys.sdk.node dev.labrys.sdk.server</commandlineArgs>
+              <commandlineArgs>-quiet -notimestamp -Xdoclint:none -cp %classpath -sourcepath "${release.root}/sdk/java/src/main/java" -d "${project.build.directory}/javadoc" dev.labrys.sdk dev.labrys.sdk.node dev.labrys.sdk.server</commandlineArgs>
             </configuration>
           </execution>
           <execution>

@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim</artifactId>
+      <artifactId>labrys-sdk</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -35,7 +35,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-run-checker</artifactId>
+      <artifactId>labrys-checker-run</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -50,7 +50,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-cluster</artifactId>
+      <artifactId>labrys-target-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -70,7 +70,7 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-systems</artifactId>
+      <artifactId>labrys-systemfile</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -4,4 +4,4 @@ go 1.26
 
 require labrys.invalid/labrys/labrys-go v0.1.0
 
-replace labrys.invalid/labrys/labrys-go => ../../../target-cluster/simulator/sdk/go
+replace labrys.invalid/labrys/labrys-go => ../../../sdk/go

@@ -23,8 +23,8 @@ case $system in
 esac
 
 rm -rf library
-release=$(go -C "$root/target-cluster/systems/$system" list -f '{{.Dir}}' "$module")
-sh "$root/target-cluster/systems/patches/apply.sh" "$release" "$root/docs/findings/$system"
+release=$(go -C "$root/systems/$system" list -f '{{.Dir}}' "$module")
+sh "$root/systems/_build/patches/apply.sh" "$release" "$root/systems/$system/bugs"
 [ ! -s rejected-patches.txt ]
 find library -name '*.go' -exec sed -i "s|\"[^\"]*/labrys-go\"|labrys \"$module/mutant\"|" {} +
 cp -R "$here/mutant" library

@@ -61,14 +61,16 @@
         <include>action.yml</include>
         <include>docs/**</include>
         <include>examples/**</include>
-        <include>histories/protocol/src/main/**</include>
-        <include>target-cluster/simulator/sdk/**</include>
-        <include>target-cluster/systems/consul/**</include>
-        <include>target-cluster/systems/dqlite/**</include>
-        <include>target-cluster/systems/etcd/**</include>
-        <include>target-cluster/systems/gateway/**</include>
-        <include>target-cluster/systems/nats/**</include>
-        <include>target-cluster/systems/rabbitmq/**</include>
+        <include>harness/bench/baseline/**</include>
+        <include>sdk/**</include>
+        <include>systems/*.yaml</include>
+        <include>systems/*/bugs/**</include>
+        <include>systems/consul/**</include>
+        <include>systems/dqlite/**</include>
+        <include>systems/etcd/**</include>
+        <include>systems/_build/gateway/**</include>
+        <include>systems/nats/**</include>
+        <include>systems/rabbitmq/**</include>
       </includes>
       <!-- The default would exclude the .gitignore files of the examples. -->
       <useDefaultExcludes>false</useDefaultExcludes>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>
-      <artifactId>labrys-sim</artifactId>
+      <artifactId>labrys-sdk</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>

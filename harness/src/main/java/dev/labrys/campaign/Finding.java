@@ -1,7 +1,7 @@
 package dev.labrys.campaign;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.experiment.spec.Circumstances;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.KnownFinding;

@@ -2,7 +2,7 @@ package dev.labrys.campaign;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.ProbeLog;

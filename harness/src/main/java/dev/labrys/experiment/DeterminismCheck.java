@@ -2,7 +2,7 @@ package dev.labrys.experiment;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Conclusion;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
 import dev.labrys.sdk.node.Output;

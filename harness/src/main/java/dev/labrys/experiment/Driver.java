@@ -1,7 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import java.io.IOException;
 import java.util.Optional;

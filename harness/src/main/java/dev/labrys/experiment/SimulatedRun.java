@@ -11,7 +11,7 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.experiment.audit.Connector;

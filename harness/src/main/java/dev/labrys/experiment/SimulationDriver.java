@@ -1,7 +1,7 @@
 package dev.labrys.experiment;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.experiment.spec.Experiment;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.sdk.node.Feature;

@@ -2,7 +2,7 @@ package dev.labrys.results;
 
 import dev.labrys.campaign.RunExecutor;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.experiment.Drivers;
 import dev.labrys.experiment.spec.Experiment.ClusterPlan;

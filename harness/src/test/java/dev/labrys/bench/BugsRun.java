@@ -45,7 +45,7 @@ final class BugsRun implements Callable<Integer> {
       names = "--releases",
       paramLabel = "FILE",
       description = "The cases in old releases. Default: ${DEFAULT-VALUE}.")
-  private Path releases = Path.of("docs/findings/releases.yaml");
+  private Path releases = Path.of("systems/releases.yaml");
 
   @Option(
       names = "--results",

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 final class BugsRunTest {
-  private static final Path RELEASES = Path.of("../docs/findings/releases.yaml");
+  private static final Path RELEASES = Path.of("../systems/releases.yaml");
 
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

@@ -98,7 +98,7 @@ final class TriageTest {
     assertThat(attribute())
         .isEqualTo(
             new Triage.Attribution(
-                Stream.of(names).map("docs/findings/s/%s/report.md"::formatted).toList(),
+                Stream.of(names).map("docs/findings/s/%s.md"::formatted).toList(),
                 Optional.empty()));
   }
 

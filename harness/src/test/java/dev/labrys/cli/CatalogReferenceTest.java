@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /// Generates the tables of faults, scenarios, invariants and the like in the documentation.
 final class CatalogReferenceTest {
-  private static final Path SYSTEMS = Path.of("..", "target-cluster", "systems");
+  private static final Path SYSTEMS = Path.of("..",  "systems");
   private static final Pattern SETTINGS = Pattern.compile("(?m)^(settings|vary):.*\\n( .*\\n)*");
 
   @Test

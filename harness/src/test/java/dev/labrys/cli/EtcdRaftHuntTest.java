@@ -73,7 +73,7 @@ final class EtcdRaftHuntTest {
   @Test
   void regressionTestDoesNotPassByIgnoringItsOwnCause() throws IOException {
     String test =
-        Files.readString(Path.of("../docs/findings/etcd-raft/removed-leader/regression.json"));
+        Files.readString(Path.of("../systems/etcd-raft/bugs/removed-leader/regression.json"));
     Files.writeString(
         folder.resolve("test.json"), test.replaceFirst("\"known\" : \\[", "$0\"reported\""));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("night-systems")
 @Timeout(900)
 final class RustSystemsTest {
-  private static final Path CLUSTER = Path.of("../target-cluster");
+  private static final Path ROOT = Path.of("..");
 
   @TempDir private Path folder;
 
@@ -62,7 +62,7 @@ final class RustSystemsTest {
 
     Path adapter = folder.resolve("labrys");
     // These versions are already compiled.
-    Files.copy(CLUSTER.resolve("simulator/sdk/rust/Cargo.lock"), adapter.resolve("Cargo.lock"));
+    Files.copy(ROOT.resolve("sdk/rust/Cargo.lock"), adapter.resolve("Cargo.lock"));
     Files.writeString(
         adapter.resolve("src/main.rs"), "const _: u8 = raft::QUORUM;\n", StandardOpenOption.APPEND);
     cargo(adapter.toString(), "fmt --check");
@@ -82,7 +82,7 @@ final class RustSystemsTest {
     builder.environment().put("CARGO_PROFILE_DEV_DEBUG", "false");
     Process process =
         builder
-            .directory(CLUSTER.resolve(directory).toFile())
+            .directory(ROOT.resolve(directory).toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

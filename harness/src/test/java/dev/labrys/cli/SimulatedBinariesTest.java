@@ -226,7 +226,7 @@ final class SimulatedBinariesTest {
         simulate(
             "hunt etcd --set version=installed --scenario sole-first-start --runs 40 --fail-fast"
                 + " --no-shrink");
-    assertThat(hunt.out()).as("%s", hunt).contains("docs/findings/etcd/first-start/report.md");
+    assertThat(hunt.out()).as("%s", hunt).contains("docs/findings/etcd/first-start.md");
     Path run =
         FileTrees.tree(folder).stream()
             .filter(file -> file.endsWith("history.jsonl"))

@@ -39,7 +39,7 @@ final class TrackRecordReferenceTest {
       - *No report found* does not mean that there is none: we searched incomplete copies of the issue trackers.
       - The effect is the worst that a run or a test has shown. Many bugs also need membership changes or a power loss.
 
-      Each bug has [a folder](folders.md) with its report and tests. [The benchmark](benchmark.md) measures what hunts find and miss.
+      Each bug has [a folder](folders.md) with its data and tests. [The benchmark](benchmark.md) measures what hunts find and miss.
 
       ## Totals
       %s
@@ -105,7 +105,7 @@ final class TrackRecordReferenceTest {
       return GeneratedPage.row(
           words(effect()),
           folder.system() + " " + String.join(", ", data.items("versions", YamlFields::text)),
-          "[%s](%s/%s/report.md)%s"
+          "[%s](%s/%s.md)%s"
               .formatted(
                   YamlFields.text(data.required("title")),
                   folder.system(),
@@ -139,10 +139,10 @@ final class TrackRecordReferenceTest {
               Systems.named(folder.system()).resolve(new Settings(symptom.entry().set())));
           if (folder.hasFix()) {
             assertThat(symptoms).isNotEmpty();
-            assertThat(report.resolveSibling("probe.patch"))
+            assertThat(Path.of("..").resolve(folder.path()).resolve("probe.patch"))
                 .content()
                 .contains('"' + folder.name() + '"');
-            assertThat(report.resolveSibling("expected.txt")).exists();
+            assertThat(Path.of("..").resolve(folder.path()).resolve("expected.txt")).exists();
           }
         });
   }

@@ -107,7 +107,7 @@ final class SuiteTest {
 
   @Test
   void suiteOfKnownBugsHuntsForEachOnItsOwnClusterSize() throws IOException {
-    Suite suite = Suite.read(Path.of("../docs/findings/known-bugs.yaml"), Optional.empty());
+    Suite suite = Suite.read(Path.of("../systems/known-bugs.yaml"), Optional.empty());
 
     assertThat(suite.cells())
         .allMatch(cell -> cell.mixes().equals(List.of(Cell.Mix.HUNT)))

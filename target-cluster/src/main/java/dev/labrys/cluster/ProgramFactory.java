@@ -1,6 +1,7 @@
 package dev.labrys.cluster;
 
-/// The Java client of a system file without `start`, which also launches and administers the nodes.
+import dev.labrys.sim.api.SimulatedSystem;
+/// The Java client of a system file with `driver: built-in`, which also launches and administers the nodes.
 /// It has no state, and receives valid values for all settings that are set or have a default.
 public interface ProgramFactory {
   /// Returns the program that nodes run. Does not start it.
@@ -20,8 +21,4 @@ public interface ProgramFactory {
     return settings;
   }
 
-  /// A system whose nodes can also run in the simulator's own process.
-  interface InProcess extends ProgramFactory {
-    SimulatedSystem simulated(Settings settings);
-  }
 }

@@ -37,7 +37,7 @@ final class SyncTest {
     assertThat(check.output()).contains("action.yml", "go.mod", "Cargo.toml", "pyproject.toml");
     assertThat(
             copy.run(
-                    "git grep -F -e \"$1\" -e \"$2-SNAPSHOT\" -- ':!docs/findings/*/tests/*'",
+                    "git grep -F -e \"$1\" -e \"$2-SNAPSHOT\" -- ':!systems/*/bugs/tests/*'",
                     address,
                     version)
                 .output())

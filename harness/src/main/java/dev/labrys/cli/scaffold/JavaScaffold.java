@@ -36,7 +36,7 @@ final class JavaScaffold {
     if (project.isEmpty()) {
       addMainClass("", "");
       addSystemFile(
-          render("javac.yaml", Map.of("MAIN", mainClass)), "{build}:{labrys-sim-jar}", mainClass);
+          render("javac.yaml", Map.of("MAIN", mainClass)), "{build}:{labrys-sdk-jar}", mainClass);
     } else if (Files.exists(project.get().resolve(Pom.FILE))) {
       join(new MavenScaffold(scaffold, Pom.read(project.get())).create());
     } else {

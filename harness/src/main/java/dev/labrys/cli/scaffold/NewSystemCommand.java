@@ -115,7 +115,7 @@ public final class NewSystemCommand implements Callable<Integer> {
       case RUST -> new RustScaffold(scaffold).create(driver);
       case JAVA -> new JavaScaffold(scaffold, driver).create();
       case PYTHON -> PythonScaffold.create(scaffold);
-      case C -> scaffold.addTemplate("sdk/c", Map.of());
+      case C -> scaffold.addTemplate("c", Map.of());
     }
   }
 

@@ -81,10 +81,10 @@ final class Scaffold {
     notes.add(text);
   }
 
-  /// Adds the files of a directory of the simulator, such as `templates/go`. Replaces `@NAME@`, and
+  /// Adds the files of a directory of `sdk`, such as `templates/go`. Replaces `@NAME@`, and
   /// `@KEY@` for each key of `values`.
   void addTemplate(String template, Map<String, String> values) throws IOException {
-    String path = "/simulator/" + template + "/system.yaml";
+    String path = "/sdk/" + template + "/system.yaml";
     URL resource = Objects.requireNonNull(Scaffold.class.getResource(path), path);
     if (resource.openConnection() instanceof JarURLConnection entry) {
       try (FileSystem jar = FileSystems.newFileSystem(toPath(entry.getJarFileURL()))) {
@@ -95,11 +95,11 @@ final class Scaffold {
     }
   }
 
-  /// Returns one file of the simulator, with the replacements of [#addTemplate]. A key on a line of
+  /// Returns one file of `sdk`, with the replacements of [#addTemplate]. A key on a line of
   /// its own stands for any number of lines with its indentation.
   String render(String file, Map<String, String> values) throws IOException {
     String text;
-    try (InputStream resource = Scaffold.class.getResourceAsStream("/simulator/" + file)) {
+    try (InputStream resource = Scaffold.class.getResourceAsStream("/sdk/" + file)) {
       text =
           new String(Objects.requireNonNull(resource, file).readAllBytes(), StandardCharsets.UTF_8);
     }

@@ -28,7 +28,7 @@ public record BugSymptom(
     try {
       return YamlFields.of(YamlReader.read(bug.data())).items("symptoms", yaml -> parse(yaml, bug));
     } catch (InvalidInputException e) {
-      throw InvalidInputException.in(Path.of(bug.report()).resolveSibling("bug.yaml"), e);
+      throw InvalidInputException.in(bug.path().resolve("bug.yaml"), e);
     }
   }
 

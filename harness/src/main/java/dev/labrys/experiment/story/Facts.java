@@ -4,7 +4,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.SimulatedSystem;
+import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.history.Operation;
 import dev.labrys.record.Entry;
 import dev.labrys.record.Guarantee;

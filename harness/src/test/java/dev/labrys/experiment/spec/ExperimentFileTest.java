@@ -159,7 +159,7 @@ final class ExperimentFileTest {
   void systemFileIsReadOnceAndNotNeededToReadTheExperiment() throws IOException {
     Path system =
         Files.copy(
-            Path.of("../target-cluster/systems/consul/consul.yaml"), folder.resolve("mine.yaml"));
+            Path.of("../systems/consul/consul.yaml"), folder.resolve("mine.yaml"));
     Path file = folder.resolve("experiment.json");
     Experiment experiment =
         Experiment.builder(

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("night-bugs")
 @Timeout(600)
 final class KeptStoriesTest {
-  private static final Path FINDINGS = Path.of("../docs/findings");
 
   /// `-Dbugs=REGEX` selects some of them.
   static Stream<String> bugs() {
@@ -33,7 +32,7 @@ final class KeptStoriesTest {
         .flatMap(system -> system.bugs().stream())
         .map(bug -> bug.system() + "/" + bug.name())
         .filter(name -> name.matches(System.getProperty("bugs", ".*")))
-        .filter(name -> Files.exists(FINDINGS.resolve(name + "/regression.json")));
+        .filter(name -> Files.exists(regressionTest(name)));
   }
 
   /// Step functions in Go and Java, goroutines, tokio, and the patched JDK.
@@ -54,7 +53,7 @@ final class KeptStoriesTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void storyIsTheRecordedOne(String bug, @TempDir Path folder) throws Exception {
-    Path file = FINDINGS.resolve(bug + "/regression.json");
+    Path file = regressionTest(bug);
     RegressionTest test = RegressionTest.read(file);
     Path golden = file.resolveSibling("story.txt");
 
@@ -78,4 +77,6 @@ final class KeptStoriesTest {
     }
     assertThat(golden).as("review the change, then run `make stories`").hasContent(text);
   }
+
+private static Path regressionTest(String bug) { return Path.of("../systems", bug.replace("/", "/bugs/"), "regression.json"); }
 }

@@ -180,12 +180,12 @@ final class LauncherTest {
 
   @ParameterizedTest
   @CsvSource({
-    "target-cluster/simulator/jvm/runtime/java.base/java/lang/A.java, 2",
-    "target-cluster/systems/raft-rs/src/main.rs, 2",
-    "target-cluster/systems/new/in/any/folder, 2",
-    "histories/protocol/src/main/java/A.java, 2",
+    "simulator/jvm/runtime/java.base/java/lang/A.java, 2",
+    "systems/raft-rs/src/main.rs, 2",
+    "systems/new/in/any/folder, 2",
+    "sdk/java/src/main/java/A.java, 2",
     "harness/report/src/main/resources/run.html, 2",
-    "target-cluster/systems/raft-rs/target/debug/node, 1",
+    "systems/raft-rs/target/debug/node, 1",
     "checker/src/test/java/ATest.java, 1",
     "docs/README.md, 1"
   })
@@ -203,7 +203,7 @@ final class LauncherTest {
   @Test
   void doesNotPackageDeletedAdapters() throws Exception {
     jdk("usr/lib/jvm/jdk", "25");
-    Path copy = checkout.resolve("target-cluster/systems/target/classes/systems/lab/deleted.go");
+    Path copy = checkout.resolve("harness/systemfile/target/classes/systems/lab/deleted.go");
     write(copy, "");
 
     run(Map.of(), "--version");

@@ -46,8 +46,8 @@ final class LayeringTest {
               may("record", "history", "sdk", "com.fasterxml.jackson.."),
               may("checker", "history"),
               may("checker.run", "history", "record", "checker"),
-              may("cluster", "record", "history", "sim.api", "org.snakeyaml.engine.v2.."),
-              may("sim.api", "record"),
+              may("cluster", "record", "history", "org.snakeyaml.engine.v2.."),
+              may("sim.api", "history", "cluster"),
               may("sim.os"),
               may("sim.server", "cluster", "sim.os"),
               may("sim.linux", "cluster", "sim.os"),
@@ -331,7 +331,7 @@ final class LayeringTest {
   @Test
   void topFoldersDependOnlyOnLowerLayers() {
     List<String> order =
-        List.of("histories", "checker", "target-cluster", "workload", "nemesis", "harness");
+        List.of("sdk", "histories", "checker", "target-cluster", "simulator", "systems", "workload", "nemesis", "harness");
     Map<String, Integer> ranks = new TreeMap<>();
     for (Path file : Checkout.files("package-info.java")) {
       String[] parts = Checkout.name(file).split("/src/(main|test)/java/");

@@ -17,19 +17,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("night-languages")
 @Timeout(900)
 final class GoCodeTest {
-  private static final Path CLUSTER = ROOT.resolve("target-cluster");
 
   @TempDir private Path folder;
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "../harness/bench/mutate",
+        "harness/bench/mutate",
         "simulator/goroutines/tool",
-        "simulator/sdk/conformance/go",
-        "simulator/sdk/go",
+        "sdk/conformance/go",
+        "sdk/go",
         "systems/etcd-raft",
-        "systems/gateway",
+        "systems/_build/gateway",
         "systems/hashicorp-raft",
         "systems/lab",
         "systems/nats",
@@ -38,20 +37,20 @@ final class GoCodeTest {
         "systems/rabbitmq"
       })
   void checksModule(String directory) throws Exception {
-    vetAndTest(CLUSTER.resolve(directory), "");
+    vetAndTest(ROOT.resolve(directory), "");
   }
 
   /// Without `-trimpath`, so that Go's build cache is shared with the server.
   @Test
   void checksEtcdGateway() throws Exception {
-    run(CLUSTER.resolve("systems/etcd"), "env", "GOFLAGS=", "go", "test", "-vet=all", ".");
+    run(ROOT.resolve("systems/etcd"), "env", "GOFLAGS=", "go", "test", "-vet=all", ".");
   }
 
   @ParameterizedTest
   @CsvSource({"etcd-raft, v3.6.0, gogo", "hashicorp-raft, 1.6.1, ''"})
   void checksAdapterWithPreviousLibrary(String system, String library, String tags)
       throws Exception {
-    run(folder, "sh", CLUSTER.resolve("systems/" + system + "/build.sh"), library);
+    run(folder, "sh", ROOT.resolve("systems/" + system + "/build.sh"), library);
     vetAndTest(folder.resolve("adapter"), tags);
   }
 
@@ -64,8 +63,8 @@ final class GoCodeTest {
   @Test
   void checksHookInVirtualTime() throws Exception {
     Path lab = ROOT.resolve("harness/src/test/resources/lab/raft");
-    run(folder, "sh", CLUSTER.resolve("simulator/goroutines/build.sh"), "lab", lab);
-    Path hook = CLUSTER.resolve("simulator/sdk/go/hook");
+    run(folder, "sh", ROOT.resolve("simulator/goroutines/build.sh"), "lab", lab);
+    Path hook = ROOT.resolve("sdk/go/hook");
     String overlay = "-overlay=" + folder.resolve("gopath/src/labrys/overlay.json");
     Path test = folder.resolve("test");
     // With the options of the lab's build, Go reuses its standard library.

@@ -13,12 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("night-languages")
 @Timeout(900)
 final class RustCodeTest {
-  private static final Path CLUSTER = Tool.ROOT.resolve("target-cluster");
 
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"simulator/sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
+  @CsvSource({"sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
   void checksCrate(String directory, boolean hasTests) throws Exception {
 
     // The features of openraft's adapter exclude each other.
@@ -34,7 +33,7 @@ final class RustCodeTest {
     Tool.run(
         folder,
         "sh",
-        CLUSTER.resolve("systems/rust-lab/build.sh"),
+        Tool.ROOT.resolve("systems/rust-lab/build.sh"),
         Tool.ROOT.resolve("harness/src/test/resources/rust-lab/raft/src/raft"));
     Files.copy(Tool.ROOT.resolve("rustfmt.toml"), folder.resolve("rustfmt.toml"));
 
@@ -44,6 +43,6 @@ final class RustCodeTest {
   }
 
   private static void cargo(String directory, String arguments) throws Exception {
-    Tool.run(CLUSTER.resolve(directory), (Object[]) ("cargo " + arguments).split(" ", -1));
+    Tool.run(Tool.ROOT.resolve(directory), (Object[]) ("cargo " + arguments).split(" ", -1));
   }
 }

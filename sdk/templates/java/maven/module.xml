@@ -1,0 +1,49 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>@GROUP@</groupId>
+    <artifactId>@ARTIFACT@</artifactId>
+    <version>@VERSION@</version>
+    <relativePath>@PARENT@</relativePath>
+  </parent>
+  <artifactId>@NAME@-adapter</artifactId>
+  <properties>
+    <labrys.sdk>${project.basedir}/.labrys/labrys-sdk.jar</labrys.sdk>
+    <failIfNoTests>true</failIfNoTests>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+    @JAVA@
+  </properties>
+  <dependencies>
+    @DEPENDENCIES@
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        @ENFORCER_VERSION@
+        <executions>
+          <execution>
+            <id>@NAME@</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules combine.self="override">
+                <requireProperty>
+                  <property>project.parent.file</property>
+                  <message>Update the version of the parent in @NAME@/pom.xml: it names a copy in a repository, not the working tree.</message>
+                </requireProperty>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,39 @@
+<profile>
+  <!-- Adds the Labrys adapter to the tests. It is inactive for consumers, and with -P-@NAME@. -->
+  <id>@NAME@</id>
+  <activation>
+    <jdk>[17,)</jdk>
+    <file>
+      <exists>${basedir}/@DIRECTORY@/src/test/java</exists>
+    </file>
+  </activation>
+  <properties>
+    <labrys.sdk>${project.basedir}/@DIRECTORY@/.labrys/labrys-sdk.jar</labrys.sdk>
+    @JAVA@
+  </properties>
+  <dependencies>
+    @DEPENDENCIES@
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        @VERSION@
+        <executions>
+          <execution>
+            <id>@NAME@</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>@DIRECTORY@/src/test/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</profile>

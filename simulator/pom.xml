@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.labrys</groupId>
+    <artifactId>labrys</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>labrys-simulator</artifactId>
+  <name>${project.artifactId}</name>
+  <description>The deterministic cluster simulator.</description>
+  <dependencies>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-histories</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-sdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-target-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-checker-run</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

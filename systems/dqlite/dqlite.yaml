@@ -1,0 +1,20 @@
+name: dqlite
+description: dqlite, SQLite replicated by Raft, as the key/value store of its demo
+program: dqlite-demo
+needs:
+  dqlite-demo: "install Debian's package go-dqlite"
+build: [sh, "{here}/../_build/gateway/build.sh", "{here}"]
+# The first node bootstraps the cluster. The others join one at a time, because concurrent joins can
+# find the database locked and exit.
+start:
+  - /bin/sh
+  - -c
+  - "[ -e {data}/info.yaml ] || sleep {number}; [ {number} = 1 ] || join=--join={others}; exec {program} --api={client} --db={peer} --dir={data} --verbose $join"
+member-format: "{dial}"
+gateway: "{build}/gateway -listen={listen} -node={node}"
+addresses: ip
+election-timeout: 2s
+# The demo has no compare-and-set.
+workload: register
+settings:
+  version: installed

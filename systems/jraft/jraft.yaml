@@ -1,0 +1,86 @@
+name: jraft
+description: SOFAJRaft, a Raft library in Java
+maven:
+  - com.alipay.sofa:jraft-core:{version}
+  - org.slf4j:slf4j-simple:1.7.36
+build:
+  - "{java-home}/bin/javac"
+  - -J-XX:TieredStopAtLevel=1
+  - -g
+  - -d
+  - "{build}"
+  - -cp
+  - "{classpath}:{labrys-sdk-jar}"
+  - "{here}/FileLog.java"
+  - "{here}/JraftNode.java"
+  - "{here}/ObservedNode.java"
+driver: jvm
+start:
+  - "{java-home}/bin/java"
+  - -Xmx256m
+  - -XX:+UseSerialGC
+  - -XX:TieredStopAtLevel=1
+  # Releases before 1.4.1 access the array of an ArrayList, and the cause of a Throwable.
+  - --add-opens=java.base/java.util=ALL-UNNAMED
+  - --add-opens=java.base/java.lang=ALL-UNNAMED
+  - "-Dorg.slf4j.simpleLogger.defaultLogLevel={log-level}"
+  - -Dorg.slf4j.simpleLogger.showDateTime=true
+  - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
+  - "-Dbatch-bytes={batch-bytes}"
+  - "-Dsnapshot-chunk-bytes={snapshot-chunk-bytes}"
+  - "-Dpipeline={pipeline}"
+  - "-Dbarriers={barriers}"
+  - "-Dinit-delay={init-delay}"
+  - "-Dreport-votes={report-votes}"
+  - -cp
+  - "{classpath}:{build}:{labrys-sdk-jar}"
+  - JraftNode
+  - "{peer-host}"
+  - "{peer-port}"
+  - "{client-host}"
+  - "{client-port}"
+  - "{data}"
+  - "{reads}"
+  - "{max-election-timeout}"
+  - "{snapshot-interval}"
+  - "{events}"
+  - "{all}"
+# Otherwise, each killed node leaves a copy of the native library in the temporary directory.
+environment:
+  ROCKSDB_SHAREDLIB_DIR: "{data}"
+replaced-in-simulation: [the log storage on RocksDB]
+addresses: common
+member-format: "{dial}"
+election-timeout: "{max-election-timeout}ms"
+status: true
+admin: [members, transfer, snapshot]
+cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]
+settings:
+  log-level: {default: info, values: [warn, info, debug, trace]}
+  version: 1.4.1
+  reads: linearizable
+  # In milliseconds. The minimum is half of it.
+  max-election-timeout: 2000
+  # In seconds. The library has no threshold in entries.
+  snapshot-interval: 3600
+  batch-bytes: 524288
+  snapshot-chunk-bytes: 131072
+  pipeline: true
+  # Whether a write precedes each membership change.
+  barriers: true
+  # In milliseconds. Unless it is 0, the ports open before the node starts.
+  init-delay: 0
+  report-votes: false
+vary:
+  max-election-timeout: [1000]
+  snapshot-interval: [1, 3600]
+  batch-bytes: [128, 524288]
+  snapshot-chunk-bytes: [128, 131072]
+  pipeline: [true, true, false]
+  barriers: [true, false]
+  init-delay: [0, 1, 250]
+  report-votes: [true]
+tolerates: [membership-changes]
+verify:
+  - expect: valid
+  - {set: {reads: local}, expect: [stale-read, inconsistent-history]}

@@ -1,0 +1,7 @@
+module node
+
+go 1.19
+
+require labrys.invalid/labrys/labrys-go v0.1.0
+
+replace labrys.invalid/labrys/labrys-go => ../../sdk/go

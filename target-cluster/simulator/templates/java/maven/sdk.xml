@@ -1,8 +1,0 @@
-<dependency>
-  <groupId>dev.labrys</groupId>
-  <artifactId>labrys-sim</artifactId>
-  <version>vendored</version>
-  <scope>system</scope>
-  <systemPath>${labrys.sdk}</systemPath>
-  <optional>true</optional>
-</dependency>

@@ -1,7 +1,0 @@
-module node
-
-go 1.19
-
-require labrys.invalid/labrys/labrys-go v0.1.0
-
-replace labrys.invalid/labrys/labrys-go => ../../simulator/sdk/go
