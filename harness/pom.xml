@@ -127,7 +127,7 @@
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
-              <mainClass>dev.labrys.cli.Labrys</mainClass>
+              <mainClass>dev.labrys.harness.cli.Labrys</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
@@ -211,7 +211,7 @@
                   <classpathScope>test</classpathScope>
                   <!-- Resolves relative paths against the project root. -->
                   <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-                  <commandlineArgs>-XX:+UseSerialGC -cp %classpath dev.labrys.bench.Bench ${bench}</commandlineArgs>
+                  <commandlineArgs>-XX:+UseSerialGC -cp %classpath dev.labrys.harness.bench.Bench ${bench}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -74,7 +74,7 @@
             </goals>
             <configuration>
               <executable>${jdk.bin}java</executable>
-              <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath dev.labrys.system.file.Stub "${project.build.directory}/stub"</commandlineArgs>
+              <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath dev.labrys.harness.systemfile.Stub "${project.build.directory}/stub"</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -107,7 +107,7 @@
             </goals>
             <configuration>
               <executable>${jdk.bin}java</executable>
-              <commandlineArgs>-cp %classpath dev.labrys.cli.Labrys completion</commandlineArgs>
+              <commandlineArgs>-cp %classpath dev.labrys.harness.cli.Labrys completion</commandlineArgs>
               <outputFile>${project.build.directory}/share/bash-completion/completions/labrys</outputFile>
             </configuration>
           </execution>
@@ -119,7 +119,7 @@
             </goals>
             <configuration>
               <executable>${jdk.bin}java</executable>
-              <commandlineArgs>-cp %classpath dev.labrys.cli.Labrys manual</commandlineArgs>
+              <commandlineArgs>-cp %classpath dev.labrys.harness.cli.Labrys manual</commandlineArgs>
               <outputFile>${project.build.directory}/share/man/man1/labrys.1</outputFile>
             </configuration>
           </execution>

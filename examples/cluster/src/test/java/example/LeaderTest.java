@@ -1,7 +1,7 @@
 package example;
 
-import dev.labrys.junit.cluster.RaftCluster;
-import dev.labrys.junit.cluster.TestCluster;
+import dev.labrys.harness.junit.cluster.RaftCluster;
+import dev.labrys.harness.junit.cluster.TestCluster;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
 package example;
 
-import static dev.labrys.junit.Linearizability.assertLinearizable;
+import static dev.labrys.harness.junit.Linearizability.assertLinearizable;
 
 import dev.labrys.checker.model.Models;
+import dev.labrys.harness.junit.Clients;
 import dev.labrys.history.History;
 import dev.labrys.history.Value;
-import dev.labrys.junit.Clients;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 

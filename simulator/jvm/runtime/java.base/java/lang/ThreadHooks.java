@@ -1,6 +1,6 @@
 package java.lang;
 
-import dev.labrys.sim.os.Clock;
+import dev.labrys.simulator.os.Clock;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package java.net;
 
-import dev.labrys.sim.os.net.Network;
+import dev.labrys.simulator.os.net.Network;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Enumeration;

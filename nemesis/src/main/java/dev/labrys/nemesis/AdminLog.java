@@ -2,8 +2,8 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.record.Entry;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.Timed;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;

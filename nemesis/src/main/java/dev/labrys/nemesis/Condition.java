@@ -1,7 +1,7 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.record.node.Situation;
+import dev.labrys.history.record.node.Situation;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -3,7 +3,7 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.record.NodeStatus;
+import dev.labrys.history.record.NodeStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;

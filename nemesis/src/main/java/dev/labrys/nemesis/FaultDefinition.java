@@ -6,7 +6,7 @@ import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Release;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.labrys.nemesis;
 
-import dev.labrys.record.FaultPhase;
+import dev.labrys.history.record.FaultPhase;
 
 /// A phase transition of a fault that the nemesis injected or tried to inject.
 ///

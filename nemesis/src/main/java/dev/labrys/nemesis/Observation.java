@@ -1,7 +1,7 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.record.NodeStatus;
+import dev.labrys.history.record.NodeStatus;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Seed;
-import dev.labrys.record.RecordedFault;
+import dev.labrys.history.record.RecordedFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

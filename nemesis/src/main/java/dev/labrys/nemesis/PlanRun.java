@@ -2,7 +2,7 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.history.Seed;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
-import dev.labrys.record.Entry;
+import dev.labrys.history.record.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

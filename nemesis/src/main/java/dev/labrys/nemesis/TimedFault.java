@@ -2,7 +2,7 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.record.RecordedFault;
+import dev.labrys.history.record.RecordedFault;
 import java.util.List;
 import java.util.Optional;
 

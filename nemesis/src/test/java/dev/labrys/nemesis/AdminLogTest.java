@@ -3,10 +3,10 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
-import dev.labrys.record.Entry;
-import dev.labrys.sim.SimCluster;
-import dev.labrys.sim.SimTimeline;
-import dev.labrys.sim.Simulation;
+import dev.labrys.history.record.Entry;
+import dev.labrys.simulator.SimCluster;
+import dev.labrys.simulator.SimTimeline;
+import dev.labrys.simulator.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
-import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Observer;
+import dev.labrys.history.record.node.Envelope;
+import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Output;
-import dev.labrys.sim.SimCluster;
-import dev.labrys.sim.SimTimeline;
-import dev.labrys.sim.Simulation;
+import dev.labrys.simulator.SimCluster;
+import dev.labrys.simulator.SimTimeline;
+import dev.labrys.simulator.Simulation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

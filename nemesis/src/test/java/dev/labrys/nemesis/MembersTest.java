@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
-import dev.labrys.record.FaultPhase;
-import dev.labrys.sim.SimCluster;
-import dev.labrys.sim.SimTimeline;
-import dev.labrys.sim.Simulation;
+import dev.labrys.history.record.FaultPhase;
+import dev.labrys.simulator.SimCluster;
+import dev.labrys.simulator.SimTimeline;
+import dev.labrys.simulator.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,7 +10,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
-import dev.labrys.record.node.Situation;
+import dev.labrys.history.record.node.Situation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

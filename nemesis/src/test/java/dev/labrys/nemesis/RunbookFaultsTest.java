@@ -1,24 +1,24 @@
 package dev.labrys.nemesis;
 
-import static dev.labrys.record.FaultPhase.BEGINS;
-import static dev.labrys.record.FaultPhase.FAILED;
-import static dev.labrys.record.FaultPhase.HEALED;
-import static dev.labrys.record.FaultPhase.HEALING;
-import static dev.labrys.record.FaultPhase.IN_FORCE;
-import static dev.labrys.record.FaultPhase.MISSED;
+import static dev.labrys.history.record.FaultPhase.BEGINS;
+import static dev.labrys.history.record.FaultPhase.FAILED;
+import static dev.labrys.history.record.FaultPhase.HEALED;
+import static dev.labrys.history.record.FaultPhase.HEALING;
+import static dev.labrys.history.record.FaultPhase.IN_FORCE;
+import static dev.labrys.history.record.FaultPhase.MISSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.history.Seed;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
-import dev.labrys.record.NodeState;
-import dev.labrys.sim.SimCluster;
-import dev.labrys.sim.SimTimeline;
-import dev.labrys.sim.Simulation;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.simulator.SimCluster;
+import dev.labrys.simulator.SimTimeline;
+import dev.labrys.simulator.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

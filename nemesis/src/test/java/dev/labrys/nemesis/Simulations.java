@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
+import dev.labrys.history.record.node.Observer;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
-import dev.labrys.record.node.Observer;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Output;
-import dev.labrys.sim.Simulation;
+import dev.labrys.simulator.Simulation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;

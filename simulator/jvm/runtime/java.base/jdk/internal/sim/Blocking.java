@@ -1,11 +1,11 @@
 package jdk.internal.sim;
 
-import dev.labrys.sim.os.Clock;
-import dev.labrys.sim.os.Descriptor;
-import dev.labrys.sim.os.Errno;
-import dev.labrys.sim.os.file.Inode;
-import dev.labrys.sim.os.file.OpenFile;
-import dev.labrys.sim.os.net.Pollable;
+import dev.labrys.simulator.os.Clock;
+import dev.labrys.simulator.os.Descriptor;
+import dev.labrys.simulator.os.Errno;
+import dev.labrys.simulator.os.file.Inode;
+import dev.labrys.simulator.os.file.OpenFile;
+import dev.labrys.simulator.os.net.Pollable;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;

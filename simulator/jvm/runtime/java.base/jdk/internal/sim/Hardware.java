@@ -1,6 +1,6 @@
 package jdk.internal.sim;
 
-import dev.labrys.sim.os.Devices;
+import dev.labrys.simulator.os.Devices;
 
 /// What a [Machine] needs from the cluster simulator. The calls take effect in order, and the
 /// process may be killed between any two.

@@ -1,13 +1,13 @@
 package jdk.internal.sim;
 
-import dev.labrys.sim.os.Clock;
-import dev.labrys.sim.os.Descriptor;
-import dev.labrys.sim.os.Devices;
-import dev.labrys.sim.os.Errno;
-import dev.labrys.sim.os.Kernel;
-import dev.labrys.sim.os.SharedMemory;
-import dev.labrys.sim.os.file.Volume;
-import dev.labrys.sim.os.net.Network;
+import dev.labrys.simulator.os.Clock;
+import dev.labrys.simulator.os.Descriptor;
+import dev.labrys.simulator.os.Devices;
+import dev.labrys.simulator.os.Errno;
+import dev.labrys.simulator.os.Kernel;
+import dev.labrys.simulator.os.SharedMemory;
+import dev.labrys.simulator.os.file.Volume;
+import dev.labrys.simulator.os.net.Network;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.BindException;

@@ -1,6 +1,6 @@
 package jdk.internal.sim;
 
-import dev.labrys.sim.os.SharedMemory;
+import dev.labrys.simulator.os.SharedMemory;
 import java.util.BitSet;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.util.ArraysSupport;

@@ -1,6 +1,6 @@
 package jdk.internal.sim;
 
-import dev.labrys.sim.os.Clock;
+import dev.labrys.simulator.os.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

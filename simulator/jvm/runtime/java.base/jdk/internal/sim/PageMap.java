@@ -1,6 +1,6 @@
 package jdk.internal.sim;
 
-import dev.labrys.sim.os.file.Inode;
+import dev.labrys.simulator.os.file.Inode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.BitSet;

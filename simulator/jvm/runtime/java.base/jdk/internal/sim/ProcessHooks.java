@@ -2,7 +2,7 @@ package jdk.internal.sim;
 
 import static jdk.internal.sim.Hook.Kind.STATIC_FIELD;
 
-import dev.labrys.sim.os.Clock;
+import dev.labrys.simulator.os.Clock;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.foreign.Linker;

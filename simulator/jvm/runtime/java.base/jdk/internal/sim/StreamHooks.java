@@ -6,11 +6,11 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.labrys.sim.os.Errno;
-import dev.labrys.sim.os.SystemError;
-import dev.labrys.sim.os.file.Inode;
-import dev.labrys.sim.os.file.OpenFile;
-import dev.labrys.sim.os.file.Volume;
+import dev.labrys.simulator.os.Errno;
+import dev.labrys.simulator.os.SystemError;
+import dev.labrys.simulator.os.file.Inode;
+import dev.labrys.simulator.os.file.OpenFile;
+import dev.labrys.simulator.os.file.Volume;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;

@@ -1,11 +1,11 @@
 package sun.nio.ch;
 
-import dev.labrys.sim.os.Descriptor;
-import dev.labrys.sim.os.SharedMemory;
-import dev.labrys.sim.os.file.Inode;
-import dev.labrys.sim.os.file.OpenFile;
-import dev.labrys.sim.os.net.Pollable;
-import dev.labrys.sim.os.net.UdpSocket;
+import dev.labrys.simulator.os.Descriptor;
+import dev.labrys.simulator.os.SharedMemory;
+import dev.labrys.simulator.os.file.Inode;
+import dev.labrys.simulator.os.file.OpenFile;
+import dev.labrys.simulator.os.net.Pollable;
+import dev.labrys.simulator.os.net.UdpSocket;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.SyncFailedException;

@@ -1,12 +1,12 @@
 package sun.nio.ch;
 
-import dev.labrys.sim.os.net.Connection;
-import dev.labrys.sim.os.net.Endpoint;
-import dev.labrys.sim.os.net.Epoll;
-import dev.labrys.sim.os.net.EventCounter;
-import dev.labrys.sim.os.net.Pollable;
-import dev.labrys.sim.os.net.TcpSocket;
-import dev.labrys.sim.os.net.UdpSocket;
+import dev.labrys.simulator.os.net.Connection;
+import dev.labrys.simulator.os.net.Endpoint;
+import dev.labrys.simulator.os.net.Epoll;
+import dev.labrys.simulator.os.net.EventCounter;
+import dev.labrys.simulator.os.net.Pollable;
+import dev.labrys.simulator.os.net.TcpSocket;
+import dev.labrys.simulator.os.net.UdpSocket;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,10 +1,10 @@
 package sun.nio.fs;
 
-import dev.labrys.sim.os.Descriptor;
-import dev.labrys.sim.os.SystemError;
-import dev.labrys.sim.os.file.Inode;
-import dev.labrys.sim.os.file.OpenFile;
-import dev.labrys.sim.os.file.Volume;
+import dev.labrys.simulator.os.Descriptor;
+import dev.labrys.simulator.os.SystemError;
+import dev.labrys.simulator.os.file.Inode;
+import dev.labrys.simulator.os.file.OpenFile;
+import dev.labrys.simulator.os.file.Volume;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.labrys.cluster;
 
-import dev.labrys.record.NodeStatus;
+import dev.labrys.history.record.NodeStatus;
 import java.util.Optional;
 import java.util.SequencedMap;
 

@@ -1,11 +1,11 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.watch.NodeLog;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.NodeState;
-import dev.labrys.record.NodeStatus;
-import dev.labrys.record.UnexpectedExit;
-import dev.labrys.record.node.Situation;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.UnexpectedExit;
+import dev.labrys.history.record.node.Situation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.record.Guarantee;
+import dev.labrys.history.record.Guarantee;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.labrys.cluster;
 
-import dev.labrys.record.Milestone;
+import dev.labrys.history.record.Milestone;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,6 @@
 package dev.labrys.cluster;
 
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 
 /// A lifecycle action on a node.
 ///

@@ -1,6 +1,6 @@
 package dev.labrys.cluster;
 
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import java.util.Optional;
 
 /// The damage to the files of a node while it is down.

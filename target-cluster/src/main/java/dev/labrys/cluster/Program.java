@@ -1,8 +1,8 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.watch.Readiness;
-import dev.labrys.record.NodeStatus;
-import dev.labrys.record.ReplicaHash;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.ReplicaHash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

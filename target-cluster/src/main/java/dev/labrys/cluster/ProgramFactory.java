@@ -1,8 +1,8 @@
 package dev.labrys.cluster;
 
-import dev.labrys.sim.api.SimulatedSystem;
-/// The Java client of a system file with `driver: built-in`, which also launches and administers the nodes.
-/// It has no state, and receives valid values for all settings that are set or have a default.
+/// The Java client of a system file with `driver: built-in`, which also launches and administers
+/// the nodes. It has no state, and receives valid values for all settings that are set or have a
+/// default.
 public interface ProgramFactory {
   /// Returns the program that nodes run. Does not start it.
   ///
@@ -20,5 +20,4 @@ public interface ProgramFactory {
   default Settings resolve(Settings settings) {
     return settings;
   }
-
 }

@@ -2,7 +2,7 @@ package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

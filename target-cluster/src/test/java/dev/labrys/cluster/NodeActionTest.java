@@ -1,11 +1,11 @@
 package dev.labrys.cluster;
 
-import static dev.labrys.record.NodeState.PAUSED;
-import static dev.labrys.record.NodeState.RUNNING;
-import static dev.labrys.record.NodeState.STOPPED;
+import static dev.labrys.history.record.NodeState.PAUSED;
+import static dev.labrys.history.record.NodeState.RUNNING;
+import static dev.labrys.history.record.NodeState.STOPPED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

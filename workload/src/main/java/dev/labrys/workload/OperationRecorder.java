@@ -4,7 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.record.RunHistory;
+import dev.labrys.history.record.RunHistory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static dev.labrys.workload.Workload.LINEARIZABLE_BY_KEY;
 
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.record.Setup;
+import dev.labrys.history.record.Setup;
 import dev.labrys.workload.Workload.CheckerSpec;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.labrys.cluster.Links;
 import dev.labrys.nemesis.links.LinkProxy.Config;
 import dev.labrys.nemesis.links.LinkProxy.Stream;
 import dev.labrys.nemesis.links.ProxyServer.RejectedException;
-import dev.labrys.toxiproxy.Toxiproxy.Response;
+import dev.labrys.nemesis.toxiproxy.Toxiproxy.Response;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;

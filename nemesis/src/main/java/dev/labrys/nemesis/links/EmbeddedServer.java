@@ -6,8 +6,8 @@ import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.labrys.toxiproxy.Toxiproxy;
-import dev.labrys.toxiproxy.Toxiproxy.Response;
+import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.toxiproxy.Toxiproxy.Response;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

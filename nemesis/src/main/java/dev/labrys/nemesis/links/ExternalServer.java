@@ -2,7 +2,7 @@ package dev.labrys.nemesis.links;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.HttpProbe;
-import dev.labrys.toxiproxy.Toxiproxy.Response;
+import dev.labrys.nemesis.toxiproxy.Toxiproxy.Response;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.FileNotFoundException;

@@ -9,7 +9,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.toxiproxy.Toxiproxy;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashSet;

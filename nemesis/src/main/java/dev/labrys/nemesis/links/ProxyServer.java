@@ -1,6 +1,6 @@
 package dev.labrys.nemesis.links;
 
-import dev.labrys.toxiproxy.Toxiproxy.Response;
+import dev.labrys.nemesis.toxiproxy.Toxiproxy.Response;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.labrys.raft;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import java.util.List;
 
 /// An action that a [Replica] asks its shell (the code that performs its I/O) to carry out.

@@ -1,6 +1,6 @@
 package dev.labrys.raft;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import java.util.List;
 
 /// A message between servers. Every message carries the sender's term, and every reply identifies

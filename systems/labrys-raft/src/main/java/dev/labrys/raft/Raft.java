@@ -1,6 +1,6 @@
 package dev.labrys.raft;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.Message.AppendEntries;
 import dev.labrys.raft.Message.AppendRejected;
 import dev.labrys.raft.Message.Campaign;

@@ -1,6 +1,6 @@
 package dev.labrys.raft;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.Message.AppendEntries;
 import java.util.ArrayDeque;
 import java.util.List;

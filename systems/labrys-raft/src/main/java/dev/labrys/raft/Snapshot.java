@@ -1,6 +1,6 @@
 package dev.labrys.raft;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 
 /// The state that results from applying the log up to `last` (§7).
 ///

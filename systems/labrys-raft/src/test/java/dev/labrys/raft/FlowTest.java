@@ -6,7 +6,7 @@ import static dev.labrys.raft.ServerUnderTest.N3;
 import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.Effect.Respond;
 import dev.labrys.raft.Message.AppendAccepted;
 import dev.labrys.raft.Message.AppendEntries;

@@ -7,7 +7,7 @@ import static dev.labrys.raft.ServerUnderTest.N5;
 import static dev.labrys.raft.ServerUnderTest.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.Effect.Apply;
 import dev.labrys.raft.Effect.Persist;
 import dev.labrys.raft.Effect.SendImmediately;

@@ -1,6 +1,6 @@
 package dev.labrys.raft;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;

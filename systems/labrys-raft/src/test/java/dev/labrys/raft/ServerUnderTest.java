@@ -1,7 +1,7 @@
 package dev.labrys.raft;
 
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.wire.Bytes;
 import dev.labrys.raft.Message.AppendAccepted;
 import dev.labrys.raft.Message.AppendEntries;
 import dev.labrys.raft.Message.Campaign;

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each test asserts the correct behavior, so the bug tests fail and the controls pass. In most bug
-/// tests, entry 2 is still queued when the next request arrives. See docs/findings/ratis/queued-appends.md.
+/// tests, entry 2 is still queued when the next request arrives. See
+/// docs/findings/ratis/queued-appends.md.
 final class BugsTest {
   private Follower follower;
 

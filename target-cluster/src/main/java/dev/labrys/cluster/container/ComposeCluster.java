@@ -17,7 +17,7 @@ import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
-import dev.labrys.record.UnexpectedExit;
+import dev.labrys.history.record.UnexpectedExit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -1,8 +1,8 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.watch.NodeLog;
-import dev.labrys.record.NodeState;
-import dev.labrys.record.UnexpectedExit;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.UnexpectedExit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.labrys.cluster.NodeFiles.Whole;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -2,7 +2,7 @@ package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.machine.Suspension;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.running.ClusterFile.ShellCommand;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

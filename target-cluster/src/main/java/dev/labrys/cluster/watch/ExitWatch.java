@@ -1,6 +1,6 @@
 package dev.labrys.cluster.watch;
 
-import dev.labrys.record.UnexpectedExit;
+import dev.labrys.history.record.UnexpectedExit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

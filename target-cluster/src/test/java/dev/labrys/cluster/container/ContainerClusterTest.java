@@ -11,7 +11,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.HttpProbe;
 import dev.labrys.cluster.machine.ClusterOptions;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.machine.NodeProvision;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

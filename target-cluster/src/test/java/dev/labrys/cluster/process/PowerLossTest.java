@@ -7,7 +7,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.machine.NodeProvision;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

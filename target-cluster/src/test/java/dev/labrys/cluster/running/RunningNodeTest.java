@@ -8,7 +8,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.record.NodeState;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,11 +2,11 @@ package dev.labrys.checker.run;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.RecordedFault;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

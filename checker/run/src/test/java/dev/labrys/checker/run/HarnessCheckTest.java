@@ -3,9 +3,9 @@ package dev.labrys.checker.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

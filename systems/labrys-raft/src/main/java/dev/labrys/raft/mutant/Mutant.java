@@ -7,7 +7,7 @@ import static dev.labrys.raft.mutant.MutantReplica.with;
 import static dev.labrys.raft.mutant.MutantReplica.withStatefulRules;
 import static dev.labrys.raft.mutant.MutantReplica.withStored;
 
-import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.store.StateMachine;
 import dev.labrys.raft.ReplicaFactory;
 import dev.labrys.raft.Rules;
 import dev.labrys.raft.store.RaftVariant;

@@ -1,8 +1,8 @@
 package dev.labrys.raft.mutant;
 
-import dev.labrys.keyvalue.store.StateMachine;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
 import java.util.HashMap;

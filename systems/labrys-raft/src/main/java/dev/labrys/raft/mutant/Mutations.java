@@ -2,7 +2,7 @@ package dev.labrys.raft.mutant;
 
 import static dev.labrys.raft.mutant.MutantReplica.append;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;

@@ -1,7 +1,7 @@
 package dev.labrys.raft.mutant;
 
-import dev.labrys.keyvalue.store.StateMachine;
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
 import dev.labrys.raft.store.Sessions;

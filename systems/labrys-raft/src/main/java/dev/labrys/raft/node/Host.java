@@ -7,7 +7,7 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
-import dev.labrys.sim.ReplicaState;
+import dev.labrys.simulator.ReplicaState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

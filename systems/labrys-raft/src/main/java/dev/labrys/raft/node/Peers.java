@@ -1,6 +1,6 @@
 package dev.labrys.raft.node;
 
-import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.node.Connection.Frame;
 import dev.labrys.raft.sim.RaftAdapter;
 import dev.labrys.sdk.node.Input;

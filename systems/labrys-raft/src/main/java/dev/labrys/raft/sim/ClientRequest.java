@@ -1,12 +1,12 @@
 package dev.labrys.raft.sim;
 
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.Step;
-import dev.labrys.keyvalue.store.StepResult;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.store.Command;
+import dev.labrys.cluster.keyvalue.store.Datum;
+import dev.labrys.cluster.keyvalue.store.Query;
+import dev.labrys.cluster.keyvalue.store.Step;
+import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.SessionCommand;
 import dev.labrys.raft.store.SessionResponse;
 import dev.labrys.sdk.node.Output;

@@ -1,10 +1,10 @@
 package dev.labrys.raft.sim;
 
+import dev.labrys.cluster.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.store.Store;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.store.StateMachine;
-import dev.labrys.keyvalue.store.Store;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Effect;
@@ -34,7 +34,7 @@ import dev.labrys.raft.wire.Wire;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
-import dev.labrys.sim.SimRandom;
+import dev.labrys.simulator.SimRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.labrys.raft.sim;
 
 import dev.labrys.cluster.AsyncClient;
-import dev.labrys.sim.api.SimulatedSystem;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.sdk.node.Feature;
-import dev.labrys.sim.api.Nodes;
+import dev.labrys.simulator.api.Nodes;
+import dev.labrys.simulator.api.SimulatedSystem;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.labrys.raft.sim;
 
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Effect;
 import dev.labrys.raft.Entry;

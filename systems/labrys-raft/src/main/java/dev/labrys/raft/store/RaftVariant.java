@@ -1,6 +1,6 @@
 package dev.labrys.raft.store;
 
-import dev.labrys.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.store.StateMachine;
 import dev.labrys.raft.ReplicaFactory;
 import java.util.function.UnaryOperator;
 

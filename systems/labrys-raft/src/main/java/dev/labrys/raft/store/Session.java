@@ -1,6 +1,6 @@
 package dev.labrys.raft.store;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import java.util.TreeSet;
 
 /// The client side of a session, which numbers requests and tracks the unanswered ones.

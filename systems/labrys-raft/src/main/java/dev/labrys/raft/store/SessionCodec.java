@@ -1,9 +1,9 @@
 package dev.labrys.raft.store;
 
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
-import dev.labrys.keyvalue.wire.WireReader;
-import dev.labrys.keyvalue.wire.WireWriter;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.WireReader;
+import dev.labrys.cluster.keyvalue.wire.WireWriter;
 
 /// Encodes session commands and responses as one byte for type and version, followed by the fields.
 final class SessionCodec {

@@ -1,7 +1,7 @@
 package dev.labrys.raft.store;
 
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 
 /// A command to [Sessions].
 public sealed interface SessionCommand {

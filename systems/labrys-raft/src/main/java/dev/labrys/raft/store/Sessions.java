@@ -1,10 +1,10 @@
 package dev.labrys.raft.store;
 
-import dev.labrys.keyvalue.store.StateMachine;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
-import dev.labrys.keyvalue.wire.WireReader;
-import dev.labrys.keyvalue.wire.WireWriter;
+import dev.labrys.cluster.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.WireReader;
+import dev.labrys.cluster.keyvalue.wire.WireWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package dev.labrys.raft.wire;
 
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
-import dev.labrys.keyvalue.wire.WireReader;
-import dev.labrys.keyvalue.wire.WireWriter;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.WireReader;
+import dev.labrys.cluster.keyvalue.wire.WireWriter;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.HardState;

@@ -2,9 +2,9 @@ package dev.labrys.raft.wire;
 
 import static dev.labrys.raft.wire.WireParts.natural;
 
-import dev.labrys.keyvalue.wire.WireFormatException;
-import dev.labrys.keyvalue.wire.WireReader;
-import dev.labrys.keyvalue.wire.WireWriter;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.wire.WireReader;
+import dev.labrys.cluster.keyvalue.wire.WireWriter;
 import dev.labrys.raft.Entry;
 import dev.labrys.raft.LogPosition;
 import dev.labrys.raft.Message;

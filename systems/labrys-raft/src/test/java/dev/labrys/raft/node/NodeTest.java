@@ -3,8 +3,8 @@ package dev.labrys.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.keyvalue.NotDoneException;
-import dev.labrys.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.cluster.keyvalue.line.LineConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.labrys.raft.node;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.FreePorts;
-import dev.labrys.keyvalue.line.LineConnection;
-import dev.labrys.keyvalue.line.LineStatus;
-import dev.labrys.record.NodeStatus;
-import dev.labrys.system.raft.RaftProgram;
+import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.line.LineStatus;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.raft.system.RaftProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.labrys.raft.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.keyvalue.store.Command;
+import dev.labrys.cluster.keyvalue.store.Datum;
+import dev.labrys.cluster.keyvalue.store.Store;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Store;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -3,7 +3,7 @@ package dev.labrys.raft.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import org.junit.jupiter.api.Test;
 
 final class SessionTest {

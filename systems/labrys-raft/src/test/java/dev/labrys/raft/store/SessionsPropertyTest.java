@@ -5,10 +5,10 @@ import static dev.labrys.raft.store.SessionResponse.Reason.EXPIRED;
 import static dev.labrys.raft.store.SessionResponse.Reason.TOO_MANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.store.StateMachine;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

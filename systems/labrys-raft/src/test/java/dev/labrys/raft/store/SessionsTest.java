@@ -2,14 +2,14 @@ package dev.labrys.raft.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.keyvalue.store.Command;
-import dev.labrys.keyvalue.store.Datum;
-import dev.labrys.keyvalue.store.Query;
-import dev.labrys.keyvalue.store.StateMachine;
-import dev.labrys.keyvalue.store.StepResult;
-import dev.labrys.keyvalue.store.Store;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
+import dev.labrys.cluster.keyvalue.store.Command;
+import dev.labrys.cluster.keyvalue.store.Datum;
+import dev.labrys.cluster.keyvalue.store.Query;
+import dev.labrys.cluster.keyvalue.store.StateMachine;
+import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.store.Store;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import org.junit.jupiter.api.Test;
 
 final class SessionsTest {

@@ -1,6 +1,6 @@
 package dev.labrys.raft.wire;
 
-import dev.labrys.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Entry;

@@ -3,9 +3,9 @@ package dev.labrys.raft.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.cluster.keyvalue.wire.Bytes;
+import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.history.Seed;
-import dev.labrys.keyvalue.wire.Bytes;
-import dev.labrys.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.Configuration;
 import dev.labrys.raft.Content;
 import dev.labrys.raft.Entry;

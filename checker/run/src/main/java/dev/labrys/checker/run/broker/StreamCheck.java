@@ -4,7 +4,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import dev.labrys.record.RunRecord;
+import dev.labrys.history.record.RunRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

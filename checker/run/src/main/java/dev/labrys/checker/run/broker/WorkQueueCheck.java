@@ -3,7 +3,7 @@ package dev.labrys.checker.run.broker;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import dev.labrys.record.RunRecord;
+import dev.labrys.history.record.RunRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.consistency;
 
 import dev.labrys.history.Operation;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Timed;
 
 /// An acknowledged write of which the audit found neither the value nor a later one.
 ///

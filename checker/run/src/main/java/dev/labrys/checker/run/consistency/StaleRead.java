@@ -3,7 +3,7 @@ package dev.labrys.checker.run.consistency;
 import dev.labrys.checker.Verdict;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Timed;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;

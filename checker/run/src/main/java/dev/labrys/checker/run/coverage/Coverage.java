@@ -1,13 +1,13 @@
 package dev.labrys.checker.run.coverage;
 
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.Guarantee;
-import dev.labrys.record.Milestone;
-import dev.labrys.record.NodePeriod;
-import dev.labrys.record.RecordedFault;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.node.Situation;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.NodePeriod;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.node.Situation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.coverage;
 
-import dev.labrys.record.Entry;
-import dev.labrys.record.RunEvents;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -2,12 +2,12 @@ package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.history.Operation;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.OperationEffects;
-import dev.labrys.record.RecordedFault;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.RunRecord;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.RunRecord;
 import dev.labrys.sdk.node.Feature;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.labrys.checker.run.coverage;
 
 import dev.labrys.history.Operation;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.Guarantee;
-import dev.labrys.record.OperationEffects;
-import dev.labrys.record.RecordedFault;
-import dev.labrys.record.RunRecord;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

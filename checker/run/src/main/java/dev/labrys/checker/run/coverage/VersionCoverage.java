@@ -2,9 +2,9 @@ package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.record.Entry;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.crash;
 
-import dev.labrys.record.Shortage;
+import dev.labrys.history.record.Shortage;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

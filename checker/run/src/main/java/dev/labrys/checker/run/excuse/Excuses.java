@@ -1,19 +1,19 @@
 package dev.labrys.checker.run.excuse;
 
-import static dev.labrys.record.FaultEffect.CORRUPTS_DATA;
-import static dev.labrys.record.FaultEffect.FAILS_WRITES;
-import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
-import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
-import static dev.labrys.record.RecordedFault.NEVER;
+import static dev.labrys.history.record.FaultEffect.CORRUPTS_DATA;
+import static dev.labrys.history.record.FaultEffect.FAILS_WRITES;
+import static dev.labrys.history.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.history.record.FaultEffect.LOSES_UNSYNCED_DATA;
+import static dev.labrys.history.record.RecordedFault.NEVER;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.Guarantee;
-import dev.labrys.record.RecordedFault;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.record.NodeStatus;
+import dev.labrys.history.record.NodeStatus;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.record.Entry;
-import dev.labrys.record.Guarantee;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.labrys.checker.run.liveness;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.record.Entry;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.RunRecord;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.RunRecord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package dev.labrys.checker.run.liveness;
 
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.record.Entry;
-import dev.labrys.record.OperationEffects;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import java.util.HashMap;
 import java.util.Map;
 

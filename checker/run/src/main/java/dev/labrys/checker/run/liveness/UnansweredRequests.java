@@ -3,11 +3,11 @@ package dev.labrys.checker.run.liveness;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Excuses;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.RecordedFault;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import java.util.List;
 import java.util.Optional;
 

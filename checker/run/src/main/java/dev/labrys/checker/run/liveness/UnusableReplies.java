@@ -3,10 +3,10 @@ package dev.labrys.checker.run.liveness;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Interval;
-import dev.labrys.record.Entry;
-import dev.labrys.record.RunHistory;
-import dev.labrys.record.RunRecord;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunHistory;
+import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.raft;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.record.node.ViolationException;
+import dev.labrys.history.record.node.ViolationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.node.AdapterException;
-import dev.labrys.record.node.Envelope;
-import dev.labrys.record.node.Observer;
-import dev.labrys.record.node.ViolationException;
+import dev.labrys.history.record.node.AdapterException;
+import dev.labrys.history.record.node.Envelope;
+import dev.labrys.history.record.node.Observer;
+import dev.labrys.history.record.node.ViolationException;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;

@@ -1,18 +1,18 @@
 package dev.labrys.checker.run.raft;
 
-import static dev.labrys.record.FaultEffect.CHANGES_MEMBERSHIP;
-import static dev.labrys.record.FaultEffect.DELAYS_WRITES;
-import static dev.labrys.record.FaultEffect.FAILS_WRITES;
-import static dev.labrys.record.FaultEffect.MAY_RESTART_PROCESS;
-import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+import static dev.labrys.history.record.FaultEffect.CHANGES_MEMBERSHIP;
+import static dev.labrys.history.record.FaultEffect.DELAYS_WRITES;
+import static dev.labrys.history.record.FaultEffect.FAILS_WRITES;
+import static dev.labrys.history.record.FaultEffect.MAY_RESTART_PROCESS;
+import static dev.labrys.history.record.FaultEffect.STOPS_PROCESS;
 
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.NodeState;
-import dev.labrys.record.NodeStatus;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.Timed;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.Entry;
-import dev.labrys.record.RunEvents;
-import dev.labrys.record.node.ViolationException;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.node.ViolationException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;

@@ -6,8 +6,8 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.record.RunHistory;
-import dev.labrys.record.Setup;
+import dev.labrys.history.record.RunHistory;
+import dev.labrys.history.record.Setup;
 import java.util.List;
 import java.util.Map;
 

@@ -6,7 +6,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

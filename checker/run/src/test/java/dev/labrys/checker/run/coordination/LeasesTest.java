@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.FaultEffect;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

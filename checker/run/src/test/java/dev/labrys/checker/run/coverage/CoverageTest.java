@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
-import dev.labrys.record.Milestone;
-import dev.labrys.record.Setup;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
+import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.Setup;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,22 +1,22 @@
 package dev.labrys.checker.run.crash;
 
-import static dev.labrys.record.FaultEffect.CORRUPTS_DATA;
-import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
-import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
-import static dev.labrys.record.FaultEffect.MAY_DEPOSE_LEADER;
-import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+import static dev.labrys.history.record.FaultEffect.CORRUPTS_DATA;
+import static dev.labrys.history.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.history.record.FaultEffect.LOSES_UNSYNCED_DATA;
+import static dev.labrys.history.record.FaultEffect.MAY_DEPOSE_LEADER;
+import static dev.labrys.history.record.FaultEffect.STOPS_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
-import dev.labrys.record.Timed;
-import dev.labrys.record.UnexpectedExit;
-import dev.labrys.record.node.Limit;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
+import dev.labrys.history.record.Timed;
+import dev.labrys.history.record.UnexpectedExit;
+import dev.labrys.history.record.node.Limit;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;

@@ -1,18 +1,18 @@
 package dev.labrys.checker.run.crash;
 
-import static dev.labrys.record.FaultEffect.FAILS_WRITES;
-import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
-import static dev.labrys.record.FaultEffect.LOSES_UNSYNCED_DATA;
-import static dev.labrys.record.FaultEffect.MAY_RESTART_PROCESS;
-import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+import static dev.labrys.history.record.FaultEffect.FAILS_WRITES;
+import static dev.labrys.history.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.history.record.FaultEffect.LOSES_UNSYNCED_DATA;
+import static dev.labrys.history.record.FaultEffect.MAY_RESTART_PROCESS;
+import static dev.labrys.history.record.FaultEffect.STOPS_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

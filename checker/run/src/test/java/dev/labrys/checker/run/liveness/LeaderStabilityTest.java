@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultDescription;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultDescription;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

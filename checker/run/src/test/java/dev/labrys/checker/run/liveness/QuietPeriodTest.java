@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.record.Entry;
+import dev.labrys.history.record.Entry;
 import org.junit.jupiter.api.Test;
 
 /// Tests a load of 30 s whose quiet period lasts at least 6 s.

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.Guarantee;
-import dev.labrys.record.NodeState;
-import dev.labrys.record.NodeStatus;
-import dev.labrys.record.Setup;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Setup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

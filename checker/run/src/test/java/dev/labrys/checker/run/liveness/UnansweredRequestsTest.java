@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

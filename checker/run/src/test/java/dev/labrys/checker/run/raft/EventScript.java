@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.record.node.Envelope;
+import dev.labrys.history.record.node.Envelope;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.record.node.ViolationException;
+import dev.labrys.history.record.node.ViolationException;
 import dev.labrys.sdk.node.Feature;
 import java.util.EnumSet;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.node.ViolationException;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.node.ViolationException;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Output;

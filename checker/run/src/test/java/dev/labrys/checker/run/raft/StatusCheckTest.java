@@ -1,18 +1,18 @@
 package dev.labrys.checker.run.raft;
 
-import static dev.labrys.record.FaultEffect.CORRUPTS_DATA;
-import static dev.labrys.record.FaultEffect.LOSES_DURABLE_DATA;
-import static dev.labrys.record.FaultEffect.STOPS_PROCESS;
+import static dev.labrys.history.record.FaultEffect.CORRUPTS_DATA;
+import static dev.labrys.history.record.FaultEffect.LOSES_DURABLE_DATA;
+import static dev.labrys.history.record.FaultEffect.STOPS_PROCESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.record.Entry;
-import dev.labrys.record.FaultEffect;
-import dev.labrys.record.FaultPhase;
-import dev.labrys.record.NodeState;
-import dev.labrys.record.NodeStatus;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.FaultPhase;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.NodeStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,0 +1,5 @@
+/// JUnit assertions for histories.
+@NullMarked
+package dev.labrys.harness.junit;
+
+import org.jspecify.annotations.NullMarked;

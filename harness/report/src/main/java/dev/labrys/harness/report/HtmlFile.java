@@ -1,0 +1,153 @@
+package dev.labrys.harness.report;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+
+/// A self-contained HTML file, generated from a template.
+///
+/// Data from a run can never execute in the page: text is escaped, data is embedded as inert JSON,
+/// the script only writes text nodes, and the content security policy blocks all other scripts and
+/// all network requests.
+///
+/// @param template the name of the template resource
+/// @param styles the style sheet resources, in cascade order
+/// @param scripts the script resources, in dependency order
+record HtmlFile(String template, List<String> styles, List<String> scripts) {
+  /// Data up to this size is embedded as plain JSON. Larger data is compressed.
+  private static final int PLAIN_LIMIT = 1 << 18;
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z]+)}}");
+
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+  HtmlFile {
+    styles = List.copyOf(styles);
+    scripts = List.copyOf(scripts);
+  }
+
+  /// Writes a JSON value.
+  @FunctionalInterface
+  interface JsonSource {
+    void write(JsonGenerator json) throws IOException;
+  }
+
+  /// Writes the file as UTF-8, without closing `out`.
+  ///
+  /// @param slots the values of the template's slots, except its style, script and policy
+  void write(Map<String, String> slots, OutputStream out) throws IOException {
+    String script = script();
+    String style = style();
+    Map<String, String> all = new HashMap<>(slots);
+    all.put("script", script);
+    all.put("style", style);
+    all.put("policy", policy(script, style));
+    out.write(fill(resource(template), all).getBytes(StandardCharsets.UTF_8));
+    out.flush();
+  }
+
+  /// Fills in the slots of a template. Substitution is single-pass, so inserted text is never
+  /// scanned for slots.
+  static String fill(String template, Map<String, String> slots) {
+    Matcher slot = PLACEHOLDER.matcher(template);
+    StringBuilder page = new StringBuilder(template.length());
+    int last = 0;
+    while (slot.find()) {
+      String content = slots.get(slot.group(1));
+      if (content == null) {
+        throw new IllegalStateException("the template has an unknown slot: " + slot.group());
+      }
+      page.append(template, last, slot.start()).append(content);
+      last = slot.end();
+    }
+    return page.append(template, last, template.length()).toString();
+  }
+
+  /// Returns an inert element that holds JSON.
+  static String data(String id, JsonSource source) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+      source.write(json);
+    }
+    byte[] data = bytes.toByteArray();
+    boolean isPlain = data.length <= PLAIN_LIMIT;
+    return "<script type=\"application/json\" id=\"%s\" data-encoding=\"%s\">%s</script>\n"
+        .formatted(
+            id, isPlain ? "plain" : "gzip", isPlain ? escapeForScript(data) : compress(data));
+  }
+
+  /// Escapes JSON so that it cannot close the enclosing script element.
+  private static String escapeForScript(byte[] json) {
+    return new String(json, StandardCharsets.UTF_8)
+        .replace("<", "\\u003c")
+        .replace(">", "\\u003e")
+        .replace("&", "\\u0026");
+  }
+
+  private static String compress(byte[] json) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
+      gzip.write(json);
+    }
+    return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  private String script() throws IOException {
+    StringBuilder script = new StringBuilder("\n(() => {\n\"use strict\";\n");
+    for (String name : scripts) {
+      script.append(resource(name)).append('\n');
+    }
+    return script.append("})();\n").toString();
+  }
+
+  private String style() throws IOException {
+    StringBuilder style = new StringBuilder();
+    for (String name : styles) {
+      style.append('\n').append(resource(name));
+    }
+    return style.toString();
+  }
+
+  private static String policy(String script, String style) {
+    return "default-src 'none'; script-src "
+        + hash(script)
+        + "; style-src "
+        + hash(style)
+        + "; img-src data:; base-uri 'none'; form-action 'none';"
+        + " require-trusted-types-for 'script'; trusted-types 'none'";
+  }
+
+  private static String hash(String content) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));
+      return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+
+  static String resource(String name) throws IOException {
+    try (InputStream in = HtmlFile.class.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException("missing report resource: " + name);
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

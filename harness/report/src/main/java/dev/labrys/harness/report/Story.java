@@ -1,0 +1,155 @@
+package dev.labrys.harness.report;
+
+import dev.labrys.checker.result.Violation;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The few steps of a run that led to a violation, with the state of all nodes after each.
+///
+/// Nodes are numbered from 1. Text may come from nodes, and is untrusted.
+///
+/// @param rule the rule that was violated, as a sentence
+/// @param indexes the log indexes that are shown, in ascending order; empty if logs are not known
+/// @param steps the steps in order, including the [context][Kind#isContext] around them
+/// @param notes further observations, such as the errors that clients got
+public record Story(
+    Violation violation,
+    String rule,
+    List<Long> indexes,
+    List<Step> steps,
+    List<Message> messages,
+    List<String> notes) {
+  public Story {
+    indexes = List.copyOf(indexes);
+    steps = List.copyOf(steps);
+    messages = List.copyOf(messages);
+    notes = List.copyOf(notes);
+  }
+
+  /// The role of a step in the story.
+  public enum Kind {
+    /// An event that the violation depends on.
+    EVENT,
+    FAULT,
+    /// A part of the cycle in which a cluster is stuck.
+    REPEATED,
+
+    /// The step that proves the violation.
+    VIOLATION,
+    /// Another event near a step.
+    CONTEXT,
+    /// A line that a node printed near a step.
+    OUTPUT;
+
+    /// Returns whether such steps are shown only on request.
+    public boolean isContext() {
+      return this == CONTEXT || this == OUTPUT;
+    }
+  }
+
+  /// One step.
+  ///
+  /// @param order its position among all events of the run, to which messages refer
+  /// @param node the node that acts; 0 if there is no single one
+  /// @param details source locations and message contents
+  /// @param input its position among the inputs of all nodes, from 1; 0 if no node handles one
+  /// @param log what the node has logged at that time
+  /// @param omitted the number of messages that were delivered since the previous step
+  /// @param replicas the state of each node after the step
+  public record Step(
+      long nanos,
+      long order,
+      int node,
+      Kind kind,
+      String text,
+      List<String> details,
+      long input,
+      List<String> log,
+      long omitted,
+      List<Replica> replicas) {}
+
+  /// The state of a node. Numbers are negative if they are not known.
+  ///
+  /// @param role a role of Raft, `down`, `paused`, or empty if it is not known
+  /// @param vote the node that it voted for in its term, or 0 for none
+  /// @param voters its configuration; empty unless it differs from the initial one on some node
+  /// @param log the term of the entry at each of the story's indexes, [#ABSENT] or [#COMPACTED]
+  public record Replica(
+      String role,
+      long term,
+      int vote,
+      long commit,
+      long applied,
+      long durable,
+      long last,
+      String voters,
+      List<Long> log) {
+    public static final long ABSENT = -1;
+    public static final long COMPACTED = -2;
+
+    /// Returns everything but the log: `leader, term 2, commit 5`.
+    public String describe() {
+      return Stream.of(
+              role,
+              ifKnown("term ", term),
+              vote == 0 ? "no vote" : ifKnown("voted n", vote),
+              ifKnown("last ", last),
+              durable < last ? ifKnown("durable ", durable) : "",
+              ifKnown("commit ", commit),
+              ifKnown("applied ", applied),
+              voters)
+          .filter(part -> !part.isEmpty())
+          .collect(Collectors.joining(", "));
+    }
+
+    private static String ifKnown(String label, long number) {
+      return number < 0 ? "" : label + number;
+    }
+  }
+
+  /// One delivery of a message.
+  ///
+  /// @param sent the [order][Step#order] of the event that sent it
+  /// @param received the order of the event that received it, [#LOST] or [#IN_FLIGHT]
+  /// @param details its times, fields and source location
+  /// @param isContext whether it is shown only on request
+  public record Message(
+      int from,
+      int to,
+      long sent,
+      long received,
+      String label,
+      List<String> details,
+      boolean isContext) {
+    public static final long LOST = -1;
+    public static final long IN_FLIGHT = -2;
+  }
+
+  /// Returns a story without steps, for a violation whose run could not be repeated.
+  public static Story of(Violation violation) {
+    return new Story(violation, "", List.of(), List.of(), List.of(), List.of());
+  }
+
+  /// Returns this story with further notes.
+  public Story withNotes(List<String> added) {
+    return new Story(
+        violation,
+        rule,
+        indexes,
+        steps,
+        messages,
+        Stream.concat(notes.stream(), added.stream()).toList());
+  }
+
+  /// Returns this story without its context, which is most of its size.
+  public Story withoutContext() {
+    return new Story(
+        violation,
+        rule,
+        indexes,
+        steps.stream().filter(step -> !step.kind().isContext()).toList(),
+        messages.stream().filter(message -> !message.isContext()).toList(),
+        notes);
+  }
+}

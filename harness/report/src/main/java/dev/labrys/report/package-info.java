@@ -1,5 +1,0 @@
-/// Renders verdicts and runs as text, JSON and self-contained HTML reports.
-@NullMarked
-package dev.labrys.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// `labrys systems new`: creates a system from a template, and connects it to the project around
-/// it.
-@NullMarked
-package dev.labrys.cli.scaffold;
-
-import org.jspecify.annotations.NullMarked;

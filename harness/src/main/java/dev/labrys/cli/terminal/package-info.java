@@ -1,5 +1,0 @@
-/// Terminal output, argument converters and exit codes, shared by all commands.
-@NullMarked
-package dev.labrys.cli.terminal;
-
-import org.jspecify.annotations.NullMarked;

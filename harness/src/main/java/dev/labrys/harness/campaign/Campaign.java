@@ -1,0 +1,237 @@
+package dev.labrys.harness.campaign;
+
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Seconds;
+import dev.labrys.history.record.Guarantee;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Performs runs on one cluster, and adds up their results. Thread-safe.
+public final class Campaign {
+  private static final int MAX_PROBLEMS = 5;
+
+  /// The number of real runs whose folders are kept for each finding.
+  private static final int MAX_FOLDERS = 5;
+
+  /// A simulated run that the deadline cuts short may be stuck if it has taken this long, and this
+  /// many times as long as any that finished.
+  private static final long MIN_STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final int STUCK_FACTOR = 10;
+
+  private final RunExecutor executor;
+  private final AtomicLong slowestRunNanos = new AtomicLong();
+
+  /// The first runs of each finding.
+  private final Map<Finding.Key, List<Experiment>> examples = new HashMap<>();
+
+  /// The first run of each reason for having no verdict.
+  private final Map<Undecided.Key, Experiment> undecidedExamples = new HashMap<>();
+
+  private Tally tally;
+  private int consecutiveFailures;
+
+  /// Receives each new finding when it is first found.
+  @FunctionalInterface
+  public interface Listener {
+    void found(Finding finding) throws IOException;
+  }
+
+  /// The result of one run.
+  ///
+  /// @param experiment empty if it failed to execute
+  record Result(Tally tally, Optional<Experiment> experiment) {
+    /// That of a run that was cut short.
+    static final Result NONE = new Result(Tally.EMPTY, Optional.empty());
+  }
+
+  public Campaign(RunExecutor executor) {
+    this(executor, Tally.EMPTY);
+  }
+
+  /// Resumes a campaign with its results so far.
+  public Campaign(RunExecutor executor, Tally earlier) {
+    this.executor = executor;
+    this.tally = earlier;
+  }
+
+  /// Performs `runs` until they or the budget are exhausted, and returns all results so far.
+  public Tally perform(Iterator<PlannedRun> runs, Budget budget) throws IOException {
+    return perform(runs, budget, _ -> {});
+  }
+
+  /// Performs `runs`, which concurrent calls may share, and reports new findings meanwhile.
+  ///
+  /// @param listener is called on this thread
+  public Tally perform(Iterator<PlannedRun> runs, Budget budget, Listener listener)
+      throws IOException {
+    new Batch(this, runs, budget).perform(listener);
+    return tally();
+  }
+
+  public synchronized Tally tally() {
+    return tally;
+  }
+
+  /// Returns the results so far, for a [Monitor].
+  public synchronized String status() {
+    return "%s, findings: %d"
+        .formatted(CheckResult.count(tally.runs(), "run"), tally.found().size());
+  }
+
+  /// Returns whether so many runs have failed to execute that further ones are pointless.
+  public synchronized boolean isAborted() {
+    return tally.problems().size() >= MAX_PROBLEMS || consecutiveFailures >= MAX_PROBLEMS;
+  }
+
+  /// Returns the first runs that showed a finding.
+  public synchronized List<Experiment> examples(Finding finding) {
+    return List.copyOf(examples.getOrDefault(finding.key(), List.of()));
+  }
+
+  /// Adds a run in which an earlier campaign saw a finding of this one.
+  public synchronized void addExample(Finding finding, Experiment experiment) {
+    examples.computeIfAbsent(finding.key(), _ -> new ArrayList<>()).add(experiment);
+  }
+
+  synchronized Optional<Experiment> example(Undecided runs) {
+    return Optional.ofNullable(undecidedExamples.get(runs.key()));
+  }
+
+  RunExecutor executor() {
+    return executor;
+  }
+
+  synchronized Optional<PlannedRun> next(Iterator<PlannedRun> runs) {
+    return runs.hasNext() ? Optional.of(runs.next()) : Optional.empty();
+  }
+
+  /// Performs one run. If the deadline cuts it short, only what it has proven counts.
+  Result execute(PlannedRun run, Worker worker, Deadline deadline) {
+    long start = System.nanoTime();
+    try {
+      Experiment experiment = run.experiment().get();
+      Optional<Worker.Reply> reply = worker.perform(run.id(), experiment).filter(this::isFamiliar);
+      if (reply.isPresent()) {
+        slowestRunNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
+        return new Result(reply.get().tally(), Optional.of(experiment));
+      }
+      long childStart = System.nanoTime();
+      RunResult runResult = executor.perform(experiment, deadline, _ -> true);
+      slowestRunNanos.accumulateAndGet(System.nanoTime() - childStart, Math::max);
+      Tally result = Tally.of(run.id(), experiment, runResult, executor.triage());
+      if (!deadline.isOver()) {
+        worker.calibrate(run.id(), experiment, result);
+      }
+      // A simulated run that is cut short throws instead.
+      if (!executor.has(Guarantee.VIRTUAL_TIME)
+          && deadline.isOver()
+          && result.findings().isEmpty()
+          && CampaignOutcome.obstacles(result).passes()) {
+        executor.discard(experiment);
+        return Result.NONE;
+      }
+      return new Result(result, Optional.of(experiment));
+    } catch (CancellationException _) {
+      return cutShort(run.id(), System.nanoTime() - start);
+    } catch (IOException e) {
+      return failure(
+          Tally.ofFailure(
+              run.id(), executor.has(Guarantee.VIRTUAL_TIME), String.valueOf(e.getMessage())),
+          deadline);
+    } catch (RuntimeException | Error e) {
+      return failure(Tally.EMPTY.withProblem(run.id() + ": " + e), deadline);
+    }
+  }
+
+  /// Returns whether a worker's run shows nothing for the first time. Otherwise it is repeated in
+  /// the way in which users will replay it.
+  private synchronized boolean isFamiliar(Worker.Reply reply) {
+    return reply.tally().findings().stream().map(Finding::key).allMatch(examples::containsKey)
+        && reply.tally().undecided().stream()
+            .map(Undecided::key)
+            .allMatch(undecidedExamples::containsKey)
+        && executor.warnings().containsAll(reply.warnings());
+  }
+
+  /// Stopping a real run can make it fail, and so can an interrupt, which reaches child processes
+  /// too.
+  private Result failure(Tally result, Deadline deadline) {
+    boolean isStopped =
+        executor.has(Guarantee.VIRTUAL_TIME) ? deadline.isInterrupted() : deadline.isOver();
+    return isStopped ? Result.NONE : new Result(result, Optional.empty());
+  }
+
+  /// Keeps a run that would never end from disappearing at the deadline.
+  Result cutShort(RunId run, long nanos) {
+    long slowest = slowestRunNanos.get();
+    if (slowest == 0 || nanos < Math.max(MIN_STUCK_NANOS, STUCK_FACTOR * slowest)) {
+      return Result.NONE;
+    }
+    String reason =
+        "it may be stuck: it was stopped after %s, and no finished run took more than %s"
+            .formatted(Seconds.format(nanos, 1), Seconds.format(slowest, 1));
+    return new Result(Tally.ofFailure(run, true, reason), Optional.empty());
+  }
+
+  /// Adds a result, and returns the new findings that no earlier run has shown.
+  synchronized List<Finding> add(Result result) {
+    List<Finding.Key> seen = tally.findings().stream().map(Finding::key).toList();
+    tally = tally.plus(result.tally());
+    if (result.experiment().isPresent()) {
+      consecutiveFailures = 0;
+      remember(result.experiment().get(), result.tally());
+    } else if (result.tally().runs() > 0 && ++consecutiveFailures == MAX_PROBLEMS) {
+      tally =
+          tally.withProblem(
+              "aborted after %d consecutive failed runs: %s"
+                  .formatted(MAX_PROBLEMS, result.tally().undecided().getFirst().reason()));
+    }
+    return result.tally().found().stream().filter(each -> !seen.contains(each.key())).toList();
+  }
+
+  /// Keeps a run if it is one of the first with its result.
+  private void remember(Experiment experiment, Tally result) {
+    boolean needsFolder = false;
+    for (Finding finding : result.findings()) {
+      List<Experiment> first = examples.computeIfAbsent(finding.key(), _ -> new ArrayList<>());
+      needsFolder |= first.size() < MAX_FOLDERS;
+      if (first.size() <= RunFolder.MAX_OTHERS) {
+        first.add(experiment);
+      }
+    }
+    for (Undecided reason : result.undecided()) {
+      needsFolder |= undecidedExamples.putIfAbsent(reason.key(), experiment) == null;
+    }
+    try {
+      if (!needsFolder) {
+        executor.discard(experiment);
+      }
+    } catch (IOException e) {
+      tally = tally.withProblem("cannot delete a run: " + e.getMessage());
+    }
+  }
+
+  synchronized void attach(Finding finding, Finding.Saved saved) {
+    tally =
+        tally.map(each -> each.key().equals(finding.key()) ? each.with(saved) : each, each -> each);
+  }
+
+  synchronized void attach(Undecided runs, RunFolder saved) {
+    tally =
+        tally.map(
+            each -> each,
+            each -> each.key().equals(runs.key()) ? each.savedAs(Optional.of(saved.name())) : each);
+  }
+}

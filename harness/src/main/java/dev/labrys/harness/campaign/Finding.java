@@ -1,0 +1,176 @@
+package dev.labrys.harness.campaign;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.harness.experiment.spec.Circumstances;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.KnownFinding;
+import dev.labrys.harness.experiment.spec.KnownFindings;
+import dev.labrys.harness.experiment.story.SourceLines;
+import dev.labrys.harness.report.Story;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.simulator.api.SimulatedSystem;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The like violations of many runs.
+///
+/// @param id the [name][KnownFindings#id] by which it is accepted, and recognized in later nights
+/// @param violation that of the first run
+/// @param runs the number of runs that showed them
+/// @param groups the [groups][RunId#group] of those runs
+/// @param circumstances what those runs have in common
+/// @param saved the first run, once it is saved
+public record Finding(
+    String id,
+    Labels labels,
+    Violation violation,
+    long runs,
+    RunId firstRun,
+    List<String> groups,
+    Circumstances circumstances,
+    Optional<Saved> saved) {
+
+  /// Orders findings with data loss first, and then by their first runs.
+  static final Comparator<Finding> ORDER =
+      Comparator.comparing((Finding each) -> each.violation.kind())
+          .thenComparing(Finding::firstRun, RunId.ORDER)
+          .thenComparing(Finding::id);
+
+  /// What keeps like violations apart, so that an old bug does not hide a new one.
+  ///
+  /// @param known the entry that accepts them; empty if they are new
+  /// @param reports the bug reports whose symptoms they have, which do not accept them
+  /// @param cause the name of the bug that is proven to have caused them
+  /// @param fileSystem that of simulated servers, if a fault has cut the power
+  public record Labels(
+      Optional<KnownFinding> known,
+      List<String> reports,
+      Optional<String> cause,
+      Optional<String> fileSystem) {}
+
+  /// Identifies a finding.
+  ///
+  /// @param violation empty if the cause is known, whose symptoms are then one finding
+  public record Key(String id, Optional<Violation.Id> violation, Labels labels) {}
+
+  /// The saved runs of a finding.
+  ///
+  /// @param directories the names of their directories: the original, and then the shrunk one
+  /// @param story the story of the last of them
+  /// @param source the line of code to which that story points
+  /// @param options those that a command needs to repeat them
+  public record Saved(
+      List<String> directories,
+      Story story,
+      Optional<SourceLines.Location> source,
+      List<String> options) {
+    /// Returns these runs as copies from a shard, which must not suggest options such as `--trust`.
+    public Saved in(List<String> others) {
+      return new Saved(others, story, source, List.of());
+    }
+  }
+
+  static Finding of(
+      Violation violation, RunId run, Experiment experiment, RunEvents events, Triage triage) {
+    KnownFindings accepted = experiment.huntContext().known();
+    Circumstances circumstances = Circumstances.of(violation, events);
+    Optional<KnownFinding> known = accepted.match(violation, circumstances);
+    Triage.Attribution attribution =
+        known.isPresent()
+            ? Triage.Attribution.NONE
+            : triage.attribute(violation, experiment, events);
+    Optional<String> cause = attribution.cause();
+    // A missing sync has many symptoms, and would hide other causes of them.
+    boolean cutsPower =
+        events.faults().stream()
+            .anyMatch(fault ->
+                fault.has(FaultEffect.LOSES_UNSYNCED_DATA)
+                    && fault.overlaps(0, violation.timeNanos()));
+    Optional<String> fileSystem =
+        Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
+            .filter(_ -> cutsPower && events.setup().has(Guarantee.EXACT_RECORD));
+    return new Finding(
+        cause.map(accepted::idOfCause).orElse(accepted.id(violation)),
+        new Labels(
+            known.or(() -> cause.flatMap(bug -> accepted.matchCause(bug, circumstances))),
+            attribution.reports(),
+            cause,
+            fileSystem),
+        violation,
+        1,
+        run,
+        List.of(run.group()),
+        circumstances,
+        Optional.empty());
+  }
+
+  public Key key() {
+    return new Key(id, Optional.of(violation.id()).filter(_ -> labels.cause().isEmpty()), labels);
+  }
+
+  public boolean isNew() {
+    return labels.known().isEmpty();
+  }
+
+  /// Returns the narrowest entry of a `known` list that accepts it in any run.
+  public String knownEntry() {
+    return labels.cause().isPresent() ? id : KnownFinding.of(violation).toString();
+  }
+
+  /// Returns a name that tells it from the other findings in its system.
+  public String title() {
+    String detail = violation.place().isEmpty() ? violation.property() : violation.place();
+    return violation.title()
+        + (detail.equals(violation.title()) || labels.cause().isPresent()
+            ? ""
+            : " (" + detail + ")")
+        + labels.fileSystem().map(name -> " with power loss on " + name).orElse("")
+        + labels
+            .cause()
+            .map(bug -> " (known bug " + bug + ")")
+            .or(() ->
+                labels.reports().stream()
+                    .filter(issue -> !issue.isEmpty())
+                    .reduce((first, second) -> first + " and " + second)
+                    .map(issue -> " (similar to " + issue + ")"))
+            .orElse("");
+  }
+
+  /// Returns the names of the directories of the saved runs.
+  public List<String> directories() {
+    return saved.map(Saved::directories).orElse(List.of());
+  }
+
+  public Finding with(Saved run) {
+    return new Finding(
+        id, labels, violation, runs, firstRun, groups, circumstances, Optional.of(run));
+  }
+
+  /// Adds the runs of a finding with the same key.
+  Finding plus(Finding other) {
+    if (RunId.ORDER.compare(firstRun, other.firstRun) > 0) {
+      return other.plus(this);
+    }
+    return new Finding(
+        id,
+        labels,
+        violation,
+        runs + other.runs,
+        firstRun,
+        Stream.concat(groups.stream(), other.groups.stream()).distinct().sorted().toList(),
+        circumstances.intersect(other.circumstances),
+        saved.or(other::saved));
+  }
+
+  /// Returns whether two findings of one run both say that its cluster has not recovered, as the
+  /// load and the final reads usually do.
+  boolean isSameOutageAs(Finding other) {
+    return violation.kind() == Violation.Kind.NO_RECOVERY
+        && other.violation.kind() == violation.kind()
+        && labels.equals(other.labels);
+  }
+}

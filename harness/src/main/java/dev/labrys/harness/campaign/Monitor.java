@@ -1,0 +1,22 @@
+package dev.labrys.harness.campaign;
+
+import dev.labrys.harness.experiment.store.RunFolder;
+import java.io.Closeable;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Shows the progress of long work. Implementations are thread-safe.
+public interface Monitor {
+  Monitor NONE = new Monitor() {};
+
+  /// Shows a message.
+  default void log(String message) {}
+
+  /// Shows a new finding, as soon as it is saved.
+  default void found(Finding finding, Optional<RunFolder> run) {}
+
+  /// Keeps showing the current `status`, until the result is closed.
+  default Closeable show(Supplier<String> status) {
+    return () -> {};
+  }
+}

@@ -1,0 +1,219 @@
+package dev.labrys.harness.campaign;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.checker.run.raft.Invariant;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RunEvents;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// The sum of the results of some runs. [#plus] is associative and commutative, so the sum does not
+/// depend on how the runs were divided among threads or shards.
+///
+/// @param evidence what the runs set out to test, and what the valid ones saw working
+/// @param findings the new and the known findings, data loss first
+/// @param undecided the reasons for runs without a verdict, the most frequent first
+/// @param problems the failures of Labrys or of an adapter
+public record Tally(
+    List<Count> counts,
+    Evidence evidence,
+    List<Finding> findings,
+    List<Undecided> undecided,
+    List<String> problems,
+    Statistics statistics) {
+  public static final Tally EMPTY =
+      new Tally(List.of(), Evidence.NONE, List.of(), List.of(), List.of(), Statistics.NONE);
+
+  /// The number of runs of one [group][RunId] with one outcome.
+  public record Count(String group, boolean isProbe, RunOutcome outcome, long runs) {
+    private static final Comparator<Count> ORDER =
+        Comparator.comparing(Count::group)
+            .thenComparing(Count::isProbe)
+            .thenComparing(Count::outcome);
+
+    public Count {
+      if (runs < 1) {
+        throw new IllegalArgumentException("expected a positive number of runs, not " + runs);
+      }
+    }
+
+    private List<Object> key() {
+      return List.of(group, isProbe, outcome);
+    }
+
+    private Count plus(Count other) {
+      return new Count(group, isProbe, outcome, runs + other.runs);
+    }
+  }
+
+  /// Returns the result of one run.
+  public static Tally of(RunId run, Experiment experiment, RunResult result, Triage triage) {
+    RunEvents events = result.record().events();
+    // A run counts once for a known bug, however many of its symptoms it shows.
+    Map<Finding.Key, Finding> distinct = new LinkedHashMap<>();
+    for (Violation violation : result.violations()) {
+      Finding finding = Finding.of(violation, run, experiment, events, triage);
+      if (distinct.values().stream().noneMatch(finding::isSameOutageAs)) {
+        distinct.putIfAbsent(finding.key(), finding);
+      }
+    }
+    List<Finding> findings = List.copyOf(distinct.values());
+    RunOutcome outcome = RunOutcome.of(result.conclusion().status(), findings);
+    // Neither a known violation nor a stalled host may hide an anomaly or an undecided history.
+    Optional<CheckResult> obstacle =
+        result.checkResults().stream()
+            .filter(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)
+            .findFirst()
+            .or(result::obstacle)
+            .filter(_ -> outcome != RunOutcome.INVALID);
+    Optional<Undecided> undecided =
+        obstacle.map(check ->
+            new Undecided(
+                RunOutcome.of(check.status(), List.of()),
+                !events.setup().has(Guarantee.VIRTUAL_TIME) && !check.isAnomaly(),
+                check.cause(),
+                check.reason(),
+                1,
+                run,
+                Optional.empty()));
+    Tally tally =
+        of(run, outcome, result.evidence(experiment), findings, undecided, Statistics.of(result));
+    return result
+        .adapterFailure()
+        .map(failure -> tally.withProblem(run + ": " + failure))
+        .orElse(tally);
+  }
+
+  static Tally of(
+      RunId run,
+      RunOutcome outcome,
+      Evidence seen,
+      List<Finding> findings,
+      Optional<Undecided> undecided,
+      Statistics statistics) {
+    Evidence evidence = outcome == RunOutcome.VALID ? seen : seen.withoutObservations();
+    return new Tally(
+        List.of(new Count(run.group(), run.isProbe(), outcome, 1)),
+        run.isProbe() ? Evidence.NONE : evidence,
+        findings,
+        undecided.stream().toList(),
+        List.of(),
+        statistics);
+  }
+
+  /// Returns the result of a run that failed to execute, typically because its cluster did not
+  /// start.
+  static Tally ofFailure(RunId run, boolean hasVirtualTime, String reason) {
+    Undecided failure =
+        new Undecided(
+            RunOutcome.INCONCLUSIVE,
+            !hasVirtualTime,
+            "run failed",
+            reason,
+            1,
+            run,
+            Optional.empty());
+    return of(
+        run, failure.outcome(), Evidence.NONE, List.of(), Optional.of(failure), Statistics.NONE);
+  }
+
+  public Tally plus(Tally other) {
+    return new Tally(
+        union(counts, other.counts, Count::key, Count::plus, Count.ORDER),
+        evidence.plus(other.evidence),
+        union(findings, other.findings, Finding::key, Finding::plus, Finding.ORDER),
+        union(undecided, other.undecided, Undecided::key, Undecided::plus, Undecided.ORDER),
+        Stream.concat(problems.stream(), other.problems.stream()).sorted().toList(),
+        statistics.plus(other.statistics));
+  }
+
+  /// Returns a copy that passes only if a valid run has checked `invariant`.
+  public Tally expecting(Invariant invariant) {
+    return new Tally(
+        counts, evidence.expecting(invariant), findings, undecided, problems, statistics);
+  }
+
+  public Tally withProblem(String problem) {
+    return plus(
+        new Tally(
+            List.of(), Evidence.NONE, List.of(), List.of(), List.of(problem), Statistics.NONE));
+  }
+
+  /// Returns a copy with other references to saved runs.
+  public Tally map(UnaryOperator<Finding> finding, UnaryOperator<Undecided> reason) {
+    return new Tally(
+        counts,
+        evidence,
+        findings.stream().map(finding).toList(),
+        undecided.stream().map(reason).toList(),
+        problems,
+        statistics);
+  }
+
+  /// Returns the number of all runs, including probes.
+  public long runs() {
+    return runs(_ -> true);
+  }
+
+  /// Returns the number of runs with an outcome, without probes.
+  public long runs(RunOutcome outcome) {
+    return runs(count -> !count.isProbe() && count.outcome() == outcome);
+  }
+
+  public long runs(Predicate<Count> filter) {
+    return counts.stream().filter(filter).mapToLong(Count::runs).sum();
+  }
+
+  /// Returns the number of runs that showed the finding with an [ID][Finding#id].
+  public long runsWith(String id) {
+    return findings.stream().filter(each -> each.id().equals(id)).mapToLong(Finding::runs).sum();
+  }
+
+  /// Returns the new findings.
+  public List<Finding> found() {
+    return findings.stream().filter(Finding::isNew).toList();
+  }
+
+  public boolean hasFound() {
+    return findings.stream().anyMatch(Finding::isNew);
+  }
+
+  /// Returns the outcomes, as in `7 runs: 5 valid, 2 vacuous`.
+  public String describe() {
+    StringJoiner outcomes = new StringJoiner(", ", ": ", "").setEmptyValue("");
+    for (RunOutcome outcome : RunOutcome.values()) {
+      long runs = runs(count -> count.outcome() == outcome);
+      if (runs > 0) {
+        outcomes.add(String.format(Locale.ROOT, "%,d %s", runs, outcome.label()));
+      }
+    }
+    return CheckResult.count(runs(), "run") + outcomes;
+  }
+
+  private static <T, K> List<T> union(
+      List<T> first,
+      List<T> second,
+      Function<T, K> key,
+      BinaryOperator<T> plus,
+      Comparator<T> order) {
+    Map<K, T> union = new LinkedHashMap<>();
+    Stream.concat(first.stream(), second.stream())
+        .forEach(each -> union.merge(key.apply(each), each, plus));
+    return union.values().stream().sorted(order).toList();
+  }
+}

@@ -1,0 +1,179 @@
+package dev.labrys.harness.campaign;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.excuse.Continuation;
+import dev.labrys.harness.experiment.ProbeLog;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.BugSymptom;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.KnownFinding;
+import dev.labrys.harness.experiment.spec.KnownFindings;
+import dev.labrys.harness.systemfile.BugFolder;
+import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.history.record.RunEvents;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Stream;
+
+/// Attributes violations to known bugs, by replaying their runs with the bugs' probes and fixes.
+/// `docs/findings/folders.md` has the rule. Thread-safe.
+public final class Triage {
+  private final List<BugSymptom> symptoms;
+  private final Replayer replayer;
+  private final Set<String> warnings = new ConcurrentSkipListSet<>();
+
+  /// What is known about the cause of a violation.
+  ///
+  /// @param reports that of the cause, or else those of all bugs with this symptom that no replay
+  ///   has ruled out
+  /// @param cause the name of the bug that is proven to be the cause
+  public record Attribution(List<String> reports, Optional<String> cause) {
+    static final Attribution NONE = new Attribution(List.of(), Optional.empty());
+  }
+
+  /// A run of the patched library.
+  ///
+  /// @param obstacles the causes for which some of its checks have no verdict
+  /// @param unprobed the bugs whose patches did not apply
+  record ProbedRun(
+      List<Violation> violations,
+      Set<String> obstacles,
+      RunEvents events,
+      ProbeLog probes,
+      List<String> unprobed) {
+    private boolean shows(Violation violation) {
+      return violations.stream().anyMatch(each -> each.id().equals(violation.id()));
+    }
+
+    /// Returns the same violation in this run. The place of a crash is not compared, because
+    /// inlining gives each build different frames.
+    private Optional<Violation> counterpart(Violation violation) {
+      return violations.stream()
+          .filter(each ->
+              each.kind() == violation.kind() && each.property().equals(violation.property()))
+          .filter(each ->
+              each.nodes().equals(violation.nodes()) && each.timeNanos() == violation.timeNanos())
+          .findFirst();
+    }
+
+    /// Returns the violations that fixes must remove. Another one that `control` has too, and that
+    /// affects nothing else, is attributed on its own.
+    private List<Violation> relevantTo(Violation violation, ProbedRun control) {
+      return violations.stream()
+          .filter(each ->
+              each.id().equals(violation.id())
+                  || !Continuation.isUnconditional(each.property())
+                  || control.counterpart(each).isEmpty())
+          .toList();
+    }
+
+    private boolean rulesOut(BugSymptom symptom, Violation violation) {
+      return symptom.bug().hasFix()
+          && !unprobed.contains(symptom.bug().name())
+          && probes.lastNanos(symptom, violation).isEmpty();
+    }
+  }
+
+  @FunctionalInterface
+  interface Replayer {
+    /// Returns empty if the run can't be performed.
+    Optional<ProbedRun> replay(Experiment experiment, Fixes fixes);
+  }
+
+  Triage(List<BugFolder> bugs, Replayer replayer) {
+    this.symptoms = bugs.stream().flatMap(bug -> BugSymptom.of(bug).stream()).toList();
+    this.replayer = replayer;
+  }
+
+  public Attribution attribute(Violation violation, Experiment experiment, RunEvents events) {
+    List<BugSymptom> similar = new ArrayList<>(matching(violation, events));
+    Optional<ProbedRun> control =
+        similar.stream().anyMatch(symptom -> symptom.bug().hasFix())
+            ? replayer
+                .replay(experiment, experiment.cluster().fixes())
+                .filter(run -> run.counterpart(violation).isPresent())
+            : Optional.empty();
+    Optional<BugFolder> cause =
+        control.flatMap(
+            run -> findCause(run.counterpart(violation).orElseThrow(), experiment, run));
+    control.ifPresent(run -> similar.removeIf(symptom -> run.rulesOut(symptom, violation)));
+    if (cause.isPresent()) {
+      return new Attribution(List.of(cause.get().report()), Optional.of(cause.get().name()));
+    }
+    Optional<KnownFinding> listed = KnownFindings.ofSystemFile(experiment).match(violation, events);
+    return new Attribution(
+        Stream.concat(
+                similar.stream().map(symptom -> symptom.bug().report()),
+                listed.map(KnownFinding::issue).stream())
+            .distinct()
+            .toList(),
+        Optional.empty());
+  }
+
+  /// Returns the known bug that has caused the violation `id` of a run, if that can be proven.
+  public Optional<String> cause(Experiment experiment, RunResult result, Violation.Id id) {
+    return result
+        .violation(id)
+        .flatMap(violation -> attribute(violation, experiment, result.record().events()).cause());
+  }
+
+  /// Returns a message for each unexplained violation that only a replay has shown.
+  List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /// Switches on one suspect's fix after another until the run has no violation, and returns the
+  /// bug whose fix removed `violation`.
+  private Optional<BugFolder> findCause(
+      Violation violation, Experiment experiment, ProbedRun control) {
+    Fixes fixes = experiment.cluster().fixes();
+    List<BugSymptom> original = suspects(violation, control, fixes);
+    Optional<BugFolder> cause = Optional.empty();
+    ProbedRun run = control;
+    while (!run.relevantTo(violation, control).isEmpty()) {
+      Violation next =
+          run.counterpart(violation).orElse(run.relevantTo(violation, control).getFirst());
+      List<BugSymptom> suspects = suspects(next, run, fixes);
+      if (suspects.isEmpty()) {
+        if (!control.shows(next)) {
+          warnings.add(
+              "%s may hide a new bug: a replay with known fixes showed %s; look for it with --set fixes=all"
+                  .formatted(violation.title(), next.title()));
+        }
+        return Optional.empty();
+      }
+      BugSymptom suspect = suspects.getFirst();
+      if (run.shows(violation) && original.contains(suspect)) {
+        cause = Optional.of(suspect.bug());
+      }
+      fixes = fixes.with(suspect.bug().name(), run.probes().clocksAt(suspect.earliestNanos(next)));
+      Optional<ProbedRun> fixed = replayer.replay(experiment, fixes);
+      if (fixed.isEmpty()) {
+        return Optional.empty();
+      }
+      run = fixed.get();
+    }
+    // An outage can keep faults from being healed, long before its fix is switched on.
+    Set<String> tolerated = violation.kind().isLiveness() ? control.obstacles() : Set.of();
+    return tolerated.containsAll(run.obstacles()) ? cause : Optional.empty();
+  }
+
+  /// Returns the unfixed bugs whose faulty conditions preceded a violation, the most recent first.
+  private List<BugSymptom> suspects(Violation violation, ProbedRun run, Fixes fixes) {
+    return matching(violation, run.events()).stream()
+        .filter(symptom -> !fixes.has(symptom.bug().name()))
+        .filter(symptom -> run.probes().lastNanos(symptom, violation).isPresent())
+        .sorted(
+            Comparator.comparingLong(
+                symptom -> -run.probes().lastNanos(symptom, violation).orElseThrow()))
+        .toList();
+  }
+
+  private List<BugSymptom> matching(Violation violation, RunEvents events) {
+    return symptoms.stream().filter(symptom -> symptom.describes(violation, events)).toList();
+  }
+}

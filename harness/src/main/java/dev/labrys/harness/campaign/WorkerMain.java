@@ -1,0 +1,72 @@
+package dev.labrys.harness.campaign;
+
+import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.Drivers;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ExperimentFile;
+import dev.labrys.harness.experiment.spec.JsonFiles;
+import dev.labrys.harness.systemfile.Workspace;
+import dev.labrys.history.record.node.Observer;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.simulator.protocol.LineProcess;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The program of a [Worker]. Any failure ends it.
+final class WorkerMain implements Observer {
+  private final Map<String, String> builds = new HashMap<>();
+  private final Drivers drivers = new Drivers(Workspace.loading(builds));
+  private final Map<String, Experiment.ClusterPlan> clusters = new HashMap<>();
+  private final Set<String> probes = new HashSet<>();
+  private @Nullable RunExecutor executor;
+
+  void main() throws IOException {
+    LineProcess.serve(line ->
+        JsonFiles.line(perform(JsonFiles.parse(Worker.SOURCE, line, Worker.Request.class)))
+            .strip());
+  }
+
+  private Worker.Reply perform(Worker.Request request) throws IOException {
+    builds.putAll(request.builds());
+    Experiment experiment =
+        parse(request.experiment()).toBuilder().huntContext(request.context()).build();
+    probes.clear();
+    RunResult result =
+        SimulatedRun.observed(experiment, drivers, simulation -> simulation.observe(this));
+    if (result.adapterFailure().isPresent()) {
+      throw new IOException(result.adapterFailure().get());
+    }
+    // A warning may be about a build that exists by now.
+    if (executor == null || !executor.warnings().isEmpty()) {
+      executor = new RunExecutor(Worker.SOURCE, drivers, experiment.cluster());
+    }
+    Tally tally = Tally.of(request.run(), experiment, result, executor.triage());
+    return new Worker.Reply(tally, executor.warnings(), probes);
+  }
+
+  /// Reads each system file only once, since it may be edited during a hunt.
+  private Experiment parse(ExperimentFile file) throws IOException {
+    ExperimentFile.Cluster cluster = file.cluster();
+    Settings settings = Settings.parse(cluster.settings());
+    Experiment.ClusterPlan first =
+        clusters.computeIfAbsent(
+            cluster.system(),
+            system ->
+                new Experiment.ClusterPlan(
+                    system, cluster.deployment(), cluster.nodes(), settings));
+    return file.experiment(Worker.SOURCE, first.with(cluster.nodes(), settings));
+  }
+
+  @Override
+  public void output(long nanos, int node, Output output) {
+    if (output instanceof Output.Probe(String bug)) {
+      probes.add(bug);
+    }
+  }
+}

@@ -1,0 +1,324 @@
+package dev.labrys.harness.cli;
+
+import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ShutdownCleanup;
+import dev.labrys.harness.cli.history.CheckCommand;
+import dev.labrys.harness.cli.history.ConvertCommand;
+import dev.labrys.harness.cli.machine.CleanCommand;
+import dev.labrys.harness.cli.machine.DoctorCommand;
+import dev.labrys.harness.cli.machine.ToxiproxyCommand;
+import dev.labrys.harness.cli.run.CheckSystemCommand;
+import dev.labrys.harness.cli.run.CompletionCommand;
+import dev.labrys.harness.cli.run.HuntCommand;
+import dev.labrys.harness.cli.run.KeepCommand;
+import dev.labrys.harness.cli.run.LabCommand;
+import dev.labrys.harness.cli.run.ManualCommand;
+import dev.labrys.harness.cli.run.MergeCommand;
+import dev.labrys.harness.cli.run.ReplayCommand;
+import dev.labrys.harness.cli.run.ReproCommand;
+import dev.labrys.harness.cli.run.RunCommand;
+import dev.labrys.harness.cli.run.ShrinkCommand;
+import dev.labrys.harness.cli.run.SleepStallCommand;
+import dev.labrys.harness.cli.run.SuiteAcceptCommand;
+import dev.labrys.harness.cli.run.SuiteCommand;
+import dev.labrys.harness.cli.run.SuiteInitCommand;
+import dev.labrys.harness.cli.run.SuiteWhyCommand;
+import dev.labrys.harness.cli.run.SystemsCommand;
+import dev.labrys.harness.cli.scaffold.NewSystemCommand;
+import dev.labrys.harness.cli.terminal.Choice;
+import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.DurationArgument;
+import dev.labrys.harness.cli.terminal.ExitCode;
+import dev.labrys.harness.cli.terminal.Printable;
+import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.experiment.Drivers;
+import dev.labrys.harness.experiment.Watchdog;
+import dev.labrys.harness.experiment.store.RunFolder;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// The entry point of the `labrys` command.
+@Command(
+    name = "labrys",
+    header = "Test Raft implementations for correctness under faults.",
+    description = {
+      "Labrys runs clients against a cluster while it injects faults. It then checks that the"
+          + " history of their requests is linearizable and that the cluster recovered, and"
+          + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
+          + " containers. It also checks histories from other tools, such as Jepsen.",
+          "",
+      "To test your own code, connect it with 'systems new', and search for bugs with 'hunt'."
+              + " Then 'replay' a failing run to debug it, and 'keep' it as a regression test.",
+          "",
+      "Run 'labrys COMMAND --help' for the options of a command. Times need a unit, as in 500ms"
+              + " or 2m. LABRYS_DEBUG=1 prints the stack traces of errors, and NO_COLOR=1 disables"
+              + " color."
+    },
+    synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
+    footer = {
+      "  # Find a planted bug in the built-in Raft implementation",
+      "  labrys hunt --set mutant=commits-old-terms --fail-fast",
+      "",
+      "  # Connect the Raft library in this directory to the simulator",
+      "  labrys systems new labrys --simulated",
+      "",
+      "  # Search etcd for violations with randomized runs",
+      "  labrys hunt etcd --for 10m",
+      "",
+      "  # Check a recorded history",
+      "  labrys check history.edn --model cas-register"
+    })
+public final class Labrys {
+  private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
+
+  // Read by picocli only.
+  @SuppressWarnings("UnusedVariable")
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Show this help and exit.")
+  private boolean help;
+
+  // Read by picocli only.
+  @SuppressWarnings("UnusedVariable")
+  @Option(
+      names = {"-V", "--version"},
+      versionHelp = true,
+      description = "Show the version and exit.")
+  private boolean version;
+
+  private final Terminal terminal;
+  private final Drivers drivers = new Drivers();
+
+  Labrys(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  public static void main(String... arguments) {
+    if (arguments.length == 1 && arguments[0].equals("--version")) {
+      // Fast path: skips the startup cost of the command-line parser.
+      System.out.println(versionLine());
+      return;
+    }
+    // Keep the output independent of the locale.
+    Locale.setDefault(Locale.ROOT);
+    Terminal terminal = Terminal.ofProcess();
+    AtomicInteger exitCode = new AtomicInteger(ExitCode.TERMINATED);
+    AtomicBoolean hasHung = new AtomicBoolean();
+    ShutdownCleanup.registerGracefulShutdown(terminal::interrupt, exitCode::get);
+    Watchdog.setBlockedHandler(folder -> {
+      hasHung.set(true);
+      Thread.ofPlatform()
+          .daemon()
+          .name("blocked")
+          .start(() -> exitAfterHang(terminal, folder, exitCode));
+    });
+    int code = run(terminal, arguments);
+    terminal.onInterrupt(() -> {});
+    boolean isFalsePass = hasHung.get() && code == ExitCode.SUCCESS.code();
+    exitCode.set(isFalsePass ? ExitCode.INCONCLUSIVE.code() : code);
+    System.exit(exitCode.get());
+  }
+
+  /// Exits after a run has hung. The command gets a short grace period to print its results and set
+  /// its own exit code.
+  private static void exitAfterHang(Terminal terminal, RunFolder folder, AtomicInteger exitCode) {
+    exitCode.compareAndSet(ExitCode.TERMINATED, ExitCode.INCONCLUSIVE.code());
+    terminal.warn(
+        "labrys: exiting because a run is blocked (see %s); run `labrys clean` to clean up%n"
+            .formatted(folder.threadDump()));
+    terminal.interrupt();
+    Await.sleep(EXIT_GRACE);
+    System.exit(exitCode.get());
+  }
+
+  /// Runs one command and returns its exit code.
+  public static int run(Terminal terminal, String... arguments) {
+    Labrys labrys = new Labrys(terminal);
+    CommandLine commandLine = labrys.commandLine();
+    try (labrys.drivers) {
+      return commandLine.execute(arguments);
+    } catch (StackOverflowError | OutOfMemoryError e) {
+      return labrys.report(e);
+    } finally {
+      terminal.flush();
+    }
+  }
+
+  CommandLine commandLine() {
+    CommandLine commandLine = new CommandLine(this);
+    commandLine.addSubcommand(new RunCommand(terminal, drivers));
+    commandLine.addSubcommand(new ReplayCommand(terminal, drivers));
+    commandLine.addSubcommand(new HuntCommand(terminal, drivers));
+    commandLine.addSubcommand(new MergeCommand(terminal));
+    commandLine.addSubcommand(new KeepCommand(terminal, drivers));
+    commandLine.addSubcommand(new LabCommand(terminal));
+    commandLine.addSubcommand(new ShrinkCommand(terminal, drivers));
+    commandLine.addSubcommand(
+        new CommandLine(new SuiteCommand())
+            .addSubcommand(new SuiteInitCommand(terminal))
+            .addSubcommand(new SuiteCommand.Run(terminal, drivers))
+            .addSubcommand(new SuiteWhyCommand(terminal))
+            .addSubcommand(new SuiteAcceptCommand(terminal)));
+    commandLine.addSubcommand(new CheckCommand(terminal));
+    commandLine.addSubcommand(new ConvertCommand(terminal));
+
+    commandLine.addSubcommand(
+        new CommandLine(new ReproCommand())
+            .addSubcommand(new SleepStallCommand(terminal, drivers)));
+
+    commandLine.addSubcommand(new ToxiproxyCommand(terminal));
+    commandLine.addSubcommand(
+        new CommandLine(new SystemsCommand(terminal, drivers))
+            .addSubcommand(new NewSystemCommand(terminal))
+            .addSubcommand(new CheckSystemCommand(terminal, drivers)));
+
+    commandLine.addSubcommand(new DoctorCommand(terminal));
+    commandLine.addSubcommand(new CleanCommand(terminal, drivers));
+    commandLine.addSubcommand(new CompletionCommand(terminal));
+    commandLine.addSubcommand(new ManualCommand(terminal));
+    commandLine.getCommandSpec().versionProvider(() -> new String[] {versionLine()});
+    commandLine.setUsageHelpWidth(100);
+    commandLine
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+    commandLine.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
+    commandLine.setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8));
+    commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+    commandLine.setParameterExceptionHandler((error, _) -> reportUsage(error));
+    commandLine.setExecutionExceptionHandler((error, _, _) -> report(error));
+    commandLine.setExecutionStrategy(Labrys::execute);
+    configure(commandLine);
+    return commandLine;
+  }
+
+  /// Sets the argument parsers and the help sections that `command` and its subcommands share.
+  private static void configure(CommandLine command) {
+    command.registerConverter(Duration.class, new DurationArgument());
+    for (OptionSpec option : command.getCommandSpec().options()) {
+      if (option.type().isEnum()) {
+        Choice.register(command, option.type());
+      }
+    }
+    UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+    usage
+        .descriptionHeading(usage.description().length == 0 ? "" : "%n")
+        .parameterListHeading("%nArguments:%n")
+        .optionListHeading("%nOptions:%n")
+        .exitCodeListHeading("%nExit codes:%n")
+        .exitCodeList(exitCodes())
+        .footerHeading(usage.footer().length == 0 ? "" : "%nExamples:%n");
+    command.getSubcommands().values().forEach(Labrys::configure);
+  }
+
+  private static Map<String, String> exitCodes() {
+    Map<String, String> codes = new LinkedHashMap<>();
+    for (ExitCode code : ExitCode.byCode()) {
+      codes.put(Integer.toString(code.code()), code.meaning());
+    }
+    codes.put(
+        Integer.toString(ExitCode.INTERRUPTED),
+        "interrupted by SIGINT; partial results are printed if they are ready in 7 s");
+    codes.put(
+        Integer.toString(ExitCode.TERMINATED),
+        "terminated by SIGTERM; partial results are printed if they are ready in 7 s");
+    return codes;
+  }
+
+  /// Runs the selected command. One that only groups subcommands is a usage error, unless help was
+  /// requested.
+  private static int execute(ParseResult parsed) {
+    Integer helpCode = CommandLine.executeHelpRequest(parsed);
+    if (helpCode != null) {
+      return helpCode;
+    }
+    CommandLine command = parsed.asCommandLineList().getLast();
+    if (command.getCommand() instanceof Callable<?>) {
+      rejectRepeatedOptions(command);
+      return new CommandLine.RunLast().execute(parsed);
+    }
+    String kind =
+        command.getCommandSpec().usageMessage().synopsisSubcommandLabel().toLowerCase(Locale.ROOT);
+    Set<String> names = command.getHelp().subcommands().keySet();
+    throw new ParameterException(
+        command,
+        "missing %s; expected%s: %s"
+            .formatted(kind, names.size() == 1 ? "" : " one of", String.join(", ", names)));
+  }
+
+  /// If an option of a group is repeated, picocli starts a new group, and drops all earlier options
+  /// of that group.
+  private static void rejectRepeatedOptions(CommandLine command) {
+    Set<String> seen = new HashSet<>();
+    for (OptionSpec option : command.getParseResult().matchedOptions()) {
+      if (!option.isMultiValue() && !seen.add(option.longestName())) {
+        throw new ParameterException(
+            command, "option '%s' should be specified only once".formatted(option.longestName()));
+      }
+    }
+  }
+
+  private int reportUsage(ParameterException error) {
+    CommandSpec command = error.getCommandLine().getCommandSpec();
+    StringBuilder message = new StringBuilder("labrys: ").append(Printable.line(reason(error)));
+    if (error instanceof UnmatchedArgumentException unmatched) {
+      unmatched.getSuggestions().stream()
+          .limit(3)
+          .forEach(
+              suggestion -> message.append("\n  did you mean ").append(suggestion).append('?'));
+    }
+    message.append("\nRun '").append(command.qualifiedName()).append(" --help' for usage.\n");
+    terminal.warn(message.toString());
+    return ExitCode.USAGE.code();
+  }
+
+  private static String reason(ParameterException error) {
+    if (error instanceof UnmatchedArgumentException unmatched) {
+      String first = unmatched.getUnmatched().getFirst();
+      boolean isRoot = error.getCommandLine().getParent() == null;
+      return isRoot && !first.startsWith("-")
+          ? "unknown command '%s'".formatted(first)
+          : "unexpected argument '%s'".formatted(first);
+    }
+    return Diagnosis.messageOf(error);
+  }
+
+  private int report(Throwable error) {
+    Diagnosis diagnosis = Diagnosis.of(error);
+    terminal.warn("labrys: " + diagnosis.message() + "\n");
+    terminal.trace(diagnosis, error);
+    return diagnosis.exitCode().code();
+  }
+
+  private static String versionLine() {
+    return "labrys %s (Java %s)".formatted(version(), System.getProperty("java.version"));
+  }
+
+  /// Returns the version from the JAR manifest, or `unreleased` when running from class files.
+  private static String version() {
+    return Optional.ofNullable(Labrys.class.getPackage().getImplementationVersion())
+        .orElse("unreleased");
+  }
+}

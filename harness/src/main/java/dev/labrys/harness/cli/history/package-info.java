@@ -1,0 +1,5 @@
+/// Commands that check, generate and convert histories.
+@NullMarked
+package dev.labrys.harness.cli.history;
+
+import org.jspecify.annotations.NullMarked;

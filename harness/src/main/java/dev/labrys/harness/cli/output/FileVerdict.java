@@ -1,0 +1,40 @@
+package dev.labrys.harness.cli.output;
+
+import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ExitCode;
+
+/// The result of `labrys check` for one history.
+public sealed interface FileVerdict {
+
+  /// Returns the name of the history, as given by the user.
+  String name();
+
+  ExitCode exitCode();
+
+  /// The history was checked.
+  record Checked(String name, CheckedHistory result) implements FileVerdict {
+    @Override
+    public ExitCode exitCode() {
+      return ExitCode.of(result.status());
+    }
+  }
+
+  /// The history contains nothing to check.
+  record Vacuous(String name, String reason) implements FileVerdict {
+    @Override
+    public ExitCode exitCode() {
+      return ExitCode.VACUOUS;
+    }
+  }
+
+  /// The history could not be checked because of an error.
+  ///
+  /// @param error the exception, for its stack trace
+  record Failed(String name, Diagnosis diagnosis, Throwable error) implements FileVerdict {
+    @Override
+    public ExitCode exitCode() {
+      return diagnosis.exitCode();
+    }
+  }
+}

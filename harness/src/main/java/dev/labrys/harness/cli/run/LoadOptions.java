@@ -1,0 +1,87 @@
+package dev.labrys.harness.cli.run;
+
+import dev.labrys.cluster.Client;
+import dev.labrys.harness.cli.terminal.CountArgument;
+import dev.labrys.harness.experiment.spec.ExperimentBuilder;
+import dev.labrys.harness.systemfile.SystemUnderTest;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The workload options of `labrys run`.
+final class LoadOptions {
+
+  @Option(
+      names = {"-w", "--workload"},
+      paramLabel = "NAME",
+      description =
+          "What the clients do; see --list. Default: "
+              + SystemUnderTest.DEFAULT_WORKLOAD
+              + ", unless the system has its own.")
+  private @Nullable String workload;
+
+  @Option(
+      names = {"-t", "--time"},
+      paramLabel = "TIME",
+      description =
+          "Minimum duration of the workload, such as 30s or 5m. Default: "
+              + ExperimentBuilder.DEFAULT_TIME_SECONDS
+              + "s, or as long as a plan needs.")
+  private @Nullable Duration time;
+
+  @Option(
+      names = {"-r", "--rate"},
+      paramLabel = "N",
+      converter = CountArgument.class,
+      description =
+          "Maximum operations per second across all clients, or 0 for no limit. Default: "
+              + ExperimentBuilder.DEFAULT_RATE
+              + "; for"
+              + " simulated Java servers, "
+              + ExperimentBuilder.SIMULATED_SERVER_RATE
+              + "; for a running cluster, max-rate from the cluster file.")
+  private @Nullable Long rate;
+
+  @Option(
+      names = {"-c", "--clients"},
+      paramLabel = "N",
+      description =
+          "Number of concurrent clients. Default: "
+              + ExperimentBuilder.DEFAULT_CLIENTS
+              + "; for a running cluster, max-clients from"
+              + " the cluster file.")
+  private @Nullable Integer clients;
+
+  @Option(
+      names = "--route",
+      paramLabel = "TARGET",
+      description =
+          "Where clients send requests: 'leader', or 'own-node' to assign each client a"
+              + " node that it uses whenever possible. Default: own-node.")
+  private Client.@Nullable Routing routing;
+
+  @Option(
+      names = "--client-timeout",
+      paramLabel = "TIME",
+      description =
+          "Maximum time to wait for a response. The outcome of an operation that times out is"
+              + " recorded as unknown. In simulation, each attempt also ends after 1s. Default: "
+              + ExperimentBuilder.DEFAULT_TIMEOUT_SECONDS
+              + "s.")
+  private @Nullable Duration timeout;
+
+  /// Sets the options that the user specified.
+  void applyTo(ExperimentBuilder builder) {
+    Optional.ofNullable(workload).ifPresent(builder::workload);
+    Optional.ofNullable(time).ifPresent(builder::time);
+    Optional.ofNullable(rate).map(Long::doubleValue).ifPresent(builder::rate);
+    Optional.ofNullable(clients).ifPresent(builder::clients);
+    Optional.ofNullable(routing).ifPresent(builder::routing);
+    Optional.ofNullable(timeout).ifPresent(builder::timeout);
+  }
+
+  boolean hasTime() {
+    return time != null;
+  }
+}

@@ -1,0 +1,116 @@
+package dev.labrys.harness.cli.run;
+
+import dev.labrys.harness.cli.terminal.CommandFailure;
+import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The fault options of `labrys run`.
+final class NemesisOptions {
+  private static final long MAX_FILE_BYTES = 16 << 20;
+  private static final String NONE = "none";
+
+  /// The options of a fault may contain dots and slashes, but its name does not.
+  private static final Pattern PATH = Pattern.compile("[^:,]*[./]");
+
+  @Option(
+      names = {"-f", "--faults"},
+      paramLabel = "FAULTS",
+      description = {
+        "Kinds of faults to inject at random times, as in 'kill,isolate:target=leader'; see"
+            + " --list. 'auto' selects the possible ones that Raft must tolerate, 'auto:KINDS'"
+            + " skips those that are impossible here, and 'none' injects nothing.",
+        "A path, which must contain . or /, selects a schedule, a plan, or the directory of a"
+            + " saved run whose faults to repeat. See docs/reference/faults.md.",
+        "Default: auto:" + SystemUnderTest.DEFAULT_FAULTS + ", unless the system has its own."
+      })
+  private @Nullable String faults;
+
+  @Option(
+      names = "--recovery",
+      paramLabel = "TIME",
+      description =
+          "Report a violation if the cluster does not recover within this time after the"
+              + " last fault. Default: "
+              + Experiment.ClusterPlan.MIN_RECOVERY_SECONDS
+              + "s or "
+              + Experiment.ClusterPlan.RECOVERY_ELECTIONS
+              + " election timeouts,"
+              + " whichever is longer.")
+  private @Nullable Duration recovery;
+
+  /// @param cluster the cluster under test
+  /// @throws IllegalArgumentException if a file is malformed; the message says where
+  /// @throws IOException if a file cannot be read
+  Experiment.NemesisPlan nemesis(Experiment.ClusterPlan cluster, Terminal terminal)
+      throws IOException {
+    Plan plan = plan(cluster, terminal);
+    Optional<FaultKind> rollout = cluster.targetRelease().map(FaultKind::changingTo);
+    if (faults != null
+        && rollout.isPresent()
+        && plan.faults().stream().noneMatch(fault -> fault.kind() == rollout.get())) {
+      throw CommandFailure.usage(
+          "no node would change its version: add %s:target=all to the faults"
+              .formatted(rollout.get()));
+    }
+    return new Experiment.NemesisPlan(
+        plan, recovery == null ? cluster.defaultRecovery() : recovery);
+  }
+
+  private static String defaultFaults(Experiment.ClusterPlan cluster) {
+    return cluster.running().filter(file -> !file.allowFaults()).isPresent()
+        ? NONE
+        : "auto:" + cluster.defaultFaults();
+  }
+
+  private Plan plan(Experiment.ClusterPlan cluster, Terminal terminal) throws IOException {
+    if (faults != null && PATH.matcher(faults).lookingAt()) {
+      Path path = terminal.path(faults);
+      Plan plan =
+          Files.isDirectory(path)
+              ? injectedIn(path, faults)
+              : Plan.parse(text(path, faults), cluster.electionTimeout());
+      if (plan.equals(Plan.NONE)) {
+        throw CommandFailure.usage(
+            faults + " contains no faults; use --faults none to run without faults");
+      }
+      return plan;
+    }
+    String kinds = faults == null ? defaultFaults(cluster) : faults;
+    if (kinds.isBlank()) {
+      throw CommandFailure.usage("--faults is empty; expected a list of faults, 'auto' or 'none'");
+    }
+    return Plan.select(kinds, cluster.electionTimeout());
+  }
+
+  private static Plan injectedIn(Path run, String name) throws IOException {
+    if (!RunFolder.isRunFolder(run)) {
+      throw CommandFailure.usage(name + " is not a run directory");
+    }
+    return new RunFolder(run).injectedFaults();
+  }
+
+  private static String text(Path file, String name) throws IOException {
+
+    if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES)) {
+      throw CommandFailure.usage(name + " is not a file, or is too large for a plan");
+    }
+    try {
+      return Files.readString(file);
+    } catch (CharacterCodingException e) {
+      throw CommandFailure.usage(name + " is not UTF-8 text");
+    }
+  }
+}

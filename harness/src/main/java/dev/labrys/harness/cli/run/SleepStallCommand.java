@@ -1,0 +1,234 @@
+package dev.labrys.harness.cli.run;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.harness.cli.terminal.CommandFailure;
+import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ExitCode;
+import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.experiment.Drivers;
+import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.repro.Fix;
+import dev.labrys.harness.repro.StallOutcome;
+import dev.labrys.harness.repro.StallRun;
+import dev.labrys.harness.repro.StallText;
+import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.nemesis.SleepStall;
+import dev.labrys.nemesis.SleepStall.Cause;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `labrys repro sleep-stall`: shows how one late timer can stall a correct Raft implementation.
+@Command(
+    name = "sleep-stall",
+    header = "Show how one late timer can stall a correct Raft implementation.",
+    description = {
+      "Starts three nodes of labrys-raft, configured like a solution to the MIT labs, stalls the"
+          + " leader for 1.4 s while it replicates a command, and disconnects the clients."
+          + " Afterwards all nodes are healthy, but the new leader does not commit the command."
+          + " The stall is then repeated with each possible fix. This takes a few minutes.",
+      "",
+      "With a system or --set, runs the same plan on that system and reports whether it is"
+          + " affected. Being affected is not a violation: the exit code is 0 either way."
+          + " See docs/background/sleep-stall.md."
+    },
+    footer = {
+      "  # Reproduce the stall and try each fix",
+      "  labrys repro sleep-stall",
+      "",
+      "  # Do the same in containers",
+      "  labrys repro sleep-stall --deploy containers",
+      "",
+      "  # Test whether your own system is affected",
+      "  labrys repro sleep-stall mystore.yaml"
+    })
+public final class SleepStallCommand implements Callable<Integer> {
+  static final int DEFAULT_NODES = 3;
+
+  /// The maximum number of runs of one stall. An election on a busy machine can spoil a run.
+  private static final int MAX_ATTEMPTS = 3;
+
+  /// The same in simulation, where runs are cheap. Only some seeds leave a command pending.
+  private static final int MAX_SIMULATED_ATTEMPTS = 10;
+
+  private final Terminal terminal;
+  private final Drivers drivers;
+  private final List<StallRun> runs = new ArrayList<>();
+  private volatile boolean isInterrupted;
+
+  @Parameters(arity = "0..1", paramLabel = "SYSTEM", description = ClusterArguments.SYSTEM)
+  private @Nullable String system;
+
+  @ArgGroup(validate = false, heading = "%nCluster:%n")
+  private ClusterArguments clusterOptions = new ClusterArguments();
+
+  @Option(
+      names = "--stall",
+      paramLabel = "TIME",
+      description =
+          "Duration of the stall, with a system. Default: twice its election timeout, but at least"
+              + " 1.4s.")
+  private @Nullable Duration length;
+
+  @Option(
+      names = {"-o", "--out"},
+      paramLabel = "DIR",
+      description = "Directory in which to save the runs. Default: ${DEFAULT-VALUE}.")
+  private String out = "runs";
+
+  public SleepStallCommand(Terminal terminal, Drivers drivers) {
+    this.terminal = terminal;
+    this.drivers = drivers;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    ClusterPlan cluster = clusterOptions.plan(terminal, system, SystemUnderTest::defaultDeployment);
+    if (cluster.running().isEmpty()) {
+      cluster =
+          cluster.with(clusterOptions.chosenNodes().orElse(DEFAULT_NODES), cluster.settings());
+    }
+    boolean isDemonstration = system == null && cluster.settings().isEmpty();
+    if (isDemonstration && length != null) {
+      throw CommandFailure.usage("--stall requires a system");
+    }
+    try {
+      drivers.of(cluster).check();
+      return (isDemonstration ? compareFixes(cluster) : test(cluster)).code();
+    } catch (UnsupportedOperationException e) {
+      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+    } catch (IOException e) {
+      if (!isInterrupted) {
+        throw e;
+      }
+      terminal.print("interrupted\n");
+      return ExitCode.INCONCLUSIVE.code();
+    }
+  }
+
+  private ExitCode compareFixes(ClusterPlan cluster) throws IOException {
+    terminal.print(StallText.STORY);
+    runEachCause(cluster.with(cluster.nodes(), Fix.LAB_SETTINGS), SleepStall.ORIGINAL_LENGTH);
+    boolean isReproduced =
+        runs.stream().allMatch(run -> run.outcome() instanceof StallOutcome.Stalled);
+    StallRun original = runs.getFirst();
+    terminal.print("The first stall again, with each fix\n\n");
+    terminal.print(StallText.FIX_HEADER + StallText.rowsWithoutFix(original));
+    for (Fix fix : Fix.ALL) {
+      ClusterPlan fixed = cluster.with(cluster.nodes(), fix.settings());
+      StallRun run = run(fixed, stall(fixed, original.stall().cause(), fix.stall()));
+      terminal.print(StallText.row(fix, run));
+    }
+    if (printBugs()) {
+      return ExitCode.VIOLATION;
+    }
+    return isReproduced ? ExitCode.SUCCESS : ExitCode.INCONCLUSIVE;
+  }
+
+  private ExitCode test(ClusterPlan cluster) throws IOException {
+    Duration twoTimeouts = cluster.electionTimeout().multipliedBy(2);
+    runEachCause(
+        cluster,
+        length == null
+            ? Collections.max(List.of(twoTimeouts, SleepStall.ORIGINAL_LENGTH))
+            : length);
+    if (printBugs()) {
+      return ExitCode.VIOLATION;
+    }
+    if (runs.stream().anyMatch(run -> run.outcome() instanceof StallOutcome.Stalled)) {
+      terminal.print(StallText.AFFECTED);
+      return ExitCode.SUCCESS;
+    }
+    if (runs.stream().anyMatch(run -> run.outcome() instanceof StallOutcome.Committed)) {
+      terminal.print(StallText.NOT_AFFECTED);
+      return ExitCode.SUCCESS;
+    }
+    Conclusion last = runs.getLast().report().conclusion();
+    if (last.status() == Status.INCONCLUSIVE) {
+      terminal.print("INCONCLUSIVE  %s\n".formatted(last.reasons().getFirst()));
+      return ExitCode.INCONCLUSIVE;
+    }
+    terminal.print("VACUOUS  no run showed what a new leader does with a pending command\n");
+    return ExitCode.VACUOUS;
+  }
+
+  /// Runs and prints the stall for each cause that the cluster supports.
+  private void runEachCause(ClusterPlan cluster, Duration duration) throws IOException {
+    for (Cause cause : Cause.values()) {
+      SleepStall stall = stall(cluster, cause, duration);
+      // If no cause is supported, the attempt to run the last one reports why.
+      if (stall.isSupportedBy(drivers.of(cluster).capabilities())
+          || (cause == Cause.FROZEN_PROCESS && runs.isEmpty())) {
+        StallRun run = run(cluster, stall);
+        terminal.print(StallText.of(run) + reportLine(run) + "\n");
+      }
+    }
+  }
+
+  private static SleepStall stall(ClusterPlan cluster, Cause cause, Duration length) {
+    return new SleepStall(cause, length, cluster.electionTimeout(), cluster.defaultRecovery());
+  }
+
+  /// Runs `stall` until a run is conclusive, and returns the last run.
+  private StallRun run(ClusterPlan cluster, SleepStall stall) throws IOException {
+    int maxAttempts =
+        drivers.of(cluster).simulated().isPresent() ? MAX_SIMULATED_ATTEMPTS : MAX_ATTEMPTS;
+    for (int attempt = 0; ; attempt++) {
+      Experiment experiment = StallRun.experiment(cluster, stall, attempt);
+      Run.check(experiment, drivers);
+      RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
+      StallRun run = perform(experiment, stall, folder);
+      if (run.isConclusive() || attempt + 1 == maxAttempts) {
+        runs.add(run);
+        return run;
+      }
+    }
+  }
+
+  private StallRun perform(Experiment experiment, SleepStall stall, RunFolder folder)
+      throws IOException {
+    Run run = Run.of(experiment, folder, drivers);
+    Runnable stop =
+        () -> {
+          isInterrupted = true;
+          run.stop();
+        };
+    try (Closeable _ = terminal.stopOnInterrupt(stop)) {
+      StallRun completed = StallRun.perform(run, experiment.cluster(), stall);
+      if (isInterrupted) {
+        throw new InterruptedIOException("the run was interrupted");
+      }
+      return completed;
+    }
+  }
+
+  /// Prints the violations other than an expected stall, and returns whether there are any.
+  private boolean printBugs() {
+    for (StallRun run : runs) {
+      for (Violation bug : run.bugs()) {
+        terminal.print("INVALID  %s\n%s".formatted(bug.describe(), reportLine(run)));
+      }
+    }
+    return runs.stream().anyMatch(run -> !run.bugs().isEmpty());
+  }
+
+  private String reportLine(StallRun run) {
+    return "  report  %s\n".formatted(terminal.displayPath(run.folder().report()));
+  }
+}

@@ -1,0 +1,153 @@
+package dev.labrys.harness.cli.scaffold;
+
+import dev.labrys.harness.cli.terminal.Choice;
+import dev.labrys.harness.cli.terminal.CommandFailure;
+import dev.labrys.harness.cli.terminal.ExitCode;
+import dev.labrys.harness.cli.terminal.Terminal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `labrys systems new`: creates a system file and an example node.
+@Command(
+    name = "new",
+    header = "Create a system file and an example node.",
+    description =
+        "Creates a directory with a system file and a small, working node to replace with your own"
+            + " code. By default, the node is a server that implements the line protocol. With"
+            + " --simulated, it is an adapter for a library; inside a project, it uses the working"
+            + " tree of that project.",
+    footer = {
+      "  # Connect the library in this repository to the simulator",
+      "  labrys systems new labrys --simulated",
+      "  # Start from a server written in Go",
+      "  labrys systems new mystore --language go"
+    })
+public final class NewSystemCommand implements Callable<Integer> {
+  private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,40}");
+
+  private final Terminal terminal;
+
+  @Parameters(
+      paramLabel = "NAME",
+      description = "Name of the system and of the directory to create.")
+  private String name = "";
+
+  @Option(
+      names = {"-l", "--language"},
+      paramLabel = "LANGUAGE",
+      description =
+          "Language of the node: python, go, java or, with --simulated, c or rust. Default: that of"
+              + " the driver or the project, or else python.")
+  private @Nullable Language language;
+
+  @Option(names = "--simulated", description = "Create a node that runs in the simulator.")
+  private boolean isSimulated;
+
+  @Option(
+      names = "--driver",
+      paramLabel = "DRIVER",
+      description =
+          "How the simulator runs your code: stepped, for a library without threads or I/O;"
+              + " goroutines; tokio; or threads, for Java with its own threads, sockets and files."
+              + " Implies --simulated. Default: stepped.")
+  private @Nullable NodeStyle driver;
+
+  public NewSystemCommand(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (!NAME.matcher(name).matches()) {
+      throw CommandFailure.usage(
+          "invalid name '%s': use lowercase letters, digits and hyphens, such as my-store"
+              .formatted(name));
+    }
+    Path directory = terminal.path(".").toRealPath().resolve(name);
+    if (Files.exists(directory)) {
+      throw CommandFailure.usage(name + " already exists; choose another name");
+    }
+    Scaffold scaffold = new Scaffold(directory);
+    String file = "%1$s/%1$s.yaml".formatted(name);
+    String next;
+    if (isSimulated || driver != null) {
+      addAdapter(
+          scaffold, language(directory), Objects.requireNonNullElse(driver, NodeStyle.STEPPED));
+      next = "hunt " + file;
+    } else {
+      addServer(scaffold, language(directory));
+      next = "run " + file + " --nodes 3";
+    }
+
+    scaffold.note("Try it:\n  labrys systems check %s\n  labrys %s".formatted(file, next));
+    scaffold.write(terminal);
+    return ExitCode.SUCCESS.code();
+  }
+
+  private Language language(Path directory) {
+    Optional<Language> required = Optional.ofNullable(driver).flatMap(NodeStyle::language);
+    if (language == null) {
+      return required.or(() -> Language.detect(directory)).orElse(Language.PYTHON);
+    }
+    if (required.isPresent() && required.get() != language) {
+      throw CommandFailure.usage(
+          "this --driver requires --language " + Choice.name(required.get()));
+    }
+    return language;
+  }
+
+  private static void addAdapter(Scaffold scaffold, Language language, NodeStyle driver)
+      throws IOException, InterruptedException {
+    switch (language) {
+      case GO -> new GoScaffold(scaffold).create(driver);
+      case RUST -> new RustScaffold(scaffold).create(driver);
+      case JAVA -> new JavaScaffold(scaffold, driver).create();
+      case PYTHON -> PythonScaffold.create(scaffold);
+      case C -> scaffold.addTemplate("c", Map.of());
+    }
+  }
+
+  private static void addServer(Scaffold scaffold, Language language) throws IOException {
+    switch (language) {
+      case PYTHON -> addSingleFileServer(scaffold, language, "node.py");
+      case GO -> addSingleFileServer(scaffold, language, "node.go");
+      case JAVA -> new JavaScaffold(scaffold, NodeStyle.THREADS).create();
+      case C, RUST ->
+          throw CommandFailure.usage(
+              "there is no example server in %s; add --simulated, or choose another --language"
+                  .formatted(Choice.name(language)));
+    }
+  }
+
+  private static void addSingleFileServer(Scaffold scaffold, Language language, String file)
+      throws IOException {
+    scaffold.add(file, resource(file));
+    scaffold.add(
+        scaffold.name() + ".yaml",
+        resource("system.yaml")
+            .replace("COMMANDS", resource(Choice.name(language) + ".txt").strip())
+            .replace("NAME", scaffold.name()));
+  }
+
+  private static String resource(String file) throws IOException {
+    String path = "server/" + file;
+    try (InputStream resource = NewSystemCommand.class.getResourceAsStream(path)) {
+      if (resource == null) {
+        throw new IOException("missing resource: " + path);
+      }
+      return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.host.RunTag;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+
+/// A lock, stored in a key of a running cluster, that prevents concurrent runs on that cluster.
+record ClusterLock(Client client, Value owner) implements Closeable {
+  private static final String MODEL = "cas-register";
+  private static final Value KEY = Value.of("claim");
+  private static final Value FREE = Value.of("free");
+  private static final Value DONE = Value.of(true);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /// Acquires the lock for this process. A stale lock left by a terminated local process is
+  /// ignored.
+  ///
+  /// @param client a client of the cluster, which is closed with the lock
+  /// @throws IOException if another run holds the lock or the cluster does not respond
+  static ClusterLock acquire(Client client) throws IOException {
+    ClusterLock claim = new ClusterLock(client, Value.of(RunTag.next().text()));
+    try {
+      Value previous = read(client);
+      if (isHeld(previous)) {
+        throw new IOException(
+            "another run is testing this cluster; if it has finished, `labrys clean --all"
+                + " FILE` releases its claim");
+      }
+      Reply reply = claim.replace(previous, claim.owner);
+      boolean isAcquired =
+          reply.outcome() instanceof Outcome.Ok(Value swapped) && swapped.equals(DONE);
+      // A system without compare-and-set rejects the request and is tested without a lock.
+      boolean isRejected = reply.outcome() instanceof Outcome.Failed;
+      if (!isAcquired && !isRejected && !read(client).equals(claim.owner)) {
+        throw new IOException("another run has just started testing this cluster");
+      }
+      return claim;
+    } catch (IOException | RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  /// Returns the current value of the lock.
+  static Value read(Client client) throws IOException {
+    Reply reply = client.invoke(new Action(MODEL, "read", KEY, Value.nil()), TIMEOUT);
+    if (reply.outcome() instanceof Outcome.Ok(Value value)) {
+      return value;
+    }
+    throw new IOException("the cluster does not respond: " + reply.remark());
+  }
+
+  private static boolean isHeld(Value previous) {
+    return previous instanceof Value.Text(String owner)
+        && !previous.equals(FREE)
+        && !RunTag.parse(owner).map(RunTag::isGone).orElse(false);
+  }
+
+  private Reply replace(Value previous, Value replacement) {
+    return client.invoke(
+        new Action(MODEL, "cas", KEY, Value.sequence(previous, replacement)), TIMEOUT);
+  }
+
+  /// Releases the lock held by a terminated run.
+  ///
+  /// @param isForced whether to release the lock even if its run may be active
+  /// @throws IOException if the run may still be active
+  static void releaseStale(Client client, boolean isForced) throws IOException {
+    try (ClusterLock claim = new ClusterLock(client, FREE)) {
+      Value currentOwner = read(client);
+      if (isHeld(currentOwner) && !isForced) {
+        throw new IOException(
+            "a run on this or another machine may still be testing this cluster; use --all to"
+                + " clean up anyway");
+      }
+      claim.replace(currentOwner, FREE);
+    }
+  }
+
+  /// Releases this lock.
+  @Override
+  public void close() {
+    try (client) {
+      replace(owner, FREE);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.systemfile.BuildMode;
+import dev.labrys.harness.systemfile.Workspace;
+import java.util.Map;
+
+/// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
+/// share. A command opens one, and closes it after its last run. Thread-safe.
+public final class Drivers implements AutoCloseable {
+  private final Workspace workspace;
+
+  public Drivers() {
+    this(new Workspace());
+  }
+
+  public Drivers(Workspace workspace) {
+    this.workspace = workspace;
+  }
+
+  /// Returns separate drivers with other builds, which the caller must close.
+  public Drivers with(BuildMode mode) {
+    return new Drivers(new Workspace(mode));
+  }
+
+  /// See [Workspace#builds].
+  public Map<String, String> builds() {
+    return workspace.builds();
+  }
+
+  /// Returns the driver of a cluster, without building or starting anything.
+  ///
+  /// @throws InvalidInputException if its system does not support its deployment
+  public Driver of(ClusterPlan plan) {
+    plan.requireSupportedDeployment();
+    return switch (plan.deployment()) {
+      case SIMULATION -> new SimulationDriver(plan, workspace);
+      case PROCESSES -> new ProcessDriver(plan, workspace);
+      case CONTAINERS ->
+          plan.tested()
+              .compose()
+              .<Driver>map(spec -> new ComposeDriver(plan, spec, workspace))
+              .orElseGet(() -> new ContainerDriver(plan, workspace));
+      case RUNNING -> running(plan);
+    };
+  }
+
+  /// Returns the driver of a plan with a cluster file.
+  public RunningDriver running(ClusterPlan plan) {
+    return new RunningDriver(plan, plan.running().orElseThrow(), workspace);
+  }
+
+  @Override
+  public void close() {
+    workspace.close();
+  }
+}

@@ -1,0 +1,157 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultOption;
+import dev.labrys.nemesis.Feasible;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.TimedFault;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/// The plan of a run, fitted to its length and to the faults that its cluster supports.
+///
+/// @param omitted a message for each kind of fault that is left out
+record FaultPlan(Plan plan, List<String> omitted) {
+
+  /// The reason reported for a run that is too short for its plan.
+  static final String PLAN_UNFINISHED = "the fault plan did not finish in time: increase --time";
+
+  /// The reason reported for a run that the user stopped.
+  static final String ENDED_EARLY = "the run was stopped early";
+
+  /// Returns the plan of a run, which is empty if its faults are injected manually.
+  ///
+  /// @throws UnsupportedOperationException if the cluster does not support a requested fault
+  static FaultPlan of(RunContext context, Cluster cluster) {
+    return context.manual().isPresent()
+        ? new FaultPlan(Plan.NONE, List.of())
+        : of(context.experiment(), cluster.capabilities());
+  }
+
+  /// Returns the plan of `experiment`.
+  ///
+  /// @throws UnsupportedOperationException if the cluster does not support a requested fault
+  static FaultPlan of(Experiment experiment, Capabilities capabilities) {
+    TimeRange wholeRun = new TimeRange(experiment.quietNanos(), experiment.quietNanos());
+    List<String> omitted = new ArrayList<>();
+    Plan requested = experiment.nemesis().plan();
+    Plan plan =
+        requested.mapRandom(random -> {
+          Feasible feasible = feasible(random, experiment, capabilities);
+          feasible.unsupported().forEach(kind -> omitted.add("left out: " + kind));
+          return new Plan.Task.Random(
+              feasible.faults(), false, Optional.of(random.length().orElse(wholeRun)));
+        });
+    Feasible.requireNone(Feasible.unsupported(plan.faults(), capabilities));
+    return new FaultPlan(plan, List.copyOf(omitted));
+  }
+
+  private static Feasible feasible(
+      Plan.Task.Random random, Experiment experiment, Capabilities capabilities) {
+    Feasible feasible = Feasible.of(random.faults(), capabilities);
+    if (random.isAuto()) {
+      return feasible.toleratedBy(
+          experiment.cluster().tested().name(), experiment.cluster().notTolerated());
+    }
+    List<RandomFaults> required =
+        random.faults().stream().map(kind -> kind.withPossibleDefaults(capabilities)).toList();
+    Feasible.requireNone(Feasible.of(required, capabilities).unsupported());
+    return feasible;
+  }
+
+  /// Returns the capabilities that the faults of `experiment` need.
+  static Set<Capability> needs(Experiment experiment) {
+    Set<Capability> needs = EnumSet.noneOf(Capability.class);
+    experiment.nemesis().plan().faults().forEach(fault -> needs.addAll(fault.needs()));
+    return needs;
+  }
+
+  /// Returns how long the load continues after all faults are healed.
+  static long quietNanos(Experiment experiment) {
+    long defaultNanos = experiment.load().time().toNanos() - experiment.quietNanos();
+    return Math.max(defaultNanos, experiment.nemesis().plan().ending().quietNanos());
+  }
+
+  private static void requireWithinRun(Experiment experiment) {
+    for (TimedFault fault : experiment.nemesis().plan().timedFaults()) {
+      if (fault.startNanos() >= experiment.quietNanos()) {
+        throw new InvalidInputException(
+            "all faults are healed after %s of %s, and \"%s\" begins later: increase --time to %ds"
+                .formatted(
+                    Durations.format(experiment.quietNanos()),
+                    Durations.format(experiment.load().time().toNanos()),
+                    fault,
+                    experiment.timeForPlan().toSeconds()));
+      }
+    }
+  }
+
+  /// Rejects faults that target unknown nodes, and node names that clash with a role such as
+  /// `leader`.
+  private static void requireNodes(Experiment experiment) {
+    SortedSet<NodeId> nodes = new TreeSet<>(experiment.cluster().nodeNames());
+    for (NodeId node : nodes) {
+      if (Target.isRole(node.name())) {
+        throw new InvalidInputException(
+            "a node can't be named %s, which is a target of faults: rename it".formatted(node));
+      }
+    }
+    for (Fault fault : experiment.nemesis().plan().faults()) {
+      if (!nodes.containsAll(fault.nodes())) {
+        throw new InvalidInputException(
+            "%s: the cluster has only the nodes %s; other targets are %s"
+                .formatted(fault, nodes, Target.roles()));
+      }
+    }
+  }
+
+  private static void requireCommands(Plan plan, Experiment.ClusterPlan cluster) {
+    plan.faults().stream()
+        .flatMap(fault -> fault.find(FaultOption.NAME).stream())
+        .forEach(name -> {
+          if (cluster.commands().stream().noneMatch(name::selects)) {
+            throw new InvalidInputException(
+                "%s has no command '%s' with these settings; it has %s"
+                    .formatted(cluster.tested().name(), name, cluster.commands()));
+          }
+        });
+  }
+
+  /// Checks that the faults can be injected, before anything is started.
+  ///
+  /// @return a message for each kind of fault that is skipped
+  /// @throws InvalidInputException if the faults do not fit the cluster or the length of the run
+  /// @throws UnsupportedOperationException if a requested fault is not possible here
+  /// @throws IOException if no container engine is available
+  static List<String> check(Experiment experiment, Driver driver) throws IOException {
+    requireNodes(experiment);
+    requireWithinRun(experiment);
+    if (needs(experiment).isEmpty()) {
+      return List.of();
+    }
+    FaultPlan fitted = of(experiment, driver.capabilities());
+    requireCommands(fitted.plan(), experiment.cluster());
+    if (fitted.plan().faults().isEmpty()) {
+      throw new UnsupportedOperationException(
+          "none of these faults is possible here: %s; --faults none runs without any"
+              .formatted(String.join("; ", fitted.omitted())));
+    }
+    return fitted.omitted();
+  }
+}

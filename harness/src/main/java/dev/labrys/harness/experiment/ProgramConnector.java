@@ -1,0 +1,89 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.AsyncClient;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Party;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Timeline;
+import dev.labrys.harness.experiment.audit.Connector;
+import dev.labrys.history.record.ReplicaHash;
+import dev.labrys.simulator.binary.Fibers;
+import dev.labrys.workload.ClientPool;
+import dev.labrys.workload.OperationRecorder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Connects the blocking clients of a program to its cluster.
+///
+/// @param timeout the timeout of a request
+record ProgramConnector(Program program, Cluster cluster, Duration timeout, Timeline timeline)
+    implements Connector {
+
+  @Override
+  public ClientPool connect(
+      List<NodeId> nodes,
+      Client.Routing routing,
+      OperationRecorder recorder,
+      ClientPool.Listener listener) {
+    List<Client> clients =
+        nodes.stream()
+            .map(node ->
+                StartedCluster.client(program, cluster, cluster.nodes().indexOf(node), routing))
+            .toList();
+    return pool(clients, recorder, listener);
+  }
+
+  @Override
+  public Connector allowing(Duration minimum) {
+    return minimum.compareTo(timeout) > 0
+        ? new ProgramConnector(program, cluster, minimum, timeline)
+        : this;
+  }
+
+  @Override
+  public boolean readsLocally(String model) {
+    return program instanceof Program.Replicas replicas && replicas.readsLocally(model);
+  }
+
+  @Override
+  public ClientPool connectLocally(
+      List<NodeId> nodes, OperationRecorder recorder, ClientPool.Listener listener) {
+    List<Client> clients =
+        nodes.stream()
+            .map(node -> program.as(Program.Replicas.class).localClient(node, address(node)))
+            .toList();
+    return pool(clients, recorder, listener);
+  }
+
+  @Override
+  public Optional<ReplicaHash> hash(NodeId node) throws IOException {
+    return program instanceof Program.Replicas replicas
+        ? replicas.hash(node, _ -> address(node))
+        : Optional.empty();
+  }
+
+  private ClientPool pool(
+      List<Client> clients, OperationRecorder recorder, ClientPool.Listener listener) {
+    if (timeline instanceof Fibers fibers) {
+      return ClientPool.simulated(
+          clients.stream()
+              .<AsyncClient>map(client ->
+                  (action, then) -> fibers.start(() -> client.invoke(action, timeout), then))
+              .toList(),
+          fibers,
+          recorder,
+          listener,
+          clients);
+    }
+    return ClientPool.of(clients, timeout, timeline, recorder, listener);
+  }
+
+  private Address address(NodeId node) {
+    return cluster.as(Cluster.Addressable.class).address(node, new Party.Clients());
+  }
+}

@@ -1,0 +1,189 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.SourcePaths;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.RunRecorder;
+import dev.labrys.history.record.Setup;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.workload.Workload;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/// The shared state of a run: its experiment, its progress, and whether it should stop early.
+public final class RunContext {
+  private final Experiment experiment;
+  private final Workload workload;
+  private final Progress progress = new Progress();
+  private final Optional<ManualRun> manual;
+  private volatile boolean isConfirmingOutage;
+  private volatile BooleanSupplier stopCondition = () -> false;
+  private volatile boolean isCancelled;
+  private volatile boolean isViolated;
+  private volatile boolean endsAtViolation;
+
+  RunContext(Experiment experiment) {
+    this(experiment, Optional.empty());
+  }
+
+  RunContext(Experiment experiment, Optional<ManualRun> manual) {
+    this.experiment = experiment;
+    this.manual = manual;
+    this.workload = experiment.workload();
+  }
+
+  public Experiment experiment() {
+    return experiment;
+  }
+
+  /// Returns the controller of a run whose faults are injected manually.
+  public Optional<ManualRun> manual() {
+    return manual;
+  }
+
+  Workload workload() {
+    return workload;
+  }
+
+  /// Returns what the checks must know about this run.
+  Setup setup() {
+    Experiment.ClusterPlan cluster = experiment.cluster();
+    return new Setup(
+        cluster.nodeNames().stream().map(NodeId::name).toList(),
+        workload.checkers().stream()
+            .map(spec -> new Setup.ModelCheck(spec.model(), spec.checker()))
+            .toList(),
+        cluster.deployment().guarantees(),
+        experiment.nemesis().recovery().toNanos(),
+        cluster.electionTimeout().toNanos(),
+        faultSource(),
+        requestedFaults(),
+        !cluster.notTolerated().contains(Hazard.POWER_LOSS),
+        toleratedDamage(),
+        cluster.isOnKubernetes());
+  }
+
+  private Setup.FaultSource faultSource() {
+    if (manual.isPresent()) {
+      return Setup.FaultSource.MANUAL;
+    }
+    if (!experiment.nemesis().isAny()) {
+      return Setup.FaultSource.NONE;
+    }
+    List<Fault> deposing =
+        experiment.nemesis().plan().faults().stream()
+            .filter(fault -> fault.has(FaultEffect.MAY_DEPOSE_LEADER))
+            .toList();
+    return !deposing.isEmpty() && deposing.stream().allMatch(Fault::sparesLeader)
+        ? Setup.FaultSource.NEMESIS_SPARING_LEADER
+        : Setup.FaultSource.NEMESIS;
+  }
+
+  private List<FaultEffect> toleratedDamage() {
+    List<FaultEffect> effects = new ArrayList<>();
+    if (experiment.cluster().tolerances().contains(Tolerance.CORRUPT_FILES)) {
+      effects.add(FaultEffect.CORRUPTS_DATA);
+    }
+    if (experiment.cluster().tolerances().contains(Tolerance.TRUNCATED_FILES)) {
+      effects.add(FaultEffect.LOSES_DURABLE_DATA);
+    }
+    return effects;
+  }
+
+  /// Records what this run tests.
+  void recordConfiguration(RunRecorder recorder, Optional<String> version) {
+    Settings defaults = experiment.cluster().tested().settings().defaults();
+    SortedMap<String, String> settings =
+        new TreeMap<>(defaults.with(experiment.cluster().settings()).values());
+    settings.values().removeIf(SourcePaths::isPath);
+    recorder.record(
+        new Entry.Configured(
+            version.orElse(""),
+            settings,
+            new Settings(settings).changedFrom(defaults).assignments()));
+    experiment
+        .cluster()
+        .tested()
+        .waivedInvariants()
+        .forEach(name -> recorder.record(new Entry.InvariantWaived(name)));
+  }
+
+  private Map<String, List<String>> requestedFaults() {
+    Map<String, List<String>> requested = new HashMap<>();
+    Plan plan = experiment.nemesis().plan();
+    plan.faultsByName().forEach((name, faults) -> requested.put(name, recordedKinds(faults)));
+    return requested;
+  }
+
+  private static List<String> recordedKinds(List<Fault> faults) {
+
+    return faults.stream()
+        .map(Fault::kind)
+        .map(FaultKind::recordedAs)
+        .distinct()
+        .map(FaultKind::toString)
+        .toList();
+  }
+
+  Progress progress() {
+    return progress;
+  }
+
+  boolean isConfirmingOutage() {
+    return isConfirmingOutage;
+  }
+
+  void setConfirmingOutage(boolean isConfirming) {
+    isConfirmingOutage = isConfirming;
+  }
+
+  /// Requests the run to stop. Thread-safe.
+  void stop() {
+    isCancelled = true;
+  }
+
+  void stopWhen(BooleanSupplier condition) {
+    stopCondition = condition;
+  }
+
+  void setEndsAtViolation(boolean enabled) {
+    endsAtViolation = enabled;
+  }
+
+  /// Stops a fail-fast run, because a violation was found. Thread-safe.
+  void onViolation() {
+    if (endsAtViolation) {
+      isViolated = true;
+    }
+  }
+
+  boolean endsAtViolation() {
+    return endsAtViolation;
+  }
+
+  /// Returns whether [#stop] was called, or the stop condition holds.
+  boolean isCancelled() {
+    return isCancelled || stopCondition.getAsBoolean();
+  }
+
+  boolean isViolated() {
+    return isViolated;
+  }
+
+  boolean isStopped() {
+    return isViolated || isCancelled();
+  }
+}

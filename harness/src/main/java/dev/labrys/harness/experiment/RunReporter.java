@@ -1,0 +1,280 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.consistency.LostWrites;
+import dev.labrys.checker.run.liveness.Availability;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.harness.experiment.spec.AtomicFile;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ExperimentFile;
+import dev.labrys.harness.experiment.spec.JsonFiles;
+import dev.labrys.harness.experiment.spec.MalformedRunException;
+import dev.labrys.harness.experiment.spec.SourcePaths;
+import dev.labrys.harness.experiment.store.NodeLogs;
+import dev.labrys.harness.experiment.store.Replay;
+import dev.labrys.harness.experiment.store.ResultsFile;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.experiment.story.FaultSentences;
+import dev.labrys.harness.experiment.story.SourceLines;
+import dev.labrys.harness.experiment.story.Stories;
+import dev.labrys.harness.report.RunPage;
+import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.report.Story;
+import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.history.Interval;
+import dev.labrys.history.Operation;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.NodePeriod;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.RunRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Writes the report of a run from only the contents of its folder, whether it has just finished,
+/// was killed, or was copied from another machine.
+public final class RunReporter {
+  /// The default budget for each part of a history.
+  private static final SearchBudget DEFAULT_BUDGET =
+      SearchBudget.standard().withTimeout(Duration.ofSeconds(60));
+
+  /// The budget for a run that has failed, perhaps because judging it took too long.
+  private static final SearchBudget SHORT_BUDGET =
+      DEFAULT_BUDGET.withTimeout(Duration.ofSeconds(1));
+
+  private RunReporter() {}
+
+  /// The result of a run, as a report and as the record and check results behind it.
+  record Result(RunReport report, RunResult result) {}
+
+  /// Checks a run that this process has performed, with the default budget.
+  ///
+  /// @throws IOException if `folder` is not a run folder, or can't be read or written
+  public static RunReport check(RunFolder folder) throws IOException {
+    return checkOwn(folder).report();
+  }
+
+  static Result checkOwn(RunFolder folder) throws IOException {
+    return check(folder, DEFAULT_BUDGET, true);
+  }
+
+  /// Checks a run that has ended with an exception. It gets a verdict only if it has a new
+  /// violation.
+  static Optional<Result> checkFailed(RunFolder folder) throws IOException {
+    RunRecord record = RunRecord.read(folder.files());
+    RunCheck check = RunCheck.of(record, SHORT_BUDGET);
+    return RunResult.of(record, check)
+            .newViolations(folder.readExperiment().huntContext())
+            .isEmpty()
+        ? Optional.empty()
+        : Optional.of(report(folder, record, check, true));
+  }
+
+  /// Checks a run of any origin, and writes the verdict into the folder.
+  ///
+  /// @param budget the search budget for each part of the history
+  /// @throws IOException if `folder` is not a run folder, or can't be read or written
+  public static RunReport check(RunFolder folder, SearchBudget budget) throws IOException {
+    return check(folder, budget, false).report();
+  }
+
+  private static Result check(RunFolder folder, SearchBudget budget, boolean isOwnRun)
+      throws IOException {
+    // Rejects a folder that is not that of a run.
+    Experiment _ = folder.readExperiment();
+    if (!Files.isRegularFile(folder.history())) {
+      throw new MalformedRunException(
+          folder.history() + " is missing: the runner was killed before the clients started");
+    }
+    RunRecord record = RunRecord.read(folder.files());
+    return report(folder, record, RunCheck.of(record, budget), isOwnRun);
+  }
+
+  /// Returns the report of a run without modifying its folder.
+  public static RunReport read(RunFolder folder) throws IOException {
+    RunRecord record = RunRecord.read(folder.files());
+    return explain(folder, record, RunCheck.of(record, DEFAULT_BUDGET), false);
+  }
+
+  private static RunReport explain(
+      RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun) throws IOException {
+    ExperimentFile stored = ExperimentFile.read(folder.experiment());
+    Experiment experiment = folder.readExperiment();
+    RunEvents events = record.events();
+    RunReport judged =
+        new RunReport(
+            run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
+            check.conclusion(),
+            check.checkResults(),
+            record.history().whole(),
+            events.faults().stream()
+                .map(fault -> fault(fault, record.setup().nodes().size()))
+                .toList(),
+            nodes(folder, events),
+            events.leaderships().stream()
+                .map(period ->
+                    new RunReport.LeaderTerm(period.node(), period.term(), period.interval()))
+                .toList(),
+            availability(record),
+            stalls(events),
+            stored.setup(check.remarks()),
+            List.of(),
+            new RunReport.Audit(
+                events.start(Entry.Phase.FINAL_READS).orElse(RunReport.NEVER),
+                losses(record, check)));
+    List<Story> stories = new ArrayList<>();
+    for (Violation violation : judged.violations()) {
+      stories.add(Stories.of(judged, record, violation));
+    }
+    // A report leads with the first story, which should not be that of a known finding.
+    stories.sort(
+        Comparator.comparing(story ->
+            experiment.huntContext().known().match(story.violation(), events).isPresent()));
+    return judged.withStories(stories);
+  }
+
+  private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
+      throws IOException {
+    Experiment experiment = folder.readExperiment();
+    RunReport judged = explain(folder, record, check, isOwnRun);
+    List<Story> stories = new ArrayList<>(judged.stories());
+    // Patches shift the lines of a working tree.
+    boolean isPatched = experiment.cluster().settings().has(Fixes.SETTING);
+    if (isOwnRun && !isPatched && !stories.isEmpty() && !Files.exists(folder.sourceLines())) {
+      JsonFiles.write(
+          folder.sourceLines(),
+          SourceLines.find(
+              stories,
+              SourcePaths.of(experiment.cluster().system(), experiment.cluster().settings())
+                  .values()));
+    }
+    if (Files.exists(folder.sourceLines())) {
+      stories.replaceAll(JsonFiles.read(folder.sourceLines(), SourceLines.class)::annotate);
+    }
+    RunReport report = judged.withStories(stories);
+    JsonFiles.write(folder.results(), ResultsFile.of(report));
+    AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
+    return new Result(report, RunResult.of(record, check));
+  }
+
+  private static List<RunReport.Loss> losses(RunRecord record, RunCheck check) {
+    return LostWrites.of(record, check.checkResults()).entrySet().stream()
+        .map(lost ->
+            new RunReport.Loss(
+                lost.getKey(), lost.getValue().stream().map(Operation::returnTime).toList()))
+        .toList();
+  }
+
+  private static RunReport.Run run(Replay replay, String system, RunEvents events) {
+    Experiment experiment = replay.experiment();
+    RunFolder folder = replay.folder();
+    String faults = String.join(", ", experiment.nemesis().plan().faultsByName().keySet());
+    return new RunReport.Run(
+        folder.name(),
+        Instant.ofEpochMilli(events.origin().wallMillis()),
+        system,
+        experiment.cluster().deploymentText(),
+        experiment.cluster().nodes(),
+        experiment.load().workload(),
+        experiment.load().rate(),
+        faults.isEmpty() ? "" : "%s (see %s)".formatted(faults, folder.plan().getFileName()),
+        Long.toString(experiment.seed()),
+        events.endNanos(),
+        replay.command(),
+        events.faults().isEmpty() ? "" : replay.exactFaults(),
+        replay.shrink());
+  }
+
+  private static List<RunReport.Node> nodes(RunFolder folder, RunEvents events) throws IOException {
+    // Node names become file names, and the history is not trusted.
+    List<RunReport.Node> nodes = new ArrayList<>();
+    List<NodePeriod> periods = events.periods();
+    for (String name : events.setup().nodes().stream().filter(NodeId::isName).toList()) {
+      nodes.add(
+          new RunReport.Node(
+              name,
+              periods.stream()
+                  .filter(period -> period.node().equals(name))
+                  .map(period -> new RunReport.StateInterval(health(period), period.interval()))
+                  .toList(),
+              NodeLogs.read(
+                  folder.nodes().resolve(name + ".log"), events.origin().monotonicNanos()),
+              events.all(Entry.VersionStarted.class).stream()
+                  .filter(start -> start.entry().node().equals(name))
+                  .map(start -> new RunReport.Version(start.entry().version(), start.nanos()))
+                  .toList()));
+    }
+    return nodes;
+  }
+
+  private static RunReport.NodeHealth health(NodePeriod period) {
+    return switch (period.condition()) {
+      case LEADER, FOLLOWER -> RunReport.NodeHealth.SERVING;
+      case UNRESPONSIVE -> RunReport.NodeHealth.UNRESPONSIVE;
+      case UNKNOWN -> RunReport.NodeHealth.UNKNOWN;
+      case PAUSED -> RunReport.NodeHealth.PAUSED;
+      case DOWN -> RunReport.NodeHealth.DOWN;
+    };
+  }
+
+  private static RunReport.Fault fault(RecordedFault fault, int nodes) {
+    RunReport.FaultOutcome outcome =
+        switch (fault.outcome()) {
+          case ACTIVE -> RunReport.FaultOutcome.LASTED;
+          case HEALED -> RunReport.FaultOutcome.HEALED;
+          case MISSED -> RunReport.FaultOutcome.MISSED;
+          case FAILED -> RunReport.FaultOutcome.FAILED;
+        };
+    return new RunReport.Fault(
+        fault.fault().text(),
+        new FaultSentences(nodes).label(fault),
+        fault.startNanos(),
+        fault.activeNanos(),
+        fault.healingNanos(),
+        fault.healedNanos(),
+        outcome,
+        fault.reason());
+  }
+
+  private static RunReport.Stalls stalls(RunEvents events) {
+    return new RunReport.Stalls(
+        events.longestStallNanos(),
+        events.entries(Entry.HostStalled.class).stream()
+            .map(stall -> new Interval(stall.fromNanos(), stall.fromNanos() + stall.nanos()))
+            .toList());
+  }
+
+  /// Returns the outages, and the time to recover from each fault that no other fault followed
+  /// within the recovery bound.
+  public static RunReport.Availability availability(RunRecord record) {
+    RunEvents events = record.events();
+    Availability service = Availability.of(record.history().whole());
+    long to = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
+    long bound = record.setup().recoveryNanos();
+    List<RecordedFault> faults = events.faults();
+    List<RunReport.Recovery> recoveries = new ArrayList<>();
+    for (int number = 0; number < faults.size(); number++) {
+      long healed = faults.get(number).healedNanos();
+      if (faults.get(number).outcome() == RecordedFault.Outcome.HEALED
+          && faults.stream()
+              .noneMatch(
+                  other -> !other.isMissed() && other.overlaps(healed + 1, healed + bound))) {
+        long nanos = service.recovery(healed);
+        // A run that ends early, as at a violation, leaves no time to recover.
+        if (nanos != RunReport.NEVER || to - healed > bound) {
+          recoveries.add(new RunReport.Recovery(number, nanos));
+        }
+      }
+    }
+    return new RunReport.Availability(
+        service.outages(events.start(Entry.Phase.LOAD).orElse(0), to), recoveries, bound);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.checker.run.raft.Invariant;
+import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.HuntContext;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.history.History;
+import dev.labrys.history.record.RunRecord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The record of a run and its check results.
+///
+/// @param conclusion the worst of all check results
+/// @param invariants those that were checked
+public record RunResult(
+    Conclusion conclusion,
+    List<CheckResult> checkResults,
+    Set<Invariant> invariants,
+    RunRecord record) {
+  /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
+  /// other runs.
+  static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
+
+  public RunResult {
+    checkResults = List.copyOf(checkResults);
+  }
+
+  /// Returns all violations, data loss first.
+  public List<Violation> violations() {
+    return CheckResult.violations(checkResults);
+  }
+
+  /// Returns the violations that `huntContext` does not know, data loss first.
+  public List<Violation> newViolations(HuntContext huntContext) {
+    return violations().stream()
+        .filter(violation -> huntContext.known().match(violation, record.events()).isEmpty())
+        .toList();
+  }
+
+  /// Returns the violation that this run was saved for in `folder`. If that names none, this is the
+  /// first new one, or else the first.
+  public Optional<Violation> mainViolation(RunFolder folder) throws IOException {
+    List<Violation> unknown = newViolations(folder.readExperiment().huntContext());
+    return folder
+        .readTarget()
+        .flatMap(this::violation)
+        .or(() -> Stream.concat(unknown.stream(), violations().stream()).findFirst());
+  }
+
+  /// Returns this run's violation with the given identity, if it has one.
+  public Optional<Violation> violation(Violation.Id id) {
+    return violations().stream().filter(violation -> violation.id().equals(id)).findFirst();
+  }
+
+  /// Returns the check result that leaves this run without a verdict, if there is one.
+  public Optional<CheckResult> obstacle() {
+    Status status = conclusion.status();
+    return status == Status.VALID || status == Status.INVALID
+        ? Optional.empty()
+        : checkResults.stream().filter(result -> result.status() == status).findFirst();
+  }
+
+  /// Returns the invariant of a violation, if this run had all the events that it needs.
+  public Optional<Invariant> invariantOf(Violation violation) {
+    return Invariant.titled(violation.property()).filter(invariants::contains);
+  }
+
+  public History history() {
+    return record.history().whole();
+  }
+
+  public Coverage coverage() {
+    return Coverage.of(record.events());
+  }
+
+  public Evidence evidence(Experiment experiment) {
+    List<String> drawn = experiment.huntContext().drawnSettings();
+    Settings settings = experiment.cluster().settings().filter((key, _) -> drawn.contains(key));
+    return Evidence.of(record, settings.assignments(), invariants);
+  }
+
+  /// Returns how the adapter of a simulated system failed, if it did.
+  public Optional<String> adapterFailure() {
+    return record.events().adapterFailure();
+  }
+
+  /// Checks the run in `folder` without modifying it.
+  ///
+  /// @throws IOException if it can't be read
+  public static RunResult of(RunFolder folder) throws IOException {
+    RunRecord record = RunRecord.read(folder.files());
+    return of(record, RunCheck.of(record, BUDGET));
+  }
+
+  static RunResult of(RunRecord record, RunCheck check) {
+    return new RunResult(check.conclusion(), check.checkResults(), check.invariants(), record);
+  }
+}

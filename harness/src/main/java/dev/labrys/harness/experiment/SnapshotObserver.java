@@ -1,0 +1,35 @@
+package dev.labrys.harness.experiment;
+
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunRecorder;
+import dev.labrys.history.record.node.Observer;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
+import java.util.HashMap;
+import java.util.Map;
+
+/// Records the snapshots that the events of nodes show, except those that bootstrap a cluster.
+final class SnapshotObserver implements Observer {
+  private final RunRecorder recorder;
+  private final Map<Integer, Long> latest = new HashMap<>();
+
+  SnapshotObserver(RunRecorder recorder) {
+    this.recorder = recorder;
+  }
+
+  @Override
+  public void output(long nanos, int node, Output output) {
+    long index =
+        switch (output) {
+          case Event.Snapshot snapshot -> snapshot.index();
+          case Event.Restore restore -> restore.index();
+          case Output.Estimate(Event.Snapshot snapshot) -> snapshot.index();
+          default -> 0;
+        };
+    if (index > 1 && index > latest.getOrDefault(node, 0L)) {
+      latest.put(node, index);
+      recorder.record(
+          new Entry.SnapshotSeen(recorder.events().setup().nodes().get(node - 1), index));
+    }
+  }
+}

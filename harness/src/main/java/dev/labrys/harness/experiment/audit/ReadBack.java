@@ -1,0 +1,106 @@
+package dev.labrys.harness.experiment.audit;
+
+import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Reply;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.AuditStep;
+import dev.labrys.history.record.Entry;
+import dev.labrys.workload.ClientPool;
+import dev.labrys.workload.Context;
+import dev.labrys.workload.FollowUps;
+import dev.labrys.workload.Generator;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/// Performs reads and their [FollowUps] on new connections, and repeats each until it succeeds or
+/// the [RetryBudget] is exhausted.
+final class ReadBack {
+
+  private final RetryBudget budget;
+  private final Queue<Action> due;
+
+  /// The reads that have failed, and wait for the next round.
+  private final List<Action> failed = new ArrayList<>();
+
+  private final Map<Action, Long> invokedNanos = new HashMap<>();
+  private final Map<Action, Value> outputs = new LinkedHashMap<>();
+  private long followUpsLeft;
+  private long nextRoundNanos;
+  private boolean hasGivenUp;
+  private int succeeded;
+  private String error = "the audit was cut short";
+
+  /// @param maxFollowUps limits the reads of an object that never ends
+  ReadBack(Collection<Action> reads, long maxFollowUps, RetryBudget budget) {
+    this.due = new ArrayDeque<>(reads);
+    this.followUpsLeft = maxFollowUps;
+    this.budget = budget;
+  }
+
+  /// Performs the reads on the pool that `connect` opens, and returns this object.
+  ReadBack perform(Function<ClientPool.Listener, ClientPool> connect) throws InterruptedException {
+    if (!due.isEmpty()) {
+      try (ClientPool pool = connect.apply(this::completed)) {
+        budget.await(pool.run(this::next, () -> 0), pool::stop);
+      }
+    }
+    return this;
+  }
+
+  private synchronized Generator.Choice next(Context context, RandomGenerator unused) {
+    long nowNanos = budget.nowNanos();
+    if (hasGivenUp || (due.isEmpty() && failed.isEmpty() && context.busy() == 0)) {
+      return new Generator.Done();
+    }
+    if (due.isEmpty() && nowNanos >= nextRoundNanos) {
+      due.addAll(failed);
+      failed.clear();
+    }
+    Action read = due.poll();
+    if (read == null) {
+      return new Generator.Wait(
+          failed.isEmpty() ? Generator.NO_TIME : context.timeNanos() + nextRoundNanos - nowNanos,
+          this::next);
+    }
+    invokedNanos.put(read, nowNanos);
+    return new Generator.Act(read, this::next);
+  }
+
+  private synchronized void completed(Action read, long timeNanos, Reply reply) {
+    if (reply.outcome() instanceof Outcome.Ok(Value output)) {
+      budget.renew();
+      succeeded++;
+      outputs.put(read, output);
+      FollowUps.after(read, output).filter(_ -> followUpsLeft-- > 0).ifPresent(due::add);
+    } else {
+      if (failed.isEmpty()) {
+        nextRoundNanos = timeNanos + budget.backoffNanos();
+      }
+      failed.add(read);
+      error = "%s of key %s: %s".formatted(read.function(), read.key(), reply.remark());
+      hasGivenUp |= budget.isExhaustedAt(invokedNanos.getOrDefault(read, timeNanos));
+    }
+  }
+
+  /// Returns the last result of each read that has succeeded.
+  synchronized Map<Action, Value> outputs() {
+    return new LinkedHashMap<>(outputs);
+  }
+
+  synchronized boolean isComplete() {
+    return due.isEmpty() && failed.isEmpty();
+  }
+
+  synchronized Entry.Audited toEntry(AuditStep step, String node) {
+    return budget.toEntry(step, node, succeeded, due.size() + failed.size(), error);
+  }
+}

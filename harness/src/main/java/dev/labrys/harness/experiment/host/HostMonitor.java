@@ -1,0 +1,109 @@
+package dev.labrys.harness.experiment.host;
+
+import dev.labrys.cluster.Cluster;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunRecorder;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/// Records the stalls of this machine, until it is closed.
+public final class HostMonitor implements AutoCloseable {
+  /// The interval between measurements, and thus the delay with which stalls are recorded.
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /// The shortest stall that is recorded.
+  private static final long MIN_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  private final Cluster cluster;
+  private final Path history;
+  private final RunRecorder recorder;
+  private final long originNanos;
+
+  private final StallWatch host = StallWatch.start();
+  private final CpuWait wait = new CpuWait();
+  private final Thread thread;
+  private long recordedUntilNanos = host.report().fromNanos();
+  private volatile boolean isClosed;
+
+  /// Starts monitoring.
+  ///
+  /// @param history the file that `recorder` writes
+  /// @param originNanos the value of [System#nanoTime] at the start of the run
+
+  public HostMonitor(Cluster cluster, Path history, RunRecorder recorder, long originNanos) {
+    this.cluster = cluster;
+    this.history = history;
+    this.recorder = recorder;
+    this.originNanos = originNanos;
+    this.thread = Thread.ofPlatform().name("host monitor").start(this::watch);
+  }
+
+  /// Records measurements periodically, so that they survive if the runner is killed.
+  private void watch() {
+    while (!isClosed) {
+      LockSupport.parkNanos(INTERVAL_NANOS);
+      sync();
+      recordReport(host.report());
+    }
+  }
+
+  /// Syncs the history to disk, as nodes do with their logs, and records a slow sync as a stall.
+  private void sync() {
+    long start = System.nanoTime();
+    try (FileChannel file = FileChannel.open(history, StandardOpenOption.WRITE)) {
+      file.force(false);
+      record(new HostStall(start, System.nanoTime() - start, StallCause.DISK));
+    } catch (IOException e) {
+      // The recorder reports it.
+    }
+  }
+
+  /// Records the stalls since the last report, and the time until which the machine was monitored.
+  private void recordReport(HostReport report) {
+    report.stalls().stream()
+        .filter(stall -> stall.startNanos() - recordedUntilNanos >= 0)
+        .forEach(this::record);
+    wait.next(
+            Stream.concat(
+                Stream.of(ProcessHandle.current()),
+                cluster instanceof Cluster.Local local
+                    ? local.processes()
+                    : ProcessHandle.current().descendants()))
+        .ifPresent(this::record);
+    recordedUntilNanos = report.toNanos();
+    recorder.record(
+        new Entry.HostMonitored(
+            Math.max(0, recordedUntilNanos - originNanos), report.longestDelayNanos()));
+  }
+
+  private void record(HostStall stall) {
+    record(recorder, stall.startNanos() - originNanos, stall.nanos(), stall.cause());
+  }
+
+  /// Records a delay of `nanos`, unless it is too short.
+  public static void record(RunRecorder recorder, long fromNanos, long nanos, StallCause cause) {
+    if (nanos >= MIN_STALL_NANOS) {
+      recorder.record(new Entry.HostStalled(Math.max(0, fromNanos), nanos, cause.meaning()));
+    }
+  }
+
+  /// Stops, and records the last measurements.
+  @Override
+  public void close() {
+    isClosed = true;
+    LockSupport.unpark(thread);
+    StallWatch.join(thread);
+    host.close();
+    // An interrupt must not abort the last measurements.
+    boolean isInterrupted = Thread.interrupted();
+    recordReport(host.report());
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

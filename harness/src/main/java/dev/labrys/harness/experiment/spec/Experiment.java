@@ -1,0 +1,487 @@
+package dev.labrys.harness.experiment.spec;
+
+import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.Release;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.container.Image;
+import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.harness.systemfile.Systems;
+import dev.labrys.history.Seed;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.TimedFault;
+import dev.labrys.workload.Generator;
+import dev.labrys.workload.Pace;
+import dev.labrys.workload.Workload;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// The configuration of a run. Simulated runs of equal experiments produce identical histories.
+///
+/// @param name the display name
+/// @param seed the seed for all random choices
+/// @param cluster the cluster under test
+/// @param load the workload and client options
+/// @param nemesis the faults
+/// @param huntContext what it inherits from a hunt
+/// @param isShrunk whether everything that one violation does not need has been removed
+public record Experiment(
+    String name,
+    long seed,
+    ClusterPlan cluster,
+    Load load,
+    NemesisPlan nemesis,
+    HuntContext huntContext,
+    boolean isShrunk) {
+  private static final long MAX_QUIET = TimeUnit.MINUTES.toNanos(1);
+
+  public Experiment {
+    require(!name.isBlank(), "the run name must not be blank");
+  }
+
+  /// Creates an experiment that is not part of a hunt.
+  public Experiment(String name, long seed, ClusterPlan cluster, Load load, NemesisPlan nemesis) {
+    this(name, seed, cluster, load, nemesis, HuntContext.NONE, false);
+  }
+
+  /// Returns a builder of experiments on `cluster`.
+  public static ExperimentBuilder builder(ClusterPlan cluster) {
+    return new ExperimentBuilder(cluster);
+  }
+
+  /// Returns a builder that is initialized from this experiment.
+  public ExperimentBuilder toBuilder() {
+    return builder(cluster)
+        .name(name)
+        .seed(seed)
+        .load(load)
+        .nemesis(nemesis)
+        .huntContext(huntContext)
+        .shrunk(isShrunk);
+  }
+
+  /// The cluster under test.
+  ///
+  /// @param namedSystem the system under test
+  /// @param nodes the number of nodes
+  /// @param settings the settings that were chosen for the system
+  /// @param links the links between the nodes
+  /// @param image the image for containers, or the absolute path of a Dockerfile; empty for the
+  ///   system's default
+  /// @param running the cluster file, if the run tests an existing cluster
+  public record ClusterPlan(
+      Named<SystemUnderTest> namedSystem,
+      Deployment deployment,
+      int nodes,
+      Settings settings,
+      LinkPlan links,
+      String image,
+      Optional<ClusterFile> running) {
+
+    /// The maximum number of nodes.
+    public static final int MAX_NODES = 15;
+
+    public static final int MIN_RECOVERY_SECONDS = 5;
+    public static final int RECOVERY_ELECTIONS = 3;
+    private static final Duration MIN_RECOVERY = Duration.ofSeconds(MIN_RECOVERY_SECONDS);
+
+    public ClusterPlan {
+      require(
+          nodes >= 1 && nodes <= MAX_NODES,
+          "the number of nodes must be between 1 and 15, not " + nodes);
+      require(
+          deployment != Deployment.SIMULATION || links.equals(LinkPlan.EMBEDDED),
+          "--links is not supported in simulation");
+      require(
+          image.isEmpty() || deployment == Deployment.CONTAINERS,
+          "--image requires containers, not " + deployment);
+      require(
+          image.isEmpty() || image.startsWith("/") || Image.isName(image),
+          "invalid image name: " + image);
+      require(
+          running.isPresent() == (deployment == Deployment.RUNNING),
+          "an existing cluster requires a cluster file");
+    }
+
+    /// Creates a plan for the system with the given name.
+    public ClusterPlan(
+        String system,
+        Deployment deployment,
+        int nodes,
+        Settings settings,
+        LinkPlan links,
+        String image,
+        Optional<ClusterFile> running) {
+      this(new Named<>(system, Systems::named), deployment, nodes, settings, links, image, running);
+    }
+
+    /// Creates a plan for a cluster that the run starts.
+    public ClusterPlan(
+        String system,
+        Deployment deployment,
+        int nodes,
+        Settings settings,
+        LinkPlan links,
+        String image) {
+      this(system, deployment, nodes, settings, links, image, Optional.empty());
+    }
+
+    /// Returns the plan for an existing cluster.
+    ///
+    /// @param options system settings in addition to those in the file
+    public static ClusterPlan of(ClusterFile running, Settings options) {
+      return new ClusterPlan(
+          running.system(),
+          Deployment.RUNNING,
+          running.nodes().size(),
+          running.settings().with(options),
+          LinkPlan.EMBEDDED,
+          "",
+          Optional.of(running));
+    }
+
+    /// Returns whether the nodes are pods.
+    public boolean isOnKubernetes() {
+      return running.flatMap(ClusterFile::kubernetes).isPresent();
+    }
+
+    /// Returns the names of the nodes.
+    public List<NodeId> nodeNames() {
+      return running
+          .map(file -> List.copyOf(file.nodes().keySet()))
+          .or(() -> deployment == Deployment.CONTAINERS ? tested().fixedNodes() : Optional.empty())
+          .orElseGet(() -> IntStream.rangeClosed(1, nodes).mapToObj(NodeId::numbered).toList());
+    }
+
+    /// Returns the number of nodes with its noun.
+    public String nodesText() {
+      return nodes == 1 ? "1 node" : nodes + " nodes";
+    }
+
+    /// Describes the deployment, including the name of an existing cluster.
+    public String deploymentText() {
+      return running
+          .map(file -> "the running cluster " + file.name())
+          .orElseGet(deployment::toString);
+    }
+
+    /// Creates a plan with embedded proxies and no base image.
+    public ClusterPlan(String system, Deployment deployment, int nodes, Settings settings) {
+      this(system, deployment, nodes, settings, LinkPlan.EMBEDDED, "");
+    }
+
+    /// Returns a copy that uses kernel links if the system needs IP addresses and the links are the
+    /// default.
+    public ClusterPlan withCompatibleLinks() {
+      return deployment != Deployment.SIMULATION
+              && links.equals(LinkPlan.EMBEDDED)
+              && tested().needsIpAddresses()
+          ? with(new LinkPlan.Kernel())
+          : this;
+    }
+
+    /// Returns the name of the system, or the path of its file.
+    public String system() {
+      return namedSystem.name();
+    }
+
+    /// Returns the name of the system or cluster, followed by the settings as the user wrote them.
+    public String label(Settings chosen) {
+      String name = running.map(ClusterFile::name).orElseGet(() -> tested().name());
+      return (name + " " + chosen).strip();
+    }
+
+    /// Returns the paths of the code under test; see [SourcePaths#of].
+    public Map<String, Path> sources() {
+      return SourcePaths.of(tested().reference(), settings);
+    }
+
+    /// Returns the system under test.
+    ///
+    /// @throws InvalidInputException if the system is unknown
+    public SystemUnderTest tested() {
+      return namedSystem.value();
+    }
+
+    public Operations operations() {
+      return tested().operations(deployment);
+    }
+
+    /// Returns the fixes of known bugs that are switched on.
+    public Fixes fixes() {
+      SystemUnderTest tested = tested();
+      return Fixes.of(
+          tested.isPatchable() ? tested.resolve(settings) : Settings.NONE, tested.bugs());
+    }
+
+    /// Returns the maximum election timeout of the system.
+    ///
+    /// @throws InvalidInputException if the settings are invalid
+    public Duration electionTimeout() {
+      return tested().electionTimeout(settings);
+    }
+
+    /// Returns the invariants that the system file waives.
+    ///
+    /// @throws InvalidInputException if the system file names an invariant that can't be waived
+    public Waivers waivers() {
+      List<String> names = tested().waivedInvariants();
+      try {
+        return Waivers.parse(names);
+      } catch (IllegalArgumentException e) {
+        throw InvalidInputException.in(system() + ": waived-invariants", e);
+      }
+    }
+
+    /// Returns what the system tolerates with these settings, beyond what every Raft must.
+    public Set<Tolerance> tolerances() {
+      return tested().tolerances(deployment, settings);
+    }
+
+    /// Returns the time within which the cluster should recover from a fault.
+    public Duration defaultRecovery() {
+      // After a split vote, the next election begins another timeout later.
+      Duration elections = electionTimeout().multipliedBy(RECOVERY_ELECTIONS);
+      return elections.compareTo(MIN_RECOVERY) > 0 ? elections : MIN_RECOVERY;
+    }
+
+    /// Returns the configuration of nodes that the run starts.
+    public SystemSettings systemSettings() {
+      return new SystemSettings(deployment, settings, image, "", Credentials.NONE);
+    }
+
+    /// Throws an [InvalidInputException] if the system does not support the deployment.
+    public void requireSupportedDeployment() {
+      Set<Deployment> supported = tested().deployments();
+      if (running.isEmpty() && !supported.contains(deployment)) {
+        throw new InvalidInputException(
+            "%s can be deployed as %s, not as %s%s"
+                .formatted(
+                    system(),
+                    supported.stream()
+                        .map(Deployment::toString)
+                        .collect(Collectors.joining(" or ")),
+                    deployment,
+                    deployment == Deployment.SIMULATION
+                        ? ", which needs 'driver: adapter', or a 'start' command without 'image'"
+                            + " and 'client'"
+                        : ""));
+      }
+    }
+
+    public List<Runbook.Declaration> commands() {
+      return tested().commands(settings);
+    }
+
+    /// Returns the release to which the nodes can change, if the settings select one.
+    public Optional<Release> targetRelease() {
+      return tested().targetRelease(settings);
+    }
+
+    /// Returns the default faults of the system, and a change of all nodes to the [#targetRelease].
+    /// Its times are fixed, because a long election timeout could otherwise scale it out of the
+    /// run.
+    public String defaultFaults() {
+      return tested().defaultFaults()
+          + targetRelease()
+              .map(release ->
+                  ",%s:target=all,interval=8s,duration=1ms"
+                      .formatted(FaultKind.changingTo(release)))
+              .orElse("");
+    }
+
+    public Set<Hazard> notTolerated() {
+      return tested().notTolerated(deployment, settings);
+    }
+
+    /// Returns sentences about what is not tested.
+    public List<String> exclusions() {
+      return tested().exclusions(deployment, settings);
+    }
+
+    public List<VariedSetting> variedSettings() {
+      return tested().variedSettings(deployment, settings);
+    }
+
+    /// Returns the varied settings that are restricted to some values, as in `KEY=A,B`.
+    public List<VariedSetting> alternatives() {
+      List<VariedSetting> restricted = new ArrayList<>();
+      for (VariedSetting varied : tested().variedSettings(deployment, Settings.NONE)) {
+        String value = settings.text(varied.name());
+        if (value.contains(",") && !varied.values().contains(value)) {
+          restricted.add(VariedSetting.of(varied.name(), value.split(",", -1)));
+        }
+      }
+      return restricted;
+    }
+
+    /// Returns a copy with the first value of each of the [#alternatives].
+    public ClusterPlan withFirstAlternatives() {
+      Settings first = settings;
+      for (VariedSetting setting : alternatives()) {
+        first = first.with(setting.name(), setting.values().getFirst());
+      }
+      return with(nodes, first);
+    }
+
+    /// Returns the settings, except those of the cluster file.
+    public Settings ownSettings() {
+      return running.map(file -> settings.changedFrom(file.settings())).orElse(settings);
+    }
+
+    /// Returns a copy with the given links.
+    public ClusterPlan with(LinkPlan newLinks) {
+      return new ClusterPlan(namedSystem, deployment, nodes, settings, newLinks, image, running);
+    }
+
+    /// Returns a copy with the given node count and settings.
+    public ClusterPlan with(int newNodes, Settings newSettings) {
+      return new ClusterPlan(namedSystem, deployment, newNodes, newSettings, links, image, running);
+    }
+
+    /// Returns a copy with the given system.
+    public ClusterPlan withSystem(String system) {
+      return new ClusterPlan(system, deployment, nodes, settings, links, image, running);
+    }
+
+    /// Returns a copy with another deployment, and the default links.
+    public ClusterPlan with(Deployment other) {
+      return new ClusterPlan(system(), other, nodes, settings).withCompatibleLinks();
+    }
+
+    /// Returns a copy in which `overrides` replace the settings of the same names.
+    public ClusterPlan overriding(Settings overrides) {
+      return with(nodes, settings.with(overrides));
+    }
+
+    /// Returns a copy with the given image.
+    public ClusterPlan withImage(String newImage) {
+      return new ClusterPlan(namedSystem, deployment, nodes, settings, links, newImage, running);
+    }
+  }
+
+  /// The workload and client options.
+  ///
+  /// @param time the duration of the load
+  /// @param rate the total number of operations per second; 0 means unlimited
+  /// @param timeout the time after which the outcome of an operation counts as unknown
+  public record Load(
+      String workload,
+      int clients,
+      double rate,
+      Duration time,
+      Duration timeout,
+      Client.Routing routing) {
+
+    /// The maximum number of clients.
+    public static final int MAX_CLIENTS = 10_000;
+
+    /// The maximum length of a run.
+    public static final Duration MAX_TIME = Duration.ofDays(7);
+
+    public Load {
+      require(
+          clients >= 1 && clients <= MAX_CLIENTS,
+          "the number of clients must be between 1 and 10000, not " + clients);
+      require(rate >= 0 && rate <= 1e6, "the rate must be between 0 and 1000000, not " + rate);
+      require(
+          time.isPositive() && time.compareTo(MAX_TIME) <= 0,
+          "the time must be positive and at most 7 days");
+      require(timeout.isPositive(), "the client timeout must be positive");
+    }
+  }
+
+  /// The faults of a run.
+  ///
+  /// @param recovery the time within which the cluster must serve again after all faults are healed
+  public record NemesisPlan(Plan plan, Duration recovery) {
+    public NemesisPlan {
+      require(recovery.isPositive(), "the recovery time must be positive");
+    }
+
+    /// Returns whether there are any faults.
+    public boolean isAny() {
+      return !plan.equals(Plan.NONE);
+    }
+  }
+
+  /// Returns the time at which all faults are healed, which leaves time to recover under load.
+  public long quietNanos() {
+    return quietNanos(load.time().toNanos());
+  }
+
+  private long quietNanos(long total) {
+    long recovery = nemesis.recovery().toNanos();
+    long quiet = Math.max(Math.min(total / 5, MAX_QUIET), recovery + recovery / 5);
+    return total - Math.min(quiet, total / 2);
+  }
+
+  /// Returns the time at which the plan ends if nothing delays it.
+  public long planNanos() {
+    return nemesis.plan().lengthNanos(new Seed(seed));
+  }
+
+  /// Returns the shortest time, in whole seconds, that fits the plan and the recovery from it.
+  public Duration timeForPlan() {
+    long planNanos = planNanos();
+    Duration time = Duration.ofSeconds(TimeUnit.NANOSECONDS.toSeconds(planNanos));
+    while (quietNanos(time.toNanos()) <= planNanos) {
+      time = time.plusSeconds(1);
+    }
+    return time;
+  }
+
+  /// Returns a copy that executes a timed `plan`, with a duration long enough to complete it.
+  ///
+  /// @param minNanos the minimum duration
+  public Experiment playing(Plan plan, long minNanos) {
+    long end = 0;
+    for (TimedFault fault : plan.timedFaults()) {
+      end = Math.max(end, fault.endNanos() == Plan.NEVER ? fault.startNanos() : fault.endNanos());
+    }
+    long recovery = nemesis.recovery().toNanos();
+    long quiet = Math.max(end / 4, recovery + recovery / 5);
+    Duration time = Duration.ofNanos(Math.max(minNanos, end + quiet)).plusSeconds(1);
+    return toBuilder().time(time).plan(plan).build();
+  }
+
+  /// Returns the workload, as the cluster runs it.
+  ///
+  /// @throws InvalidInputException if there is no such workload, or the cluster can't run it
+  public Workload workload() {
+    Workload workload = SupportedWorkloads.of(cluster).require(load.workload());
+    return cluster.running().isPresent() ? workload.confined() : workload;
+  }
+
+  /// Limits `work` to the configured rate.
+  public Generator paced(Generator work) {
+    return load.rate() == 0 ? work : work.paced(Pace.poisson(load.rate()));
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new InvalidInputException(message);
+    }
+  }
+}

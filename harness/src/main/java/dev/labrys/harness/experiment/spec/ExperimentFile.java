@@ -1,0 +1,262 @@
+package dev.labrys.harness.experiment.spec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.harness.report.RunReport;
+import dev.labrys.nemesis.Plan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// The contents of `experiment.json`. Reading it does not require the system under test.
+///
+/// @param labrysExperiment the version of the format
+/// @param failFast whether the run stops at the first violation
+public record ExperimentFile(
+    int labrysExperiment,
+    String name,
+    long seed,
+    Cluster cluster,
+    Load load,
+    Nemesis nemesis,
+    boolean shrunk,
+    boolean failFast,
+    Versions versions) {
+  private static final int VERSION = 6;
+
+  /// The cluster of the run.
+  ///
+  /// @param system the name of a built-in system, or the [path][SourcePaths] of a system file
+  /// @param systemName the name that the system reports
+  /// @param clusterPath the path of the cluster file; empty unless the cluster was already running
+  /// @param clusterFile the contents of that file
+  public record Cluster(
+      String system,
+      String systemName,
+      Deployment deployment,
+      int nodes,
+      List<String> settings,
+      String links,
+      String image,
+      String clusterPath,
+      String clusterFile) {
+    private static Cluster of(Experiment.ClusterPlan plan) {
+      return new Cluster(
+          plan.tested().reference(),
+          plan.tested().name(),
+          plan.deployment(),
+          plan.nodes(),
+          plan.settings().assignments(),
+          plan.links().text(),
+          plan.image(),
+          plan.running().map(running -> running.file().toString()).orElse(""),
+          plan.running().map(ClusterFile::text).orElse(""));
+    }
+
+    private Experiment.ClusterPlan plan() {
+      Optional<ClusterFile> running =
+          clusterPath.isEmpty()
+              ? Optional.empty()
+              : Optional.of(
+                  ClusterFile.parse(Path.of(clusterPath), clusterFile).withReplicas(nodes));
+      return new Experiment.ClusterPlan(
+          system,
+          deployment,
+          nodes,
+          Settings.parse(settings),
+          LinkPlan.parse(links),
+          image,
+          running);
+    }
+  }
+
+  /// The stored form of [Experiment.Load].
+  public record Load(
+      String workload,
+      int clients,
+      double rate,
+      long timeNanos,
+      long timeoutNanos,
+      Client.Routing routing) {
+    static Load of(Experiment.Load load) {
+      return new Load(
+          load.workload(),
+          load.clients(),
+          load.rate(),
+          load.time().toNanos(),
+          load.timeout().toNanos(),
+          load.routing());
+    }
+
+    Experiment.Load plan() {
+      return new Experiment.Load(
+          workload,
+          clients,
+          rate,
+          Duration.ofNanos(timeNanos),
+          Duration.ofNanos(timeoutNanos),
+          routing);
+    }
+  }
+
+  /// The stored form of [Experiment.NemesisPlan].
+  ///
+  /// @param faults the text of the plan
+  public record Nemesis(String faults, long recoveryNanos) {
+    static Nemesis of(Experiment.NemesisPlan nemesis) {
+      return new Nemesis(nemesis.plan().text(), nemesis.recovery().toNanos());
+    }
+
+    Experiment.NemesisPlan plan() {
+      return new Experiment.NemesisPlan(Plan.parse(faults), Duration.ofNanos(recoveryNanos));
+    }
+  }
+
+  /// What was tested, and the software and machine that performed the run.
+  ///
+  /// @param system the version or image of the system under test; empty if it is unknown
+  public record Versions(String system, String labrys, String java, String os, int processors) {
+    public static String ofLabrys() {
+      return Optional.ofNullable(Versions.class.getPackage().getImplementationVersion())
+          .orElse("unreleased");
+    }
+
+    private static Versions current(String system) {
+      return new Versions(
+          system,
+          ofLabrys(),
+          Runtime.version().toString(),
+          "%s %s %s"
+              .formatted(
+                  System.getProperty("os.name"),
+                  System.getProperty("os.version"),
+                  System.getProperty("os.arch")),
+          Runtime.getRuntime().availableProcessors());
+    }
+  }
+
+  /// Describes a run of `experiment` on this machine.
+  public static ExperimentFile of(Experiment experiment, boolean failFast) {
+    return new ExperimentFile(
+        VERSION,
+        experiment.name(),
+        experiment.seed(),
+        Cluster.of(experiment.cluster()),
+        Load.of(experiment.load()),
+        Nemesis.of(experiment.nemesis()),
+        experiment.isShrunk(),
+        failFast,
+        Versions.current(""));
+  }
+
+  /// Returns a copy with the version of the system.
+  public ExperimentFile withSystemVersion(String version) {
+    return new ExperimentFile(
+        labrysExperiment,
+        name,
+        seed,
+        cluster,
+        load,
+        nemesis,
+        shrunk,
+        failFast,
+        Versions.current(version));
+  }
+
+  /// Reads `file`.
+  ///
+  /// @throws MalformedRunException if it is malformed or has another format version
+  public static ExperimentFile read(Path file) throws IOException {
+    return JsonFiles.read(file, "labrys-experiment", VERSION, ExperimentFile.class)
+        .withPaths(text -> SourcePaths.load(text, file));
+  }
+
+  public void write(Path file) throws IOException {
+    JsonFiles.write(file, withPaths(text -> SourcePaths.store(text, file)));
+  }
+
+  private ExperimentFile withPaths(UnaryOperator<String> convert) {
+    Cluster converted =
+        new Cluster(
+            convert.apply(cluster.system()),
+            cluster.systemName(),
+            cluster.deployment(),
+            cluster.nodes(),
+            cluster.settings().stream().map(convert).toList(),
+            cluster.links(),
+            convert.apply(cluster.image()),
+            convert.apply(cluster.clusterPath()),
+            cluster.clusterFile());
+    return new ExperimentFile(
+        labrysExperiment, name, seed, converted, load, nemesis, shrunk, failFast, versions);
+  }
+
+  /// Returns the experiment.
+  ///
+  /// @param file the file that was read, for error messages
+  /// @throws MalformedRunException if a value is invalid
+  public Experiment experiment(Path file) throws MalformedRunException {
+    return experiment(file, cluster::plan);
+  }
+
+  /// Returns the experiment with another cluster.
+  public Experiment experiment(Path file, Experiment.ClusterPlan other)
+      throws MalformedRunException {
+    return experiment(file, () -> other);
+  }
+
+  private Experiment experiment(Path file, Supplier<Experiment.ClusterPlan> plan)
+      throws MalformedRunException {
+    try {
+      return Experiment.builder(plan.get())
+          .name(name)
+          .seed(seed)
+          .load(load.plan())
+          .nemesis(nemesis.plan())
+          .shrunk(shrunk)
+          .build();
+    } catch (IllegalArgumentException e) {
+      throw new MalformedRunException(file + ": invalid experiment: " + e.getMessage(), e);
+    }
+  }
+
+  /// Returns all fields and the versions for a report, with keys such as `load.rate`.
+  public RunReport.Setup setup(List<String> remarks) {
+    List<RunReport.Setting> configuration = flatten("", JsonFiles.tree(this));
+    configuration.removeIf(setting -> setting.key().startsWith("versions."));
+    List<RunReport.Setting> known = flatten("", JsonFiles.tree(versions));
+    known.remove(new RunReport.Setting("system", ""));
+    return new RunReport.Setup(configuration, known, remarks);
+  }
+
+  private static List<RunReport.Setting> flatten(String prefix, JsonNode object) {
+    List<RunReport.Setting> settings = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      String key = prefix + field.getKey();
+      JsonNode value = field.getValue();
+      if (value.isObject()) {
+        settings.addAll(flatten(key + ".", value));
+      } else {
+        String text =
+            value.isArray()
+                ? value
+                    .valueStream()
+                    .map(item -> item.isValueNode() ? item.asText() : item.toString())
+                    .collect(Collectors.joining(" "))
+                : value.asText();
+        settings.add(new RunReport.Setting(key, text));
+      }
+    }
+    return settings;
+  }
+}

@@ -1,0 +1,90 @@
+package dev.labrys.harness.experiment.store;
+
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.RunBudget;
+import dev.labrys.history.record.Guarantee;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Formats the commands that repeat or shrink a run.
+///
+/// @param isOwnRun whether this process has performed the run. Only then do the commands include
+///   `--trust`, if they need it.
+public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) {
+
+  /// Returns the name by which Labrys was started, which the launcher passes as a system property.
+  public static String launcher() {
+    return System.getProperty("labrys.command", "labrys");
+  }
+
+  /// Returns the command that repeats a run with the same fault plan.
+  public String command() {
+    return command("replay");
+  }
+
+  private String command(String name) {
+    return command(name, folder.path(), options());
+  }
+
+  /// Returns a command that takes a saved run.
+  public static String command(String name, Path run, List<String> options) {
+    return Stream.concat(Stream.of(launcher(), name, run.toString()), options.stream())
+        .map(Replay::quote)
+        .collect(Collectors.joining(" "));
+  }
+
+  /// Returns the command that repeats a run with exactly the faults that were injected.
+  public String exactFaults() {
+    return command() + " --exact-faults";
+  }
+
+  /// Returns the command that makes a regression test of a simulated run, or that tests a fix with
+  /// a real one.
+  public String regressionTest() {
+    return experiment.cluster().deployment().has(Guarantee.REPEATABLE)
+        ? command("keep")
+        : command() + " --seeds " + defaultSeeds(experiment);
+  }
+
+  /// Returns the number of new seeds with which a fix is tested.
+  public static int defaultSeeds(Experiment experiment) {
+    return RunBudget.of(experiment.cluster().deployment()).fixSeeds();
+  }
+
+  /// Returns the command that shrinks a run.
+  public String shrink() {
+    return command("shrink");
+  }
+
+  /// Returns the options that name the cluster file of a run, if it has one.
+  public static List<String> clusterOptions(Experiment experiment) {
+    return experiment
+        .cluster()
+        .running()
+        .map(cluster -> List.of("--system", cluster.file().toString()))
+        .orElse(List.of());
+  }
+
+  /// Returns the options that any command needs to repeat the run.
+  public List<String> options() {
+    List<String> options = new ArrayList<>(clusterOptions(experiment));
+    if (isOwnRun && !UntrustedOptions.of(experiment.cluster()).isEmpty()) {
+      options.add("--trust");
+    }
+    return options;
+  }
+
+  /// Adds an option and its value, quoted for a shell if necessary.
+  public static void add(List<String> words, String option, String value) {
+    words.add(option);
+    words.add(quote(value));
+  }
+
+  /// Quotes a word for a shell if necessary.
+  public static String quote(String word) {
+    return word.matches("[A-Za-z0-9=.,:_+/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

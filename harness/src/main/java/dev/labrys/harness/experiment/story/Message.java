@@ -1,0 +1,44 @@
+package dev.labrys.harness.experiment.story;
+
+import dev.labrys.sdk.node.Output;
+import dev.labrys.sdk.node.Summary;
+import org.jspecify.annotations.Nullable;
+
+/// A message between two nodes. [Execution] fills it in.
+final class Message {
+  final Moment sender;
+  final long sentNanos;
+  final int to;
+  final Summary summary;
+
+  /// What the adapter has said about the payload, and about the code that sent it.
+  final String fields;
+
+  final String source;
+
+  /// The first delivery.
+  @Nullable Moment receiver;
+
+  /// The request that this message responds to. This is inferred from kinds, terms and indexes.
+  @Nullable Message request;
+
+  @Nullable Message response;
+  boolean isDropped;
+
+  Message(Moment sender, long sentNanos, Output.Send send, String fields, String source) {
+    this.sender = sender;
+    this.sentNanos = sentNanos;
+    this.to = send.to();
+    this.summary = send.summary();
+    this.fields = fields;
+    this.source = source;
+  }
+
+  int from() {
+    return sender.node;
+  }
+
+  boolean isAcknowledgment() {
+    return summary.kind() == Summary.Kind.APPEND_RESPONSE && summary.isOk();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.labrys.harness.repro;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.history.record.Entry;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.SleepStall;
+import dev.labrys.nemesis.Target;
+import java.io.IOException;
+import java.util.List;
+
+/// A completed run of the sleep stall.
+public record StallRun(
+    ClusterPlan cluster,
+    SleepStall stall,
+    RunFolder folder,
+    RunReport report,
+    StallTimeline timeline) {
+
+  /// Returns the experiment that runs `stall` on `cluster`.
+  ///
+  /// @param attempt the number of earlier runs, which selects the seed, and the node to stall if
+  ///   the system does not report its leader
+  public static Experiment experiment(ClusterPlan cluster, SleepStall stall, int attempt) {
+    SystemUnderTest tested = cluster.tested();
+    Plan plan =
+        tested.reportsStatus()
+            ? stall.plan()
+            : stall.plan(Target.of(List.of(cluster.nodeNames().get(attempt % cluster.nodes()))));
+    return Experiment.builder(cluster)
+        .name("sleep-stall")
+        .seed(attempt + 1L)
+        // A command must be in flight, and none may wait at a follower to be forwarded later.
+        .workload(
+            cluster.operations().hasKeyValue() ? "register:reads=10" : tested.defaultWorkload())
+        .routing(Client.Routing.LEADER)
+        .lightLoad()
+        .time(stall.runTime())
+        .nemesis(new NemesisPlan(plan, stall.recovery()))
+        .build();
+  }
+
+  /// Performs `run`, whose experiment runs `stall` on `cluster`.
+  public static StallRun perform(Run run, ClusterPlan cluster, SleepStall stall)
+      throws IOException {
+    RunReport report = run.perform();
+    StallTimeline timeline =
+        new StallTimeline(
+            cluster.nodeNames(),
+            report.faults(),
+            run.result().record().events().all(Entry.Polled.class));
+    return new StallRun(cluster, stall, run.folder(), report, timeline);
+  }
+
+  public StallOutcome outcome() {
+    return StallOutcome.of(timeline);
+  }
+
+  /// Returns the violations, except for the stall itself if the system does not claim to tolerate
+  /// idle periods and recovered when the clients returned.
+  public List<Violation> bugs() {
+    boolean isExpected =
+        outcome() instanceof StallOutcome.Stalled stalled
+            && stalled.followUpNanos().isPresent()
+            && !cluster.tolerances().contains(Tolerance.IDLE_PERIODS);
+    return report.violations().stream()
+        .filter(violation -> !isExpected || violation.kind() != Violation.Kind.STUCK_REPLICA)
+        .toList();
+  }
+
+  /// Returns whether another attempt is unnecessary. If the stall outlasts the election timeout,
+  /// the stalled node keeps the leadership only by chance.
+  public boolean isConclusive() {
+    return !bugs().isEmpty()
+        || switch (outcome()) {
+          case StallOutcome.Stalled _, StallOutcome.Committed _ -> true;
+          case StallOutcome.SameLeader _ -> stall.length().compareTo(stall.electionTimeout()) <= 0;
+          case StallOutcome.Untested _ -> false;
+        };
+  }
+}

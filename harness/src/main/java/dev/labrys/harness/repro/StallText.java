@@ -1,0 +1,120 @@
+package dev.labrys.harness.repro;
+
+import dev.labrys.harness.report.Seconds;
+import java.util.stream.Collectors;
+
+/// Formats runs of the sleep stall for a terminal.
+public final class StallText {
+
+  /// The explanation of the bug.
+  public static final String STORY =
+      """
+      The sleep stall
+
+      A student's Raft passes thousands of test runs, then fails one, although the code is
+      correct. This is what happened:
+
+      1. The leader sleeps for 100 ms between heartbeats. On a busy or virtual machine, such a
+         sleep occasionally takes 1.4 s.
+      2. During that sleep, the leader receives a command and replicates it to every node. The
+         next heartbeat would tell the followers that it is committed, but that heartbeat is late.
+      3. The followers time out, and one of them is elected leader for the next term.
+      4. The entry is in every log, but a leader may commit only entries from its own term by
+         counting replicas (Raft §5.4.2, Figure 8). Appending a no-op entry would solve this, but
+         the tests forbid it because they expect each command at an exact index.
+      5. The test waits for this command and sends no other, so nothing is ever committed again.
+
+      No data is lost, so safety holds. The combination of protocol, test and machine violates
+      liveness.
+
+      """;
+
+  /// The conclusion for a system that stalled.
+  public static final String AFFECTED =
+      """
+      AFFECTED  A leader commits entries of earlier terms only together with one of its own
+        (Raft §5.4.2), so the command waited for the next one. This is safe. To avoid it, append
+        a no-op entry at the start of each term (§8), which the MIT labs do not allow.
+      """;
+
+  /// The conclusion for a system whose new leader committed the pending entries.
+  public static final String NOT_AFFECTED =
+      """
+      NOT AFFECTED  The new leader committed without a request from a client, probably because it
+        starts its term with a no-op entry (Raft §8).
+      """;
+
+  /// The header of the table of fixes.
+  public static final String FIX_HEADER = row("fix", "stall", "command", "drawback");
+
+  private StallText() {}
+
+  /// Returns the timeline and the outcome of a run.
+  public static String of(StallRun run) {
+    String cause =
+        switch (run.stall().cause()) {
+          case LATE_TIMERS -> "its timers don't fire";
+          case FROZEN_PROCESS -> "its process is frozen";
+        };
+    String timeline =
+        run.outcome() instanceof StallOutcome.Untested
+            ? ""
+            : run.timeline().lines().stream()
+                .collect(Collectors.joining("\n  ", "  ", "\n  (*: leader; t2: in term 2)\n"));
+    return "%s stalls for %s: %s\n%s%s\n"
+        .formatted(
+            run.cluster().tested().reportsStatus() ? "The leader" : "A node",
+            Seconds.format(run.stall().length().toNanos(), 1),
+            cause,
+            timeline,
+            describe(run.outcome()));
+  }
+
+  private static String describe(StallOutcome outcome) {
+    return switch (outcome) {
+      case StallOutcome.Stalled it ->
+          "stalled: %s after the stall, all nodes are healthy, but %s, the leader of term %d, has not committed entry %d"
+              .formatted(Seconds.format(it.idleNanos(), 1), it.leader(), it.term(), it.entry());
+      case StallOutcome.Committed it ->
+          "committed: %s was elected in term %d, and all nodes had committed its log %s after the stall"
+              .formatted(it.leader(), it.term(), Seconds.format(it.nanos(), 1));
+      case StallOutcome.SameLeader it ->
+          "not tested: %s was still the leader after the stall".formatted(it.leader());
+      case StallOutcome.Untested it -> "not tested: " + it.reason();
+    };
+  }
+
+  /// Returns the first rows of the table of fixes. The clients that return to a stalled cluster
+  /// send the follow-up command.
+  public static String rowsWithoutFix(StallRun run) {
+    String followUp =
+        run.outcome() instanceof StallOutcome.Stalled it && it.followUpNanos().isPresent()
+            ? "committed after " + Seconds.format(it.followUpNanos().getAsLong(), 1)
+            : "inconclusive";
+    String stall = Seconds.format(run.stall().length().toNanos(), 1);
+    return row("none", stall, result(run.outcome()), "–")
+        + row("follow-up command", stall, followUp, "depends on a client; the lab tests send none");
+  }
+
+  /// Returns the row of `fix` in the table of fixes.
+  public static String row(Fix fix, StallRun run) {
+    return row(
+        fix.title(),
+        Seconds.format(fix.stall().toNanos(), 1),
+        result(run.outcome()),
+        fix.drawback());
+  }
+
+  private static String row(String fix, String stall, String result, String drawback) {
+    return "%-25s%-8s%-25s%s\n".formatted(fix, stall, result, drawback);
+  }
+
+  private static String result(StallOutcome outcome) {
+    return switch (outcome) {
+      case StallOutcome.Stalled _ -> "not committed";
+      case StallOutcome.Committed it -> "committed after " + Seconds.format(it.nanos(), 1);
+      case StallOutcome.SameLeader _ -> "committed, same leader";
+      case StallOutcome.Untested _ -> "inconclusive";
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/// Runs the plan of [dev.labrys.nemesis.SleepStall], and explains what the cluster did.
+@NullMarked
+package dev.labrys.harness.repro;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package dev.labrys.harness.results;
+
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.VariedSetting;
+import dev.labrys.harness.campaign.RunExecutor;
+import dev.labrys.harness.experiment.Drivers;
+import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.scenario.Swarm;
+import dev.labrys.history.record.node.Situation;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.simulator.api.SimulatedSystem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// What a campaign can reach.
+///
+/// @param scenarios all of them, if it is a hunt, with the reason why some don't apply
+/// @param situations all of them, if it is a simulated hunt, with what each takes
+/// @param variedSettings the settings that are drawn from several values
+/// @param caveats further limits of the verdict
+public record Scope(
+    Deployment deployment,
+    List<Row> scenarios,
+    List<Row> situations,
+    List<String> variedSettings,
+    List<String> caveats) {
+
+  /// A scenario or a situation.
+  public record Row(String name, String description, String need) {}
+
+  /// Returns the scope of a campaign that repeats fixed plans.
+  public static Scope of(RunExecutor executor, List<String> caveats) {
+    return new Scope(
+        executor.deployment(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Stream.concat(executor.waivers().describe().stream(), caveats.stream()).toList());
+  }
+
+  /// Returns the scope of a hunt.
+  public static Scope of(Swarm swarm, Drivers drivers) throws IOException {
+    ClusterPlan cluster = swarm.cluster();
+    List<Row> scenarios = new ArrayList<>();
+    swarm.scenarios().forEach(each -> scenarios.add(new Row(each.name(), each.description(), "")));
+    swarm
+        .inapplicable()
+        .forEach((each, reason) -> scenarios.add(new Row(each.name(), each.description(), reason)));
+    List<String> caveats = new ArrayList<>(cluster.waivers().describe());
+    caveats.addAll(swarm.exclusions());
+    List<Row> situations = new ArrayList<>();
+    Optional<SimulatedSystem> simulated = drivers.of(cluster).simulated();
+    if (simulated.isPresent()) {
+      Set<Feature> features = simulated.get().features();
+      for (Situation each : Situation.values()) {
+        situations.add(new Row(each.toString(), each.description(), each.need(features)));
+      }
+      caveats.addAll(describeRejectedPatches(cluster, drivers));
+      if (features.contains(Feature.INEXACT)) {
+        caveats.add(Feature.INEXACT_REPLAY);
+      }
+    }
+    List<String> varied =
+        cluster.variedSettings().stream()
+            .filter(setting -> cluster.running().isEmpty() && setting.values().size() > 1)
+            .map(VariedSetting::name)
+            .filter(name ->
+                !cluster.settings().has(name) && !name.equals(SimulatedSystem.FILE_SYSTEM_SETTING))
+            .toList();
+    return new Scope(swarm.cluster().deployment(), scenarios, situations, varied, caveats);
+  }
+
+  /// Names each patch that does not apply to the library under test.
+  public static List<String> describeRejectedPatches(ClusterPlan cluster, Drivers drivers)
+      throws IOException {
+    if (!cluster.tested().isPatchable()) {
+      return List.of();
+    }
+    return drivers.of(cluster).simulated().orElseThrow().rejectedPatches().stream()
+        .map(bug ->
+            "the patch for the known bug %s does not apply to this version, and was skipped"
+                .formatted(bug))
+        .toList();
+  }
+}

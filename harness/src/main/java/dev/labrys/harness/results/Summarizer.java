@@ -1,0 +1,369 @@
+package dev.labrys.harness.results;
+
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.coverage.CrashPointCoverage;
+import dev.labrys.checker.run.excuse.Continuation;
+import dev.labrys.cluster.Settings;
+import dev.labrys.harness.campaign.CampaignOutcome;
+import dev.labrys.harness.campaign.Finding;
+import dev.labrys.harness.campaign.Goal;
+import dev.labrys.harness.campaign.RunOutcome;
+import dev.labrys.harness.campaign.Tally;
+import dev.labrys.harness.campaign.Undecided;
+import dev.labrys.harness.experiment.spec.KnownFinding;
+import dev.labrys.harness.experiment.spec.KnownFindings;
+import dev.labrys.harness.experiment.store.Replay;
+import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Story;
+import dev.labrys.harness.report.Summary;
+import dev.labrys.harness.systemfile.Systems;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.node.Situation;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Words [Results] as a [Summary].
+///
+/// @param display converts the path of a saved run to the one that is shown. Commands keep the
+///   whole path, so that they work in any directory.
+public record Summarizer(
+    Results results, Nights earlier, ResultsFolder folder, UnaryOperator<Path> display) {
+  /// Fewer runs than this have too much in common by chance.
+  private static final int MIN_RUNS_TO_COMPARE = 5;
+
+  public Summary summary() {
+    CampaignOutcome verdict = results.verdict();
+    return new Summary(
+        title(),
+        verdict.status(),
+        word(verdict),
+        headline(),
+        verdict.reasons(),
+        notes(verdict),
+        findings(),
+        new SummaryTables(results, earlier).all());
+  }
+
+  private String title() {
+    Origin origin = results.origin();
+    return switch (origin.kind()) {
+      case HUNT ->
+          "hunt in " + origin.name() + origin.seed().map(seed -> ", seed " + seed).orElse("");
+      case SUITE -> "suite %s, %s".formatted(origin.name(), Nights.date(results));
+      case TEST -> "test of " + origin.name();
+    };
+  }
+
+  private String word(CampaignOutcome verdict) {
+    if (!verdict.isDecided()) {
+      return "NO VERDICT";
+    }
+    if (results.origin().kind() != Origin.Kind.HUNT) {
+      return verdict.passes() ? "PASSES" : "FAILS";
+    }
+    if (!verdict.passes()) {
+      return "FOUND";
+    }
+    return results.total().findings().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW";
+  }
+
+  private String headline() {
+    if (results.night().isEmpty()) {
+      return results.total().describe();
+    }
+    return "%s: %d of %s passed"
+        .formatted(
+            CheckResult.count(
+                results.parts().stream().mapToLong(part -> part.tally().runs()).sum(), "run"),
+            results.parts().stream().filter(part -> part.verdict().passes()).count(),
+            CheckResult.count(results.parts().size(), "combination"));
+  }
+
+  private List<String> notes(CampaignOutcome verdict) {
+    Tally total = results.total();
+    List<String> notes = new ArrayList<>();
+    results
+        .shard()
+        .ifPresent(shard ->
+            notes.add(
+                "this is shard %s; 'labrys merge' gives the verdict of all".formatted(shard)));
+    for (Undecided runs : total.undecided()) {
+      runs.directory()
+          .flatMap(this::path)
+          .ifPresent(
+              run -> notes.add("a run without a verdict (%s): %s".formatted(runs.cause(), run)));
+    }
+    results
+        .origin()
+        .runs()
+        .filter(runs -> results.shard().isEmpty() && verdict.passes() && runs > total.runs())
+        .ifPresent(runs ->
+            notes.add("the time limit ended the hunt before " + CheckResult.count(runs, "run")));
+    if (verdict.passes()) {
+      total
+          .evidence()
+          .missing()
+          .forEach(subject -> notes.add(subject + " in a valid run, but only a few failed"));
+    }
+    if (verdict.passes() && results.origin().kind() != Origin.Kind.TEST) {
+      results.tests().stream()
+          .mapToLong(part -> part.tally().runs(RunOutcome.VALID))
+          .min()
+          .ifPresent(valid -> notes.add(limits(valid)));
+    }
+    if (total.findings().stream()
+        .anyMatch(each -> !each.isNew() && each.labels().cause().isEmpty())) {
+      notes.add("known entries match symptoms, so they also hide a new bug that has the same ones");
+    }
+    if (results.night().isPresent()) {
+      notes.addAll(unexpected());
+      notes.add(canaries());
+      Optional.of(Nights.versions(results))
+          .filter(text -> !text.isEmpty())
+          .ifPresent(text -> notes.add("tested " + text));
+    }
+    for (Part part : results.tests()) {
+      String prefix = results.night().isPresent() ? part.label() + ": " : "";
+      MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
+          .forEach(note -> notes.add(prefix + note));
+      crashPoints(part).ifPresent(note -> notes.add(prefix + note));
+      long partlyAudited = part.tally().statistics().partlyAuditedRuns();
+      if (partlyAudited > 0) {
+        notes.add(
+            "%s%s did not audit every replica, so data that only one node has lost may be missed"
+                .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
+      }
+      notes.addAll(part.scope().caveats());
+    }
+    return notes.stream().distinct().toList();
+  }
+
+  /// Says how likely this many runs are to miss a rare bug.
+  private String limits(long validRuns) {
+    long rarity = 1_000;
+    while (rarity < validRuns) {
+      rarity *= 10;
+    }
+    return String.format(
+        Locale.ROOT,
+        "this is no proof: %s%s would miss a bug that shows in 1 run of %,d with a probability of"
+            + " %.0f%%",
+        results.night().isPresent() ? "a combination with " : "",
+        CheckResult.count(validRuns, "valid run"),
+        rarity,
+        Math.floor(100 * Math.pow(1 - 1.0 / rarity, (double) validRuns)));
+  }
+
+  /// Lists the other violations of the systems that are expected to have one.
+  private List<String> unexpected() {
+    return results.parts().stream()
+        .filter(part -> part.goal().expectsViolation() && part.verdict().passes())
+        .flatMap(part ->
+            part.tally().findings().stream()
+                .filter(finding -> !part.goal().isExpected(finding.violation()))
+                .map(finding ->
+                    "%s also showed %s".formatted(part.label().system(), finding.title())))
+        .toList();
+  }
+
+  private String canaries() {
+    List<Part> canaries =
+        results.parts().stream().filter(part -> part.goal().kind() == Goal.Kind.CANARY).toList();
+    return canaries.isEmpty()
+        ? "no canary (a deliberate violation that must be detected) was run"
+        : "%d of %d canaries were found"
+            .formatted(
+                canaries.stream().filter(part -> part.goal().isFoundIn(part.tally())).count(),
+                canaries.size());
+  }
+
+  /// Returns the findings, and those of the previous night that have not recurred.
+  List<Summary.Item> findings() {
+    return Stream.concat(results.total().findings().stream().map(this::item), notReproduced())
+        .sorted(Comparator.comparing(Summary.Item::novelty))
+        .toList();
+  }
+
+  private Summary.Item item(Finding finding) {
+    Scope scope = Nights.partsWith(results, finding).getFirst().scope();
+    List<Path> directories =
+        finding.directories().stream()
+            .flatMap(name -> folder.run(name).stream())
+            .map(RunFolder::path)
+            .toList();
+    return new Summary.Item(
+        finding.id(),
+        novelty(finding),
+        name(finding, results),
+        finding.runs(),
+        finding.saved().map(Finding.Saved::story).orElseGet(() -> Story.of(finding.violation())),
+        details(finding, scope),
+        directories.stream().map(display).toList(),
+        steps(finding, scope, directories),
+        results.origin().repeat(finding.firstRun()),
+        finding
+            .saved()
+            .flatMap(Finding.Saved::source)
+            .map(at -> new Summary.Source(at.file(), at.line())));
+  }
+
+  /// A finding counts as not reproduced only if a combination that had it has now passed.
+  private Stream<Summary.Item> notReproduced() {
+    if (earlier.all().isEmpty()) {
+      return Stream.empty();
+    }
+    Results previous = earlier.results().getLast();
+    List<String> details =
+        List.of(
+            "It was seen on %s. Its absence does not prove a fix."
+                .formatted(Nights.date(previous)));
+    return previous.total().findings().stream()
+        .filter(finding -> results.total().runsWith(finding.id()) == 0)
+        .filter(finding ->
+            Nights.partsWith(previous, finding).stream()
+                .flatMap(part -> results.part(part.label()).stream())
+                .anyMatch(part -> part.verdict().passes()))
+        .map(finding ->
+            new Summary.Item(
+                finding.id(),
+                Summary.Novelty.NOT_REPRODUCED,
+                name(finding, previous),
+                0,
+                Story.of(finding.violation()),
+                details,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
+  }
+
+  private static String name(Finding finding, Results results) {
+    return results.night().isEmpty()
+        ? finding.title()
+        : "%s: %s [%s]"
+            .formatted(
+                Nights.partsWith(results, finding).getFirst().label().system(),
+                finding.title(),
+                finding.id());
+  }
+
+  private Summary.Novelty novelty(Finding finding) {
+    if (!finding.isNew()) {
+      return Summary.Novelty.KNOWN;
+    }
+    Summary.Novelty novelty = earlier.novelty(finding);
+    if (novelty != Summary.Novelty.NEW || finding.labels().reports().isEmpty()) {
+      return novelty;
+    }
+    return finding.labels().cause().isPresent()
+        ? Summary.Novelty.REPORTED
+        : Summary.Novelty.SIMILAR;
+  }
+
+  private List<String> details(Finding finding, Scope scope) {
+    List<String> details = new ArrayList<>();
+    Finding.Labels labels = finding.labels();
+    labels
+        .reports()
+        .forEach(report ->
+            details.add(
+                labels.cause().isPresent()
+                    ? "In each run, the faulty condition of %s occurred, and a replay with known fixes had no violation."
+                        .formatted(report)
+                    : "It has a symptom of %s, but may have another cause.".formatted(report)));
+    labels.known().ifPresent(entry -> details.add("It is accepted by %s.".formatted(entry)));
+    Continuation.after(finding.violation().property())
+        .filter(_ ->
+            scope.deployment().has(Guarantee.EXACT_RECORD)
+                && !finding.isNew()
+                && labels.cause().isEmpty())
+        .ifPresent(next ->
+            details.add("Its runs continued without checking %s.".formatted(next.suspended())));
+    if (labels.fileSystem().isPresent()) {
+      details.add(
+          "A missing sync has many symptoms; 'does-not-tolerate: [power-loss]' looks past all of"
+              + " them.");
+    }
+    List<String> shared = new ArrayList<>(finding.circumstances().faults());
+    shared.removeIf(name -> Situation.named(name).isPresent());
+    shared.addAll(
+        new Settings(finding.circumstances().settings())
+            .filter((name, _) -> scope.variedSettings().contains(name))
+            .assignments());
+    if (finding.runs() >= MIN_RUNS_TO_COMPARE && !shared.isEmpty()) {
+      details.add("Common to all its runs: %s.".formatted(String.join(", ", shared)));
+    }
+    details.addAll(earlier.describeOnset(finding, results));
+    return details;
+  }
+
+  private List<Summary.Step> steps(Finding finding, Scope scope, List<Path> directories) {
+    List<Summary.Step> steps = new ArrayList<>();
+    Origin.Kind kind = results.origin().kind();
+    if (!directories.isEmpty()) {
+      List<String> options = finding.saved().orElseThrow().options();
+      for (String command :
+          kind == Origin.Kind.TEST
+              ? List.of("replay")
+              : List.of(
+                  "replay", scope.deployment().has(Guarantee.REPEATABLE) ? "keep" : "shrink")) {
+        steps.add(
+            new Summary.Step(command, Replay.command(command, directories.getLast(), options)));
+      }
+    }
+    if (finding.isNew() && kind == Origin.Kind.HUNT) {
+      if (finding.labels().cause().isPresent()) {
+        steps.add(new Summary.Step("report", finding.labels().reports().getFirst()));
+      }
+      if (finding.labels().reports().stream().anyMatch(Summarizer::hasFix)) {
+        steps.add(new Summary.Step("patch", "--set fixes=all"));
+      }
+      steps.add(new Summary.Step("ignore", "--ignore " + Replay.quote(entryFor(finding))));
+    }
+    if (finding.isNew() && kind == Origin.Kind.SUITE) {
+      String file = Replay.quote(results.night().orElseThrow().file());
+      steps.add(
+          new Summary.Step(
+              "accept",
+              "%s suite accept %s %s --issue URL --until DATE"
+                  .formatted(Replay.launcher(), Replay.quote(finding.id()), file)));
+    }
+    return steps;
+  }
+
+  private static boolean hasFix(String report) {
+    return Systems.all().stream()
+        .flatMap(system -> system.bugs().stream())
+        .anyMatch(bug -> bug.hasFix() && bug.report().equals(report));
+  }
+
+  private static String entryFor(Finding finding) {
+    if (finding.labels().cause().isPresent()) {
+      return KnownFindings.REPORTED;
+    }
+    KnownFinding entry = KnownFinding.of(finding.violation());
+    return entry.at().isEmpty() ? entry.finding() : entry.toString();
+  }
+
+  private Optional<Path> path(String name) {
+    return folder.run(name).map(RunFolder::path).map(display);
+  }
+
+  private static Optional<String> crashPoints(Part part) {
+    CrashPointCoverage points = part.tally().statistics().crashPoints();
+    return Optional.of(
+            "%,d of the %,d crash points seen were tried: %,d with a kill, and %,d with a power loss"
+                .formatted(
+                    points.tried(),
+                    points.seen().size(),
+                    points.killed().size(),
+                    points.poweredOff().size()))
+        .filter(_ -> !points.seen().isEmpty() && !part.scope().scenarios().isEmpty());
+  }
+}

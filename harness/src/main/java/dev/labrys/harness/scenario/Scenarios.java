@@ -1,0 +1,78 @@
+package dev.labrys.harness.scenario;
+
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.history.record.Milestone;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The table of scenarios, for simulated and real clusters.
+public final class Scenarios {
+  /// All scenarios, in the order of a real hunt's first runs. The five after the upgrades have
+  /// exposed the most bugs in other testers.
+  public static final List<Scenario> ALL =
+      List.of(
+          Upgrade.ROLLING,
+          Upgrade.MIXED_VERSIONS,
+          LeaderInMinority.SCENARIO,
+          IsolatedLeader.SCENARIO,
+          PausedLeader.SCENARIO,
+          LaggingFollower.SCENARIO,
+          KilledSuccessor.SCENARIO,
+          Membership.SCENARIO,
+          Mixed.SCENARIO,
+          Maintenance.SCENARIO,
+          Failover.SCENARIO,
+          StaleLeader.SCENARIO,
+          PartialPartition.SCENARIO,
+          DamagedFile.SCENARIO,
+          Blackout.SCENARIO,
+          SoleWitness.SCENARIO,
+          ColdStart.SCENARIO,
+          Idle.SCENARIO,
+          StalledLeader.SCENARIO,
+          Adversarial.SCENARIO,
+          Adversarial.DIVERGENCE,
+          Adversarial.PENDING_WRITES,
+          Snapshots.SCENARIO,
+          Storm.SCENARIO,
+          Churn.SCENARIO,
+          FewVoters.SCENARIO,
+          Growth.SCENARIO,
+          Bursts.AT_STEPS,
+          Bursts.IN_SITUATIONS,
+          Interruption.SCENARIO,
+          LostQuorum.SCENARIO,
+          StaggeredReturn.SCENARIO,
+          Replacement.SCENARIO,
+          SteadyState.SCENARIO,
+          CrashPointScenarios.FIRST_START,
+          CrashPointScenarios.SOLE_FIRST_START,
+          CrashPointScenarios.MAINTENANCE);
+
+  private Scenarios() {}
+
+  /// Returns the scenario with the given name.
+  ///
+  /// @throws InvalidInputException if there is none
+  public static Scenario named(String name) {
+    return ALL.stream()
+        .filter(scenario -> scenario.name().equals(name))
+        .findFirst()
+        .orElseThrow(() ->
+            new InvalidInputException(
+                "unknown scenario '%s'; expected one of: %s".formatted(name, names(ALL))));
+  }
+
+  /// Returns the scenario that is most likely to reach a milestone on a real cluster.
+  public static Scenario reaching(Milestone milestone) {
+    return switch (milestone) {
+      case SNAPSHOT_TRANSFER, COMPACTION -> LaggingFollower.SCENARIO;
+      case MEMBERSHIP_CHANGE -> Membership.SCENARIO;
+    };
+  }
+
+  static String names(Collection<Scenario> scenarios) {
+    return scenarios.stream().map(Scenario::name).collect(Collectors.joining(", "));
+  }
+}

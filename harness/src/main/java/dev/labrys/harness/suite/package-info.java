@@ -1,0 +1,6 @@
+/// Suites: many runs of several systems, compared with those of earlier nights. Start reading at
+/// [dev.labrys.harness.suite.SuiteRun].
+@NullMarked
+package dev.labrys.harness.suite;
+
+import org.jspecify.annotations.NullMarked;

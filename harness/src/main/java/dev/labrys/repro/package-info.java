@@ -1,5 +1,0 @@
-/// Runs the plan of [dev.labrys.nemesis.SleepStall], and explains what the cluster did.
-@NullMarked
-package dev.labrys.repro;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Benchmarks of the checker, of complete runs and of hunts.
-@NullMarked
-package dev.labrys.bench;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,66 @@
+package dev.labrys.harness.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.run.raft.Invariant;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Settings;
+import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.Samples;
+import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.scenario.Scenarios;
+import dev.labrys.harness.scenario.Swarm;
+import dev.labrys.history.Operation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the adapter for MicroRaft, which runs as a Java child process.
+@Tag("night-systems")
+final class MicroRaftTest {
+  private static Experiment draw(long seed, String reads) throws IOException {
+    Experiment.ClusterPlan cluster =
+        new Experiment.ClusterPlan(
+            "microraft", Deployment.SIMULATION, 3, Settings.of("library=0.9", "reads=" + reads));
+    return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
+        .draw(Scenarios.named("mixed"), seed);
+  }
+
+  @Test
+  void runIsValidAndRepeatable() throws IOException {
+    Experiment experiment = draw(1, "linearizable");
+    RunResult result = SimulatedRun.inMemory(experiment, Samples.DRIVERS);
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.history().operations()).anyMatch(Operation::isOk);
+    assertThat(SimulatedRun.inMemory(experiment, Samples.DRIVERS).history().operations())
+        .isEqualTo(result.history().operations());
+  }
+
+  @Test
+  void localReadsAreNotLinearizable() throws IOException {
+    for (int seed = 1; seed <= 20; seed++) {
+      if (SimulatedRun.inMemory(draw(seed, "eventual_consistency"), Samples.DRIVERS)
+          .violations()
+          .stream()
+          .anyMatch(found -> found.property().equals(Invariant.LINEARIZABLE_READS.title()))) {
+        return;
+      }
+    }
+    throw new AssertionError("no stale read was found");
+  }
+
+  @Test
+  void replacesANodeUnderANewIdentity(@TempDir Path folder) {
+    CommandLineResult hunt =
+        CommandLineResult.in(
+            folder, "hunt microraft --scenario replacement --runs 3 --seed 2".split(" "));
+
+    assertThat(hunt.exitCode()).as("%s", hunt).isZero();
+  }
+}

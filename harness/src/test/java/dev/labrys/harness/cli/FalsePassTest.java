@@ -1,0 +1,148 @@
+package dev.labrys.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.harness.cli.terminal.CommandLineResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Sabotaged systems that must not pass.
+@Tag("night-clusters")
+@Timeout(300)
+final class FalsePassTest {
+  private static final String FILE = "mystore/mystore.yaml";
+
+  @TempDir private Path folder;
+
+  /// Creates the starter system, whose nodes never talk to each other.
+  @BeforeEach
+  void create() {
+    CommandLineResult result =
+        CommandLineResult.in(folder, "systems", "new", "mystore", "--language", "python");
+    assertThat(result.exitCode()).as(result.err()).isZero();
+  }
+
+  private CommandLineResult run(String schedule) throws IOException {
+    Files.writeString(folder.resolve("faults"), schedule);
+    String command = "run %s --faults ./faults --nodes 2 --workload register --time 4s --rate 100";
+    return CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+  }
+
+  @Test
+  void partitionWithoutPeerTrafficDoesNotPass() throws IOException {
+    CommandLineResult result = run("200ms..1500ms isolate:target=n1\n");
+
+    assertThat(result.out()).as(result.err()).doesNotStartWith("VALID");
+    assertThat(result.out()).containsPattern("vacuous +faults .*no effect: 1 isolate");
+  }
+
+  @Test
+  void cachingGatewayDoesNotPassKillOfAllNodes() throws IOException {
+    // Each gateway is a separate store, and only one of them serves requests.
+    Files.writeString(
+        folder.resolve("mystore/gateway.sh"),
+        """
+        id=n2
+        mkdir "$1/first" 2>/dev/null && id=n1
+        exec python3 "$1/node.py" $id "$2" "$3" "$1/cache" kept
+        """);
+    Files.writeString(
+        folder.resolve(FILE),
+        "gateway: sh {here}/gateway.sh {here} {listen-host} {listen-port}\n",
+        StandardOpenOption.APPEND);
+
+    CommandLineResult result = run("100ms..2s kill:target=all\n");
+
+    assertThat(result.out()).as(result.err()).startsWith("INCONCLUSIVE");
+    assertThat(result.out()).contains("acknowledged while all nodes were down");
+  }
+
+  @Test
+  void malformedReplyDoesNotHideLostData() throws IOException {
+    Path node = folder.resolve("mystore/node.py");
+    Files.writeString(
+        node,
+        Files.readString(node)
+            .replace(
+                "        return \"ok\"\n",
+                "        return \"error busy\" if arguments[0].endswith(\"2\") else \"ok\"\n"));
+    Files.writeString(folder.resolve("faults"), "1s..1500ms kill:target=n1\n");
+    String command =
+        "run %s --faults ./faults --nodes 3 --workload register:keys=50,skew=0 --time 4s --rate 100"
+            + " --seed 1 --set data-after-a-crash=lost";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out()).contains("error busy");
+  }
+
+  /// The gateway forwards every request, but has values, current or not, for keys that the node has
+  /// lost.
+  @ParameterizedTest
+  @ValueSource(strings = {"cache[request] = reply", "cache[request] = b'ok 999999\\n'"})
+  void cachingGatewayFailsSystemsCheck(String remember) throws IOException {
+    Files.writeString(
+        folder.resolve("mystore/gateway.py"),
+        """
+        import socket, socketserver, sys
+        cache = {}
+        class Connection(socketserver.StreamRequestHandler):
+            def handle(self):
+                for request in self.rfile:
+                    with socket.create_connection(tuple(sys.argv[2:])) as node:
+                        node.sendall(request)
+                        reply = node.makefile("rb").readline()
+                    if reply.strip() != b"ok -":
+                        %s
+                    else:
+                        reply = cache.get(request, reply)
+                    self.wfile.write(reply)
+        socketserver.ThreadingTCPServer(("127.0.0.1", int(sys.argv[1])), Connection).serve_forever()
+        """
+            .formatted(remember));
+    Files.writeString(
+        folder.resolve(FILE),
+        Files.readString(folder.resolve(FILE)).replace("500ms", "100ms")
+            + "gateway: python3 {here}/gateway.py {listen-port} {node-host} {node-port}\n");
+
+    CommandLineResult result = CommandLineResult.in(folder, "systems", "check", FILE);
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out()).contains("FAIL  the files of all nodes were deleted, but read of key");
+  }
+
+  @Test
+  void followerWithoutDataDoesNotPass() throws IOException {
+    Path node = folder.resolve("mystore/node.py");
+    String requests =
+        """
+        if request == "local-get":
+            return "ok " + values.get(key, "-")
+        if request == "hash":
+            return f"ok end {len(values)}"
+        """;
+    Files.writeString(
+        node,
+        Files.readString(node).replace("    if node != ", requests.indent(4) + "    if node != "));
+    Files.writeString(
+        folder.resolve(FILE), "admin: [local-get, hash]\n", StandardOpenOption.APPEND);
+    String command =
+        "run %s --faults none --nodes 2 --workload register --time 2s --rate 50 --recovery 1s";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
+    assertThat(result.out())
+        .contains("the hash of n1 differs from that of n2", "read locally and compared by hash");
+  }
+}

@@ -1,0 +1,200 @@
+package dev.labrys.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.HttpProbe;
+import dev.labrys.harness.cli.terminal.CommandLineResult;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/// Tests runs on existing clusters, whose hosts are reached over SSH. Requires root. `-Dkills=100`
+/// kills 100 runners instead of two.
+@Tag("night-clusters")
+@Timeout(1800)
+@Isolated("Under CPU contention, faults over SSH take so long that a run is inconclusive.")
+final class RunningClusterTest {
+  private static final int KILLS = Integer.getInteger("kills", 2);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  @TempDir private Path folder;
+
+  private static String etcd(Hosts hosts, int number) {
+    String address = hosts.address(number);
+    return "etcd --name=n%d --data-dir=%s/data%1$d --listen-client-urls=http://%s:2379"
+            .formatted(number, hosts.folder(), address)
+        + " --advertise-client-urls=http://%s:2379 --listen-peer-urls=http://%1$s:2380"
+            .formatted(address)
+        + " --initial-advertise-peer-urls=http://%s:2380 --initial-cluster=%s"
+            .formatted(address, hosts.all("n%d=http://%s:2380"));
+  }
+
+  private static String raft(Hosts hosts, int number) {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    return "%s -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %s"
+            .formatted(java, System.getProperty("java.class.path"))
+        + " dev.labrys.raft.node.NodeMain --cluster labrys-raft --members n1,n2,n3"
+        + " --node n%d --data %s/data%1$d".formatted(number, hosts.folder())
+        + " --listen-peer %s:7001 --listen-client %1$s:8001".formatted(hosts.address(number))
+        + " --peers "
+        + hosts
+            .all("n%d=%s:7001")
+            .replaceFirst(",?n%d=[^,]*".formatted(number), "")
+            .replaceFirst("^,", "");
+  }
+
+  @Test
+  void restoresClusterAfterTest() throws IOException {
+    try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
+      Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\nallow-majority-loss: yes\n");
+      Address first = new Address(hosts.address(1), 2379);
+      await(() -> hosts.areOpen(2379));
+      await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
+      Path schedule =
+          Files.writeString(
+              folder.resolve("faults.txt"),
+              """
+              plan:
+                - when: operations=30
+                  fault: isolate:target=leader,direction=both
+                  during: [{when: election, within: 30s, wait: 500ms}]
+                - {when: operations=200, fault: "kill:target=n2", for: 2s}
+                - {when: operations=200, fault: "pause:target=n3", for: 2s}
+              end: {quiet: until-recovered}
+              """);
+
+      CommandLineResult checked = CommandLineResult.in(folder, "systems", "check", file.toString());
+      CommandLineResult right = run(file, "--time", "2m", "--faults", schedule.toString());
+      // The run stops at the first violation.
+      CommandLineResult wrong =
+          run(
+              file,
+              "--time",
+              "60s",
+              "--faults",
+              "isolate:target=leader,direction=both,interval=500ms,duration=8s",
+              "--set",
+              "reads=local",
+              "--fail-fast");
+
+      assertThat(checked.exitCode()).isZero();
+      assertThat(checked.out())
+          .contains(
+              "hosts: 3 nodes of etcd", "can    cut links between nodes", "can    cut nodes off");
+      assertThat(right.out())
+          .as(right.err())
+          .startsWith("VALID  register on 3 nodes of etcd in the running cluster hosts")
+          .contains("1 isolate, 1 kill, 1 pause", "every fault was injected");
+      assertThat(wrong.out()).startsWith("INVALID");
+      assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
+      assertThat(timers()).isEmpty();
+      // Only the original key and the released claim remain.
+      assertThat(keys(first)).contains("\"count\":\"2\"").contains(base64("labrys"));
+    }
+  }
+
+  private CommandLineResult run(Path file, String... options) {
+    List<String> arguments =
+        new ArrayList<>(List.of("run", file.toString(), "--workload", "register"));
+    arguments.addAll(List.of(options));
+    return CommandLineResult.in(folder, arguments.toArray(String[]::new));
+  }
+
+  private static boolean post(Address node, String path, String json, String text) {
+    return new HttpProbe(Duration.ofSeconds(2))
+        .post(node, path, json.formatted(base64(text)))
+        .isPresent();
+  }
+
+  private static String keys(Address node) {
+    return new HttpProbe(Duration.ofNanos(TIMEOUT_NANOS))
+        .post(node, "/v3/kv/range", "{\"key\":\"AA==\",\"range_end\":\"AA==\"}")
+        .map(answer -> new String(answer, StandardCharsets.UTF_8))
+        .orElse("no answer");
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void clusterHealsItselfAfterRunnerIsKilled() throws Exception {
+    try (Hosts hosts = Hosts.start(folder, RunningClusterTest::raft)) {
+      Path file = hosts.describe("labrys-raft", 8001, "allow-faults: hosts\nheal-timeout: 4s\n");
+      List<String> faults =
+          List.of("isolate:target=n1,direction=both", "kill:target=n2", "pause:target=n3");
+      await(() -> hosts.areOpen(8001));
+      for (int kill = 0; kill < KILLS; kill++) {
+        Path schedule =
+            Files.writeString(
+                folder.resolve("faults.txt"),
+                "100ms..50s %s\n".formatted(faults.get(kill % faults.size())));
+        Process runner =
+            runner("run", file.toString(), "--faults", schedule.toString(), "--time", "60s");
+        try {
+          await(() -> !timers().isEmpty() || !runner.isAlive());
+          assertThat(runner.isAlive()).as(() -> output(runner)).isTrue();
+          if (kill == 0) {
+            assertThat(output(runner("run", file.toString())))
+                .contains("another run is testing this cluster");
+          }
+        } finally {
+          runner.destroyForcibly().onExit().join();
+        }
+
+        // A timer renames its folder when it fires, and a listing at that moment can miss it.
+        await(() -> timers().isEmpty() && timers().isEmpty());
+
+        assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
+      }
+      assertThat(output(runner("systems", "check", file.toString())))
+          .doesNotContain("accepts no clients", "does not accept", "accepts clients")
+          .contains("leads term", "follows in term");
+    }
+  }
+
+  private Process runner(String... arguments) throws IOException {
+    return new ProcessBuilder(AbandonedRun.java(Labrys.class, arguments))
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .start();
+  }
+
+  private static String output(Process process) {
+    return process.inputReader().lines().collect(Collectors.joining("\n"));
+  }
+
+  /// Returns the timers that are armed at the hosts, which share the files of this machine.
+  private static List<String> timers() {
+    List<String> found = new ArrayList<>();
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(Path.of("/tmp"), "labrys-undo-hosts@*")) {
+      all.forEach(each -> found.add(each.toString()));
+    } catch (IOException gone) {
+      found.add(gone.toString());
+    }
+    return found;
+  }
+
+  private static void await(BooleanSupplier condition) {
+    assertThat(Await.untilUninterruptibly(Duration.ofNanos(TIMEOUT_NANOS), condition::getAsBoolean))
+        .as("condition met in time")
+        .isTrue();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.labrys.harness.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.store.RunStore;
+import dev.labrys.harness.results.Results;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/// Tests the suite commands end to end, mostly in simulation.
+final class SuiteCommandTest {
+  private static final String SUITE =
+      """
+      suite: nightly
+      time: 5s
+      deploy: simulation
+      canaries: no
+      systems:
+        - labrys-raft
+        - {system: labrys-raft, set: {mutant: applies-twice}}
+      workloads: [register]
+      faults: ["kill:target=leader,duration=1s"]
+      """;
+
+  @TempDir private Path folder;
+
+  private CommandLineResult labrys(String arguments) {
+    return CommandLineResult.in(folder, arguments.split(" "));
+  }
+
+  private CommandLineResult run(String text, String options) throws IOException {
+    Files.writeString(folder.resolve("nightly.yaml"), text);
+    return labrys("suite run nightly.yaml --seed 1" + options);
+  }
+
+  private Path lastNight() throws IOException {
+    Path nights = folder.resolve("suite-runs/nightly");
+    return nights.resolve(FileTrees.names(nights).getLast());
+  }
+
+  @Test
+  void acceptedFindingNoLongerFailsButIsNoEvidence() throws IOException {
+    CommandLineResult first = run(SUITE, "");
+
+    assertThat(first.exitCode()).as("%s", first).isEqualTo(1);
+    assertThat(first.out()).contains("new: labrys-raft mutant=applies-twice: Apply Order");
+    String id = Results.read(lastNight().resolve(Results.FILE)).total().found().getFirst().id();
+    assertThat(labrys("suite why %s nightly.yaml".formatted(id)).out())
+        .contains("Rule:", "labrys replay ");
+    assertThat(
+            labrys("suite accept %s nightly.yaml --issue #1 --until 2999-01-01".formatted(id))
+                .exitCode())
+        .isZero();
+
+    String accepting = Files.readString(folder.resolve("nightly.yaml"));
+    CommandLineResult second = run(accepting, " --parallel 2");
+
+    assertThat(second.exitCode()).as("%s", second).isEqualTo(3);
+    assertThat(second.out()).contains("1 of 2 combinations passed", "known: labrys-raft");
+    assertThat(lastNight().resolve("junit.xml")).content().contains("failures=\"0\" errors=\"2\"");
+
+    CommandLineResult expired = run(accepting.replace("2999", "2020"), "");
+
+    assertThat(expired.exitCode()).as("%s", expired).isEqualTo(1);
+    assertThat(expired.err()).contains("expired: ", "rerun of %s: still there".formatted(id));
+    assertThat(RunStore.list(lastNight().resolve("runs")).getFirst().readOthers())
+        .anyMatch(other -> !other.isShrunk());
+  }
+
+  @Test
+  void correctSystemPassesWithItsCanary() throws IOException {
+    CommandLineResult result = run(SUITE.replaceAll(".*(canaries|mutant).*\n", ""), "");
+
+    assertThat(result.exitCode()).as("%s", result).isZero();
+    assertThat(result.out()).contains("PASSES", "1 of 1 canaries were found");
+  }
+
+  @Test
+  void mergesShards() throws IOException {
+    run(SUITE, " --shard 1/2 --out one");
+    run(SUITE, " --shard 2/2 --out two");
+    run(SUITE.replace("5s", "1s"), " --shard 1/2 --out shorter");
+
+    CommandLineResult whole = labrys("merge one two");
+    CommandLineResult half = labrys("merge one --out half");
+
+    assertThat(whole.exitCode()).as("%s", whole).isEqualTo(1);
+    assertThat(half.exitCode()).as("%s", half).isEqualTo(4);
+    assertThat(half.out()).contains("shard 2/2 is missing");
+    assertThat(labrys("merge shorter two").err()).contains("not shards of the same suite");
+    Matcher report =
+        Pattern.compile("<a href=\"([^\"]+)\">")
+            .matcher(Files.readString(lastNight().resolve("index.html")));
+    assertThat(report.find()).isTrue();
+    assertThat(lastNight().resolve(report.group(1))).isNotEmptyFile();
+  }
+
+  @Test
+  void limitsDiskUsageOfKeptRuns() throws IOException {
+    CommandLineResult result = run(SUITE + "disk: 0B\n", "");
+
+    assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
+    assertThat(lastNight().resolve("runs")).isEmptyDirectory();
+    assertThat(result.out()).doesNotContain("labrys replay");
+  }
+
+  @Test
+  void createsStarterSuite() throws IOException {
+    CommandLineResult written = labrys("suite init mine.yaml");
+
+    assertThat(written.exitCode()).as(written.err()).isZero();
+    assertThat(folder.resolve("mine.yaml")).content().contains("suite: mine");
+    assertThat(labrys("suite init mine.yaml").exitCode()).isEqualTo(64);
+  }
+
+  @Test
+  @Tag("gate")
+  @ResourceLock("container engine")
+  void smallSuitePassesInContainers() throws IOException {
+    String suite =
+        """
+        suite: nightly
+        time: 8s
+        deploy: containers
+        nodes: [3]
+        canaries: no
+        systems: [labrys-raft]
+        workloads: [register]
+        faults: ["isolate:target=leader,direction=both,interval=1s,duration=3s"]
+        """;
+
+    CommandLineResult result = run(suite, "");
+
+    assertThat(result.exitCode()).as("%s", result).isZero();
+    assertThat(lastNight().resolve("junit.xml")).isNotEmptyFile();
+  }
+}

@@ -1,0 +1,30 @@
+package dev.labrys.harness.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.RunRecorder;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Output;
+import org.junit.jupiter.api.Test;
+
+final class SnapshotObserverTest {
+  @Test
+  void countsSnapshotsOfNodesThatReportNoLog() {
+    Experiment experiment =
+        Experiment.builder(
+                new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE))
+            .build();
+    RunRecorder recorder = RunRecorder.inMemory(new RunContext(experiment).setup(), () -> 0);
+    SnapshotObserver observer = new SnapshotObserver(recorder);
+
+    observer.output(0, 1, new Output.Estimate(new Event.Snapshot(10, 1)));
+    observer.output(0, 1, new Event.Restore(10));
+    observer.output(0, 2, new Event.Restore(10));
+
+    assertThat(Coverage.of(recorder.events()).snapshots()).isEqualTo(2);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.labrys.harness.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.labrys.checker.Status;
+import dev.labrys.harness.campaign.CampaignOutcome;
+import dev.labrys.harness.campaign.Deadline;
+import dev.labrys.harness.campaign.Monitor;
+import dev.labrys.harness.campaign.RunExecutor;
+import dev.labrys.harness.campaign.RunOutcome;
+import dev.labrys.harness.campaign.Tally;
+import dev.labrys.harness.experiment.Samples;
+import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.store.RunStore;
+import dev.labrys.harness.results.Results;
+import dev.labrys.history.Seed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(300)
+final class SuiteRunTest {
+  private static final String TEXT =
+      """
+      suite: sample
+      time: 5s
+      deploy: simulation
+      canaries: no
+      systems: [labrys-raft]
+      workloads: [register]
+      faults: ["kill:target=leader,duration=1s", "pause:target=leader,duration=1s"]
+      """;
+
+  @TempDir private Path out;
+
+  private SuiteRun night(String text, Optional<Duration> budget, int parallel, Monitor monitor)
+      throws IOException {
+    return new SuiteRun(
+        Suite.parse(out.resolve("sample.yaml"), text),
+        new SuiteRun.Options(out, out, Optional.empty(), budget, parallel, true),
+        new Seed(1),
+        Samples.DRIVERS,
+        monitor);
+  }
+
+  @Test
+  void nightWithoutTimeDoesNotPass() throws IOException {
+    Results results =
+        night(TEXT, Optional.of(Duration.ZERO), 1, Monitor.NONE).perform(Deadline.none());
+
+    assertThat(results.status()).isEqualTo(Status.VACUOUS);
+  }
+
+  @Test
+  void runsAfterAVacuousOneAreLonger() throws IOException {
+    // Only a longer run has time for the kill.
+    String text =
+        TEXT.replace("time: 5s", "time: 20s")
+            .replaceAll(
+                "faults: .*",
+                "faults:"
+                    + " ['pause:target=one,interval=1s,duration=1ms,kill:target=leader,interval=20s,duration=1s']");
+
+    Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
+
+    assertThat(results.total().runs(RunOutcome.VACUOUS)).isOne();
+    assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
+  }
+
+  @Test
+  void resumesAnInterruptedNight() throws IOException {
+    Deadline deadline = Deadline.none();
+    Monitor interrupter =
+        new Monitor() {
+          @Override
+          public void log(String message) {
+            deadline.interrupt();
+          }
+        };
+    SuiteRun first = night(TEXT, Optional.empty(), 1, interrupter);
+
+    Results interrupted = first.perform(deadline);
+    SuiteRun second = night(TEXT, Optional.empty(), 2, Monitor.NONE);
+    Results resumed = second.perform(Deadline.none());
+
+    assertThat(interrupted.status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(interrupted.total().runs()).isEqualTo(1);
+    assertThat(second.folder()).isEqualTo(first.folder());
+    assertThat(resumed.verdict()).isEqualTo(CampaignOutcome.PASS);
+    assertThat(resumed.parts().getFirst().tally().runs()).isEqualTo(2);
+  }
+
+  @Test
+  void resultsThatCannotBeSavedAreAnError() throws IOException {
+    SuiteRun night = night(TEXT, Optional.empty(), 1, Monitor.NONE);
+    Files.createDirectories(night.folder().path().resolve(Results.FILE).resolve("obstacle"));
+
+    assertThatThrownBy(() -> night.perform(Deadline.none())).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void concurrentTurnsHaveDifferentSeeds() throws Exception {
+    Suite suite =
+        Suite.parse(
+            out.resolve("sample.yaml"),
+            TEXT.replace("labrys-raft", "{system: labrys-raft, set: {mutant: applies-twice}}"));
+    Cell cell = suite.cells().getFirst();
+    CellRun run =
+        new CellRun(
+            suite,
+            cell,
+            new Seed(1),
+            Tally.EMPTY,
+            new RunExecutor(out, Samples.DRIVERS, cell.cluster(), 1),
+            Monitor.NONE);
+    Callable<Void> turn =
+        () -> {
+          run.perform(0, Deadline.none(), finding -> run.save(finding, Deadline.none()));
+          return null;
+        };
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+      threads.invokeAll(Collections.nCopies(8, turn)).forEach(Future::resultNow);
+    }
+    run.finish();
+
+    assertThat(RunStore.list(out).getFirst().readOthers())
+        .map(Experiment::seed)
+        .hasSize(7)
+        .doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"violation, VALID", "[apply-order], VALID", "[election-safety], INCONCLUSIVE"})
+  void expectedViolationMustBeTheNamedOne(String expected, Status status) throws IOException {
+    String text =
+        TEXT.replace(
+            "labrys-raft",
+            "{system: labrys-raft, set: {mutant: applies-twice}, expect: %s}".formatted(expected));
+
+    assertThat(night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none()).status())
+        .isEqualTo(status);
+  }
+}

@@ -1,0 +1,592 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.credentials.Tls;
+import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.keyvalue.KeyValueClient;
+import dev.labrys.cluster.keyvalue.MalformedReplyException;
+import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.cluster.keyvalue.line.LineClient;
+import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.line.LineStatus;
+import dev.labrys.cluster.keyvalue.line.LineStore;
+import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.ReplicaHash;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The program of a system defined in a YAML file.
+final class DescribedProgram
+    implements Program,
+        Program.Admin,
+        Program.Snapshots,
+        Program.Rejoining,
+        Program.DataFiles,
+        Program.KeyPrefix,
+        Program.Replicas,
+        Program.Portable,
+        Program.Diagnostics,
+        Closeable {
+  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration PREFIX_TIMEOUT = Duration.ofSeconds(15);
+
+  /// The timeout of status requests with TLS, which may include a handshake.
+  private static final Duration TLS_STATUS_TIMEOUT = Duration.ofMillis(600);
+
+  private static final String ADMIN_PORT = "admin";
+
+  private final Recipe file;
+  private final Builds builds;
+  private final Launcher launcher;
+  private final Runbook runbook;
+  private final SystemSettings system;
+  private final Dialer dialer;
+
+  /// The values of the cluster-wide placeholders. Computed when the first node starts.
+  private Map<String, List<String>> values = Map.of();
+
+  private Optional<ClientFactory> clients = Optional.empty();
+
+  /// The gateway of each node.
+  private final Memo<NodeId, Gateway> gateways = new Memo<>();
+
+  /// Reused for status requests, because many servers start a thread for each connection.
+  private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
+
+  /// The first malformed reply of each node to `status`.
+  private final Map<NodeId, String> malformedStatuses = new ConcurrentSkipListMap<>();
+
+  /// The nodes for which a removal has been requested, and no later addition has succeeded.
+  private final Set<NodeId> removed = new ConcurrentSkipListSet<>();
+
+  /// For each node that has rejoined without its data, the members at that time.
+  private final Map<NodeId, List<NodeId>> rejoined = new ConcurrentHashMap<>();
+
+  private final Map<NodeId, Integer> rejoinCounts = new ConcurrentHashMap<>();
+
+  /// The nodes that have been launched.
+  private final Map<NodeId, NodeSetup> setups = new ConcurrentHashMap<>();
+
+  /// The named fields in the latest status of each node.
+  private final Map<NodeId, Map<String, String>> reported = new ConcurrentSkipListMap<>();
+
+  private final HttpProxies proxies = new HttpProxies();
+
+  /// @param system the values of all settings, and the key prefix and credentials of clients
+  DescribedProgram(Launcher launcher, SystemSettings system, Dialer dialer) {
+    this.dialer = dialer;
+
+    this.file = launcher.file();
+    this.builds = launcher.builds();
+    this.launcher = launcher;
+    this.system = system;
+    this.runbook =
+        system.deployment() == Deployment.RUNNING
+            ? file.operator().requestsOnly(this::call)
+            : file.operator().runbook(launcher, this::call);
+  }
+
+  @Override
+  public String name() {
+    return file.name();
+  }
+
+  @Override
+  public List<String> ports() {
+    List<String> ports = new ArrayList<>(List.of(PEER_PORT, CLIENT_PORT));
+    if (needsCommonAddresses()) {
+      ports.add(1, SECOND_PEER_PORT);
+    }
+    if (Placeholder.ADMIN.names().anyMatch(file::nodesUse)) {
+      ports.add(ADMIN_PORT);
+    }
+    return ports;
+  }
+
+  @Override
+  public boolean needsCommonAddresses() {
+    return file.addresses() == Recipe.Addresses.COMMON;
+  }
+
+  /// Returns the values of the cluster-wide placeholders. The first call downloads libraries and
+  /// runs the build.
+  private synchronized Map<String, List<String>> values() {
+    if (values.isEmpty()) {
+      try {
+        Map<String, List<String>> built = builds.get(file, system.options());
+        if (file.client().isPresent()) {
+          JavaClient client = file.client().get();
+          clients =
+              Optional.of(
+                  client.create(ClientFactory.class, builds.classLoader(client.paths(built))));
+        }
+        values = built;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return values;
+  }
+
+  @Override
+  public Launch launch(NodeSetup setup) {
+    // Reject an unusable client before any node starts.
+    values();
+    Map<String, List<String>> placeholders = placeholders(setup);
+    setups.put(setup.node(), setup);
+    return launcher.launch(
+        placeholders,
+        rejoined.containsKey(setup.node())
+            ? file.admin().rejoin().orElseThrow().fill(placeholders)
+            : List.of(),
+        file.addresses() == Recipe.Addresses.HTTP_PROXY ? proxies.environment(setup) : Map.of());
+  }
+
+  private Map<String, List<String>> placeholders(NodeSetup setup) {
+    Map<String, List<String>> placeholders = new HashMap<>();
+    placeholders.put("events", List.of(setup.events().toString()));
+    placeholders.put("data", List.of(setup.data().toString()));
+    ports().forEach(port -> put(placeholders, port, setup.listen(port)));
+    put(placeholders, "advertise", dial(setup, setup.node()));
+    placeholders.put("rejoins", List.of(rejoinCounts.getOrDefault(setup.node(), 0).toString()));
+    List<NodeId> members = rejoined.getOrDefault(setup.node(), setup.nodes());
+    placeholders.put("all", members.stream().map(node -> member(setup, node)).toList());
+    placeholders.put(
+        "others",
+        members.stream()
+            .filter(node -> !node.equals(setup.node()))
+            .map(node -> member(setup, node))
+            .toList());
+    placeholders.putAll(memberValues(setup, setup.node()));
+    return launcher.values(setup, placeholders);
+  }
+
+  @Override
+  public Set<Path> hostPaths() {
+    // Reject an unusable client before any node starts.
+    values();
+    try {
+      return launcher.hostPaths();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public Readiness readiness() {
+    return file.readiness();
+  }
+
+  @Override
+  public Runbook runbook() {
+    return runbook;
+  }
+
+  private void call(OperatorFields.Call call, Runbook.Node node) throws IOException {
+    if (call.isRequest()) {
+      Map<String, List<String>> placeholders = new HashMap<>(values());
+      placeholders.put("id", List.of(node.id().name()));
+      placeholders.put("number", List.of(Integer.toString(node.nodes().indexOf(node.id()) + 1)));
+      placeholders.put(
+          "nodes", List.of(String.join(" ", node.nodes().stream().map(NodeId::name).toList())));
+      placeholders.replace(Releases.VERSION, List.of(launcher.releases().version(node.release())));
+      try {
+        send(
+            node.id(),
+            node::address,
+            call.template().text(placeholders).strip(),
+            runbook.timeout());
+      } catch (NotDoneException e) {
+        throw new Runbook.RefusedException(e);
+      }
+    } else {
+      node.run(setup -> call.template().fill(placeholders(setup)), runbook.timeout());
+    }
+  }
+
+  private String member(NodeSetup setup, NodeId node) {
+    return file.memberFormat().text(memberValues(setup, node));
+  }
+
+  private Address dial(NodeSetup setup, NodeId node) {
+    if (file.addresses() == Recipe.Addresses.HTTP_PROXY) {
+      return HttpProxies.address(setup, node);
+    }
+    return node.equals(setup.node()) ? setup.listen(PEER_PORT) : setup.peer(node);
+  }
+
+  private Map<String, List<String>> memberValues(NodeSetup setup, NodeId node) {
+    Map<String, List<String>> values = new HashMap<>();
+    values.put("id", List.of(node.name()));
+    values.put("number", List.of(Integer.toString(setup.nodes().indexOf(node) + 1)));
+    put(values, "dial", dial(setup, node));
+    if (needsCommonAddresses()) {
+      int second = setup.advertised(node, SECOND_PEER_PORT).port();
+      values.put("peer2-port", List.of(Integer.toString(second)));
+    }
+    return values;
+  }
+
+  private static void put(Map<String, List<String>> values, String name, Address address) {
+    values.put(name, List.of(address.toString()));
+    values.put(name + "-host", List.of(address.host()));
+    values.put(name + "-port", List.of(Integer.toString(address.port())));
+  }
+
+  @Override
+  public Optional<String> version(Function<String, Address> ports) {
+    // The command runs on this machine, so it says nothing about an existing cluster.
+    return Optional.of(runbook.initial())
+        .filter(_ -> system.deployment() != Deployment.RUNNING)
+        .flatMap(launcher::printedVersion)
+        .or(() ->
+            reported.keySet().stream()
+                .flatMap(node -> reported(node, "version").stream())
+                .findFirst())
+        .or(() ->
+            launcher.installedNumber().filter(_ -> system.deployment() != Deployment.RUNNING));
+  }
+
+  private Optional<String> reported(NodeId node, String field) {
+    return Optional.ofNullable(reported.getOrDefault(node, Map.of()).get(field));
+  }
+
+  @Override
+  public List<String> crashMessages() {
+    return file.crashMessages();
+  }
+
+  /// Returns the status of a node, or empty if the system does not report one or the node's gateway
+  /// has not started yet.
+  @Override
+  public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
+    if (file.client().isPresent()) {
+      return clients().status(ports.apply(CLIENT_PORT), system);
+    }
+    try {
+      Duration timeout =
+          system.credentials().tls().isPresent() ? TLS_STATUS_TIMEOUT : STATUS_TIMEOUT;
+      String reply = send(node, ports, "status", timeout);
+      Optional<NodeStatus> status = LineStatus.parse(reply);
+      if (status.isEmpty()) {
+        throw new MalformedReplyException(
+            "%s answered 'ok %s' to 'status', which does not match '%s'"
+                .formatted(node, LineConnection.truncate(reply), LineStatus.SYNTAX));
+      }
+      reported.put(node, LineStatus.fields(reply));
+      return status;
+    } catch (MalformedReplyException e) {
+      malformedStatuses.putIfAbsent(node, String.valueOf(e.getMessage()));
+      return Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<String> malformedStatuses() {
+    return List.copyOf(malformedStatuses.values());
+  }
+
+  @Override
+  public boolean writesEvents() {
+    return file.nodesUse("events");
+  }
+
+  private String send(
+      NodeId node, Function<String, Address> ports, String request, Duration timeout)
+      throws IOException {
+    Gateway gateway = gateways.find(node).orElse(null);
+    if (gateway == null && startsGateways()) {
+      throw new IOException("the gateway of %s has not started".formatted(node));
+    }
+    Address endpoint = gateway == null ? ports.apply(CLIENT_PORT) : gateway.address();
+    long deadline = dialer.ticker().nanos() + timeout.toNanos();
+    LineConnection connection = idleConnections.remove(node);
+    if (connection == null) {
+      connection = new LineConnection(node.name(), dialer.open(node.name(), endpoint, deadline));
+    }
+    boolean isKept = false;
+    try {
+      String reply = connection.send(request, deadline);
+      isKept = idleConnections.putIfAbsent(node, connection) == null;
+      return reply;
+    } finally {
+      if (!isKept) {
+        connection.close();
+      }
+    }
+  }
+
+  @Override
+  public Set<Capability> offers() {
+    Set<Capability> offered = new HashSet<>();
+    if (file.admin().isAllowed(system.credentials())) {
+      offered.addAll(file.admin().capabilities());
+    }
+    if (!file.dataFiles().isEmpty()) {
+      offered.add(Capability.DAMAGE_FILES);
+    }
+    return offered;
+  }
+
+  @Override
+  public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
+      throws IOException {
+    // The ID of a node changes when it rejoins.
+    Optional<NodeStatus> _ = status(target, port -> ports.apply(target, port));
+    sendToLeader(nodes, ports, "transfer " + reported(target, "id").orElse(target.name()));
+  }
+
+  @Override
+  public boolean rejoinsEmpty() {
+    return file.admin().rejoin().isPresent();
+  }
+
+  @Override
+  public boolean members(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
+      throws IOException {
+    // A request may have taken effect even if it failed, so each is repeated until all succeed.
+    for (NodeId node : nodes) {
+      if (members.contains(node) && removed.contains(node)) {
+        sendToLeader(nodes, ports, "add " + identity(node));
+        if (rejoinsEmpty()) {
+          rejoined.put(node, List.copyOf(members));
+          rejoinCounts.merge(node, 1, Integer::sum);
+        }
+        removed.remove(node);
+      }
+    }
+    for (NodeId node : nodes) {
+      if (!members.contains(node)) {
+        removed.add(node);
+        sendToLeader(nodes, ports, "remove " + identity(node));
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void promote(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId node)
+      throws IOException {
+    sendToLeader(nodes, ports, "promote " + identity(node));
+  }
+
+  /// Names a node in a membership request. A cluster forgets the address of one that rejoins empty.
+  private String identity(NodeId node) {
+    return rejoinsEmpty()
+        ? node + " " + dial(Objects.requireNonNull(setups.get(node)), node)
+        : node.name();
+  }
+
+  @Override
+  public void checkAccess(NodeId node, Address client) throws IOException {
+    try {
+      sendPrefix(node, client, "access");
+    } catch (NotDoneException e) {
+      throw e;
+    } catch (IOException e) {
+      throw Tls.diagnose(system.credentials().tls(), client.host(), client.port())
+          .map(cause -> new IOException(cause, e))
+          .orElse(e);
+    }
+  }
+
+  @Override
+  public boolean removeKeys(NodeId node, Address client) throws IOException {
+    return sendPrefix(node, client, "clear");
+  }
+
+  /// Sends a request about the key prefix, and returns whether the system supports it.
+  private boolean sendPrefix(NodeId node, Address client, String verb) throws IOException {
+    if (!file.admin().requests().contains(Administration.Request.PREFIX)) {
+      return false;
+    }
+    Address endpoint = endpoint(node, client);
+    send(node, _ -> endpoint, verb + " " + system.keyPrefix(), PREFIX_TIMEOUT);
+    return true;
+  }
+
+  private void sendToLeader(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, String request)
+      throws IOException {
+    TreeMap<Long, NodeId> leaders = new TreeMap<>();
+    for (NodeId node : nodes) {
+      status(node, port -> ports.apply(node, port))
+          .filter(NodeStatus::isLeader)
+          .ifPresent(status -> leaders.put(status.term(), node));
+    }
+    if (leaders.isEmpty()) {
+      throw new IOException("no leader among %s".formatted(nodes));
+    }
+    NodeId leader = leaders.lastEntry().getValue();
+    send(leader, port -> ports.apply(leader, port), request, ADMIN_TIMEOUT);
+  }
+
+  @Override
+  public void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException {
+    try {
+      send(node, ports, "snapshot", STATUS_TIMEOUT);
+    } catch (NotDoneException | MalformedReplyException e) {
+      throw e;
+    } catch (IOException _) {
+      // The node may still be saving it.
+    }
+  }
+
+  @Override
+  public List<Path> files(NodeFiles.Part part, Path data) throws IOException {
+    PathMatcher pattern =
+        data.getFileSystem().getPathMatcher("glob:" + file.dataFiles().getOrDefault(part, ""));
+    try (Stream<Path> all = Files.walk(data)) {
+      return all.filter(path ->
+              Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
+                  && pattern.matches(data.relativize(path)))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @Override
+  public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing) {
+    if (file.client().isPresent()) {
+      return clients().client(nodes, routing, system);
+    }
+    SequencedMap<String, Address> endpoints = new LinkedHashMap<>();
+    String prefix = file.gateway().isPresent() ? "the gateway of " : "";
+    startGateways(nodes);
+    nodes.forEach((node, address) ->
+        endpoints.put(prefix + node, gateways.find(node).map(Gateway::address).orElse(address)));
+    return new LineClient(
+        new LineStore(dialer, endpoints, routing), system.keyPrefix(), file.operations());
+  }
+
+  @Override
+  public boolean readsLocally(String model) {
+    return file.admin().requests().contains(Administration.Request.LOCAL_GET)
+        && !file.operations().models().contains(model);
+  }
+
+  @Override
+  public Client localClient(NodeId node, Address address) {
+    startGateways(new TreeMap<>(Map.of(node, address)));
+    Address endpoint = gateways.find(node).map(Gateway::address).orElse(address);
+    return new KeyValueClient(LineStore.local(dialer, node.name(), endpoint), system.keyPrefix());
+  }
+
+  @Override
+  public Optional<ReplicaHash> hash(NodeId node, Function<String, Address> ports)
+      throws IOException {
+    if (!file.admin().requests().contains(Administration.Request.HASH)
+        || !file.admin().isAllowed(system.credentials())) {
+      return Optional.empty();
+    }
+    return Optional.of(LineStatus.parseHash(send(node, ports, "hash", ADMIN_TIMEOUT)));
+  }
+
+  private synchronized ClientFactory clients() {
+    values();
+    return clients.orElseThrow();
+  }
+
+  /// Starts the missing gateways together, because each may wait for the others.
+  private void startGateways(Map<NodeId, Address> nodes) {
+    try {
+      BestEffort.forEachInParallel(
+          nodes.entrySet().stream()
+              .filter(node -> startsGateways() && gateways.find(node.getKey()).isEmpty())
+              .toList(),
+          node -> endpoint(node.getKey(), node.getValue()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Returns the line protocol address of a node, starting its gateway if necessary.
+  private Address endpoint(NodeId node, Address address) throws IOException {
+    return startsGateways()
+        ? gateways
+            .get(
+                node,
+                () ->
+                    Gateway.start(
+                        listen -> gatewayCommand(node, listen, address),
+                        system.credentials(),
+                        runbook.timeout()))
+            .address()
+        : address;
+  }
+
+  private boolean startsGateways() {
+    return file.gateway().isPresent() && system.deployment() != Deployment.SIMULATION;
+  }
+
+  @Override
+  public Optional<List<String>> gateway(NodeSetup setup, Address listen) {
+    return file.gateway().map(_ -> gatewayCommand(setup.node(), listen, setup.listen(CLIENT_PORT)));
+  }
+
+  private List<String> gatewayCommand(NodeId node, Address listen, Address client) {
+    Optional<NodeSetup> setup = Optional.ofNullable(setups.get(node));
+    Map<String, List<String>> placeholders = new HashMap<>(values());
+    put(placeholders, "listen", listen);
+    put(placeholders, "node", client);
+    put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
+    placeholders.put(
+        "node-admin",
+        List.of(
+            setup
+                .filter(_ -> ports().contains(ADMIN_PORT))
+                .map(own -> own.direct(ADMIN_PORT).toString())
+                .orElse("")));
+    return file.gateway().orElseThrow().fill(placeholders);
+  }
+
+  /// Closes all connections and stops all gateways.
+  @Override
+  public synchronized void close() throws IOException {
+    idleConnections.values().forEach(LineConnection::close);
+    gateways.values().forEach(Gateway::close);
+
+    proxies.close();
+  }
+}

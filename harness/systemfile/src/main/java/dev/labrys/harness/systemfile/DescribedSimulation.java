@@ -1,0 +1,173 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.Settings;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.simulator.api.Debuggee;
+import dev.labrys.simulator.api.Nodes;
+import dev.labrys.simulator.api.SimulatedSystem;
+import dev.labrys.simulator.protocol.Adapter;
+import dev.labrys.simulator.protocol.ChildPool;
+import dev.labrys.simulator.protocol.SharedLibrary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// A system file's `simulate` command, with the values of its settings.
+///
+/// A hunt performs thousands of runs, so child processes are shared by all runs of a [Workspace].
+///
+/// @param perNode the settings that may have a value for each node
+record DescribedSimulation(
+    Recipe file,
+    Settings values,
+    List<String> perNode,
+    Builds builds,
+    Memo<Command, Adapter> adapters)
+    implements SimulatedSystem {
+
+  /// Lets a hunt of a minute confirm a hang, which takes two attempts.
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(15);
+
+  record Command(List<String> words, Map<String, String> environment) {
+    /// Returns the library that stands in for the program. It can't take arguments.
+    Optional<Path> sharedLibrary() {
+      return Optional.of(Path.of(words.getFirst() + ".so"))
+          .filter(file -> words.size() == 1 && file.isAbsolute() && Files.isRegularFile(file));
+    }
+  }
+
+  /// Gives each node its own settings, and keeps a panic in the adapter from being reported as a
+  /// bug in its library.
+  private record LibraryNodes(Nodes nodes, List<String> perNode, Optional<AdapterFunctions> adapter)
+      implements Nodes {
+    @Override
+    public void step(int node, long nowNanos, Input input, Consumer<Output> outputs) {
+      nodes.step(
+          node,
+          nowNanos,
+          input instanceof Input.Start start ? withOwnSettings(node, start) : input,
+          output -> outputs.accept(output instanceof Output.Crash crash ? blame(crash) : output));
+    }
+
+    @Override
+    public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+      nodes.breakAtNextStep(node, pause);
+    }
+
+    private Input withOwnSettings(int node, Input.Start start) {
+      Map<String, String> own = new TreeMap<>(start.settings());
+      for (String name : perNode) {
+        own.computeIfPresent(
+            name,
+            (_, all) -> {
+              List<String> each = Setting.valuesByNode(all);
+              return each.get((node - 1) % each.size());
+            });
+      }
+      return new Input.Start(node, start.seed(), start.members(), own, start.files());
+    }
+
+    private Output blame(Output.Crash crash) {
+      return adapter.filter(functions -> functions.raised(crash)).isPresent()
+          ? new Output.Abort("its own code crashed, not the library: " + crash.reason())
+          : crash;
+    }
+
+    @Override
+    public void close() {
+      nodes.close();
+    }
+  }
+
+  @Override
+  public Set<Feature> features() throws IOException {
+    return adapter().features();
+  }
+
+  @Override
+  public Map<String, String> settings() {
+    Map<String, String> settings = new TreeMap<>(values.values());
+    if (isPatched() && !values.text(Fixes.SETTING).equals(Fixes.WATCHED)) {
+      settings.put(Fixes.SETTING, Fixes.of(values, file.bugs()).toString());
+    }
+    return settings;
+  }
+
+  @Override
+  public List<String> rejectedPatches() throws IOException {
+    return isPatched()
+        ? Files.readAllLines(
+            Path.of(Template.fillText("{build}/rejected-patches.txt", builds.get(file, values))))
+        : List.of();
+  }
+
+  private boolean isPatched() {
+    return file.isPatchable() && values.has(Fixes.SETTING);
+  }
+
+  @Override
+  public Nodes open() throws IOException {
+    return new LibraryNodes(adapter().open(), perNode, file.adapterFunctions());
+  }
+
+  @Override
+  public void stopIdleProcesses() throws IOException {
+    if (values.isTrue(COVERAGE_SETTING)) {
+      adapter().disconnect();
+    } else {
+      adapter().close();
+    }
+  }
+
+  @Override
+  public boolean supportsCoverage() {
+    return file.preparation().coverage().isPresent();
+  }
+
+  @Override
+  public String writeCoverage(Path folder) throws IOException {
+    stopIdleProcesses();
+    return file.preparation()
+        .coverage()
+        .orElseThrow()
+        .writeReport(builds.get(file, values), folder);
+  }
+
+  @Override
+  public Optional<Map<String, String>> sharedLibraryEnvironment() throws IOException {
+    Command command = command();
+    // A library in any other folder could be left from an earlier version of the program.
+    Path build = Path.of(Template.fillText("{build}", builds.get(file, values)));
+    return command
+        .sharedLibrary()
+        .filter(library -> library.startsWith(build) && !values.isTrue(COVERAGE_SETTING))
+        .map(_ -> command.environment());
+  }
+
+  private Adapter adapter() throws IOException {
+    Command command = command();
+    return adapters.get(
+        command,
+        () ->
+            builds.areBorrowed()
+                ? new SharedLibrary(command.sharedLibrary().orElseThrow())
+                : new ChildPool(command.words(), command.environment(), STEP_TIMEOUT));
+  }
+
+  private Command command() throws IOException {
+    Map<String, List<String>> placeholders = builds.get(file, values);
+    Map<String, String> environment = new TreeMap<>();
+    file.environment().forEach((name, value) -> environment.put(name, value.text(placeholders)));
+    builds.mode().addNodeVariables(environment);
+    return new Command(file.simulate().orElseThrow().fill(placeholders), environment);
+  }
+}

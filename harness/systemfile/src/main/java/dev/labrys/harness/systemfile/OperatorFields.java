@@ -1,0 +1,269 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.Release;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.Yaml;
+import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.history.record.FaultEffect;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The fields of a system file that describe what operators do. [Field] describes the components.
+record OperatorFields(
+    Optional<String> program,
+    Optional<Template> install,
+    Map<String, String> templates,
+    Optional<Duration> startTimeout,
+    List<Step> setup,
+    List<Command> commands,
+    Procedure upgrade,
+    Procedure downgrade) {
+  private static final String EACH = "each";
+  private static final String TARGET_VERSION = "target-version";
+
+  /// The effects that a command may declare. The others need evidence that only Labrys's own faults
+  /// record.
+  static final List<FaultEffect> EFFECTS =
+      List.of(
+          FaultEffect.MAY_CRASH,
+          FaultEffect.MAY_DEPOSE_LEADER,
+          FaultEffect.CHANGES_MEMBERSHIP,
+          FaultEffect.FAILS_WRITES,
+          FaultEffect.DELAYS_WRITES,
+          FaultEffect.CUTS_OFF_CLIENTS);
+
+  /// A request of the line protocol, or else a command line.
+  record Call(Template template, boolean isRequest) {
+    /// Returns this call with one placeholder substituted.
+    Call with(String placeholder, String value) {
+      return new Call(
+          new Template(
+              template.words().stream()
+                  .map(word -> word.replace("{" + placeholder + "}", value))
+                  .toList()),
+          isRequest);
+    }
+  }
+
+  record Step(Call call, boolean isOnEachNode) {}
+
+  record Procedure(List<Step> before, List<Step> after) {}
+
+  /// @param required for each of these settings, the values with which it is available
+  record Command(
+      Runbook.Declaration declared, Call call, Optional<Call> undo, List<VariedSetting> required) {}
+
+  /// Performs a call on a node.
+  @FunctionalInterface
+  interface Caller {
+    void call(Call call, Runbook.Node node) throws IOException;
+  }
+
+  static OperatorFields parse(
+      YamlFields file, TemplateParser templates, DeclaredSettings settings) {
+    Optional<String> program = file.optional(Field.PROGRAM.key(), YamlFields::name);
+    Optional<Template> install = templates.optional(file, Field.INSTALL);
+    if (install.isPresent() && (program.isEmpty() || !install.get().has(Releases.VERSION))) {
+      throw file.required(Field.INSTALL.key())
+          .error("'install' requires the field 'program', and must use {version}");
+    }
+    Map<String, String> texts = new HashMap<>();
+    file.map(Field.TEMPLATES.key(), yaml -> yaml)
+        .forEach((name, yaml) ->
+            texts.put(YamlFields.name(new Yaml.Scalar(yaml.line(), name)), YamlFields.text(yaml)));
+    return new OperatorFields(
+        program,
+        install,
+        Map.copyOf(texts),
+        file.optional(Field.START_TIMEOUT.key(), YamlFields::duration),
+        steps(file, Field.SETUP, templates),
+        file.map(Field.COMMANDS.key(), Field.COMMANDS::readNested).entrySet().stream()
+            .flatMap(entry -> parseCommands(entry.getKey(), entry.getValue(), templates, settings))
+            .toList(),
+        procedure(file, Field.UPGRADE, templates.with(TARGET_VERSION)),
+        procedure(file, Field.DOWNGRADE, templates.with(TARGET_VERSION)));
+  }
+
+  private static Procedure procedure(YamlFields file, Field field, TemplateParser templates) {
+    return file.optional(field.key(), Field.UPGRADE::readNested)
+        .map(fields ->
+            new Procedure(
+                steps(fields, Field.UPGRADE_BEFORE, templates),
+                steps(fields, Field.UPGRADE_AFTER, templates)))
+        .orElse(new Procedure(List.of(), List.of()));
+  }
+
+  private static List<Step> steps(YamlFields parent, Field field, TemplateParser templates) {
+    return parent.items(
+        field.key(),
+        yaml -> {
+          YamlFields step = Field.SETUP.readNested(yaml);
+          Yaml on = step.required(Field.SETUP_ON.key());
+          return new Step(
+              call(step, templates),
+              switch (YamlFields.text(on)) {
+                case "one" -> false;
+                case "each" -> true;
+                default -> throw on.error("expected 'one' or 'each'");
+              });
+        });
+  }
+
+  private static Call call(YamlFields fields, TemplateParser templates) {
+    boolean isRequest = fields.fields().containsKey(Field.SETUP_REQUEST.key());
+    if (isRequest == fields.fields().containsKey(Field.SETUP_RUN.key())) {
+      throw fields.mapping().error("expected either 'request' or 'run'");
+    }
+    return call(
+        fields.required((isRequest ? Field.SETUP_REQUEST : Field.SETUP_RUN).key()),
+        isRequest,
+        templates);
+  }
+
+  private static Call call(Yaml yaml, boolean isRequest, TemplateParser templates) {
+    // A request is one word, so that it keeps its quotes.
+    return new Call(
+        isRequest
+            ? Template.parse(
+                new Yaml.Sequence(yaml.line(), List.of(yaml)),
+                templates.with("id").with("number").with("nodes").settings())
+            : templates.parse(yaml, Field.START),
+        isRequest);
+  }
+
+  private static Stream<Command> parseCommands(
+      String name, YamlFields fields, TemplateParser plain, DeclaredSettings settings) {
+    if (!name.matches("[\\w-]+") || name.equals(Runbook.Declaration.ANY.name())) {
+      throw fields.mapping().error("command name '%s' is invalid or reserved".formatted(name));
+    }
+    List<String> values = fields.items(Field.COMMANDS_EACH.key(), YamlFields::text);
+    TemplateParser templates = values.isEmpty() ? plain : plain.with(EACH);
+    Call call = call(fields, templates);
+    Optional<Call> undo =
+        fields.optional(Field.COMMANDS_UNDO.key(), yaml -> call(yaml, call.isRequest(), templates));
+    Set<FaultEffect> effects =
+        new HashSet<>(fields.items(Field.COMMANDS_EFFECTS.key(), OperatorFields::effect));
+    Optional<String> message =
+        fields.optional(Field.COMMANDS_CRASH_MESSAGE.key(), YamlFields::text);
+    if (message.isPresent() && !effects.contains(FaultEffect.MAY_CRASH)) {
+      throw fields.mapping().error("'crash-message' requires the effect 'may-crash'");
+    }
+    if (undo.isEmpty()
+        && !effects.contains(FaultEffect.MAY_CRASH)
+        && !effects.contains(FaultEffect.FAILS_WRITES)) {
+      effects.add(FaultEffect.INSTANTANEOUS);
+    }
+    List<VariedSetting> required =
+        fields
+            .optional(Field.COMMANDS_WHEN.key(), yaml -> HuntFields.values(yaml, settings))
+            .orElse(List.of());
+    return values.isEmpty()
+        ? Stream.of(
+            new Command(new Runbook.Declaration(name, effects, message), call, undo, required))
+        : values.stream()
+            .map(value ->
+                new Command(
+                    new Runbook.Declaration(
+                        name + "." + value.replaceAll("[^\\w.-]", "-"),
+                        effects,
+                        message.map(text -> Template.fillText(text, Map.of(EACH, List.of(value))))),
+                    call.with(EACH, value),
+                    undo.map(each -> each.with(EACH, value)),
+                    required));
+  }
+
+  private static FaultEffect effect(Yaml yaml) {
+    return EFFECTS.stream()
+        .filter(effect -> effect.toString().equals(YamlFields.text(yaml)))
+        .findFirst()
+        .orElseThrow(() -> yaml.error("expected one of " + EFFECTS));
+  }
+
+  /// Returns the commands that are available with these settings.
+  Stream<Command> commandsWith(Settings settings) {
+    return commands.stream()
+        .filter(command ->
+            command.required().stream()
+                .allMatch(each -> each.values().contains(settings.text(each.name()))));
+  }
+
+  /// Returns the configuration files and command lines, whose paths must exist for the nodes.
+  Stream<Template> nodeTemplates() {
+    Stream<Call> calls =
+        Stream.concat(
+            Stream.of(
+                    setup, upgrade.before(), upgrade.after(), downgrade.before(), downgrade.after())
+                .flatMap(List::stream)
+                .map(Step::call),
+            commands.stream()
+                .flatMap(
+                    command -> Stream.concat(Stream.of(command.call()), command.undo().stream())));
+    return Stream.concat(
+        Stream.of(new Template(List.copyOf(templates.values()))),
+        calls.filter(call -> !call.isRequest()).map(Call::template));
+  }
+
+  /// Returns the runbook of nodes that Labrys starts.
+  Runbook runbook(Launcher launcher, Caller caller) {
+    Map<Release, Runbook.Version> versions = new EnumMap<>(Release.class);
+    if (launcher.releases().target().isPresent()) {
+      versions.put(Release.NEWER, version(Release.NEWER, launcher, caller));
+      versions.put(Release.OLDER, version(Release.OLDER, launcher, caller));
+    }
+    return new Runbook(
+        startTimeout,
+        bind(Field.SETUP, setup, caller),
+        commandsWith(launcher.settings())
+            .map(command ->
+                new Runbook.Command(
+                    command.declared(),
+                    task(command.call(), caller),
+                    command.undo().map(undo -> task(undo, caller))))
+            .toList(),
+        launcher.releases().initial(),
+        versions);
+  }
+
+  /// Returns the runbook of an existing cluster, whose nodes can only be sent requests.
+  Runbook requestsOnly(Caller caller) {
+    List<Step> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
+    return new Runbook(
+        startTimeout, bind(Field.SETUP, requests, caller), List.of(), Release.OLDER, Map.of());
+  }
+
+  private Runbook.Version version(Release release, Launcher launcher, Caller caller) {
+    Field field = release == Release.NEWER ? Field.UPGRADE : Field.DOWNGRADE;
+    Procedure procedure = release == Release.NEWER ? upgrade : downgrade;
+    Caller withTarget =
+        (call, node) -> caller.call(call.with(TARGET_VERSION, launcher.number(release)), node);
+    return new Runbook.Version(
+        launcher.name(release),
+        bind(field, procedure.before(), withTarget),
+        bind(field, procedure.after(), withTarget));
+  }
+
+  private static List<Runbook.Step> bind(Field field, List<Step> steps, Caller caller) {
+    return steps.stream()
+        .map(step ->
+            new Runbook.Step(
+                "the %s step '%s'"
+                    .formatted(field, String.join(" ", step.call().template().words())),
+                task(step.call(), caller),
+                step.isOnEachNode()))
+        .toList();
+  }
+
+  private static Runbook.Task task(Call call, Caller caller) {
+    return node -> caller.call(call, node);
+  }
+}

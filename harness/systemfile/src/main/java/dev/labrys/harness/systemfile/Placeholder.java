@@ -1,0 +1,126 @@
+package dev.labrys.harness.systemfile;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The built-in placeholders of a system file, such as `{id}`.
+public enum Placeholder {
+  HERE(Group.PATHS, "The directory of the system file."),
+  BASE(Group.PATHS, "The directory of the system under `extends`."),
+  WORKING_DIRECTORY(Group.PATHS, "The directory in which Labrys was started."),
+  BUILD(Group.PATHS, "An initially empty directory for the output of `build`."),
+  CLASSPATH(
+      Group.PATHS,
+      "The libraries under `maven`, with their dependencies. After the build, also the class path"
+          + " that it has written to `{build}/classpath.txt`."),
+  JAVA_HOME(Group.PATHS, "The Java installation that runs Labrys."),
+  LABRYS_CLASSPATH(Group.PATHS, "The class path of Labrys itself."),
+  LABRYS_SDK_JAR(Group.PATHS, "The Java SDK, `dev.labrys:labrys-sdk`, for a class path."),
+  LABRYS_SIMULATOR(
+      Group.PATHS, "A directory with the simulator's SDKs and drivers. Don't write to it."),
+  LIBRARY_VERSION(
+      Group.RELEASE, "The release that `library` selects; for a directory, the default one."),
+  PATCHES(
+      Group.BUILD,
+      "With the setting `fixes`, the directory of the known bugs of a built-in library."),
+  CACHE(Group.BUILD, "A directory that is kept between commands, and locked during the build."),
+  REPORT(Group.COVERAGE, "The directory for the coverage report."),
+  ID(Group.IDENTITY, "The name of the node, such as `n2`."),
+  NUMBER(Group.IDENTITY, "The number of the node, such as `2`."),
+  PEER2_PORT(
+      Group.IDENTITY,
+      "A second port for peers. It requires `addresses: common`; with `ip`, use any fixed port."),
+  DATA(Group.NODE, "The node's data directory, which survives restarts."),
+  TEMPLATES(Group.NODE, "The directory of the node's `templates`."),
+  EVENTS(
+      Group.NODE,
+      "A file to which the node may write its events, so that Raft's invariants are" + " checked."),
+  PEER(Group.NODE, "The address on which the node listens for peers."),
+  CLIENT(Group.NODE, "The address on which the node listens for clients."),
+  ADMIN(Group.NODE, "A further address on which the node may listen, without faults."),
+  ADVERTISE(Group.NODE, "The node's own `{dial}`."),
+  REJOINS(
+      Group.NODE, "How often the node has rejoined without its data, for a name that must be new."),
+  OTHERS(
+      Group.NODE,
+      "The other nodes, each in `member-format`: separate arguments, or a comma-separated"
+          + " list within an argument."),
+  ALL(Group.NODE, "Like `{others}`, but including the node itself."),
+  DIAL(Group.MEMBER, "The address at which to reach that node, usually a proxy."),
+  LISTEN(Group.GATEWAY, "The address on which the gateway listens."),
+  NODE(Group.GATEWAY, "The client address of the gateway's node."),
+  DIRECT(
+      Group.GATEWAY, "Like `{node}`, but without network faults: for status and admin requests."),
+  NODE_ADMIN(Group.GATEWAY, "The node's `{admin}`; empty for a cluster file.");
+
+  /// Placeholders that the same fields accept.
+  public enum Group {
+    PATHS,
+    RELEASE,
+    BUILD,
+    COVERAGE,
+    IDENTITY,
+    NODE,
+    MEMBER,
+    GATEWAY;
+
+    public List<Field> fields() {
+      return switch (this) {
+        case PATHS ->
+            List.of(
+                Field.BUILD,
+                Field.INSTALL,
+                Field.SIMULATE,
+                Field.START,
+                Field.ENVIRONMENT,
+                Field.VERSION,
+                Field.GATEWAY,
+                Field.CLIENT_CLASSPATH,
+                Field.COVERAGE_REPORT);
+        case RELEASE ->
+            Stream.concat(PATHS.fields().stream(), Stream.of(Field.MAVEN, Field.COVERAGE_MAVEN))
+                .toList();
+        case BUILD -> List.of(Field.BUILD);
+        case COVERAGE -> List.of(Field.COVERAGE_REPORT);
+        case IDENTITY -> List.of(Field.START, Field.ENVIRONMENT, Field.MEMBER_FORMAT);
+        case NODE -> List.of(Field.START, Field.ENVIRONMENT);
+        case MEMBER -> List.of(Field.MEMBER_FORMAT);
+        case GATEWAY -> List.of(Field.GATEWAY);
+      };
+    }
+
+    public Stream<Placeholder> placeholders() {
+      return Stream.of(Placeholder.values()).filter(placeholder -> placeholder.group == this);
+    }
+  }
+
+  private static final Set<Placeholder> ADDRESSES =
+      Set.of(PEER, CLIENT, ADMIN, DIAL, LISTEN, NODE, DIRECT);
+
+  private final Group group;
+  private final String description;
+
+  Placeholder(Group group, String description) {
+    this.group = group;
+    this.description = description;
+  }
+
+  boolean isAcceptedBy(Field field) {
+    return group.fields().contains(field);
+  }
+
+  /// Returns its name and, for an address, the names of its parts.
+  public Stream<String> names() {
+    String name = name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return ADDRESSES.contains(this)
+        ? Stream.of(name, name + "-host", name + "-port")
+        : Stream.of(name);
+  }
+
+  /// Returns the description, in Markdown.
+  public String description() {
+    return description;
+  }
+}

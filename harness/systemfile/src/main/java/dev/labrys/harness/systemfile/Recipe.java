@@ -1,0 +1,125 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.ProgramFactory;
+import dev.labrys.cluster.container.ComposeSpec;
+import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.simulator.jvm.JvmRuntime;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// How the nodes of a system are built, started and accessed. [Field] describes the components.
+record Recipe(
+    Path file,
+    Optional<Path> base,
+    String name,
+    Driver driver,
+    DeclaredSettings settings,
+    OperatorFields operator,
+    Operations operations,
+    Preparation preparation,
+    Optional<Library> library,
+    Optional<AdapterFunctions> adapterFunctions,
+    Optional<Template> start,
+    Optional<Template> simulate,
+    Optional<JavaClient> client,
+    Addresses addresses,
+    Template memberFormat,
+    Map<String, Template> environment,
+    Optional<Template> version,
+    List<String> crashMessages,
+    List<String> replaced,
+    Map<String, String> simulatedFiles,
+    List<String> refusedCalls,
+    Optional<String> ready,
+    Optional<Template> gateway,
+    String image,
+    Optional<ComposeSpec> compose,
+    Administration admin,
+    Map<NodeFiles.Part, String> dataFiles) {
+  /// How the simulator runs the nodes.
+  enum Driver {
+    /// The `start` command runs on the simulated Linux.
+    BINARY,
+    /// The `start` command runs on the patched JDK or, if there is none, like any binary.
+    JVM,
+    /// The `simulate` command hosts all nodes.
+    ADAPTER,
+    /// The class of the `client` provides the nodes, in every deployment.
+    BUILT_IN
+  }
+
+  /// How nodes address each other.
+  enum Addresses {
+    /// Each node can use a different address for the same peer, so every link can have its own
+    /// proxy.
+    PER_LINK,
+    /// All nodes must use the same host name and port for a peer.
+    COMMON,
+    /// All nodes must use the same IP address and port for a peer.
+    IP,
+    /// All nodes must use the same address for a peer, and reach it through an HTTP proxy.
+    HTTP_PROXY
+  }
+
+  Recipe {
+    environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
+    dataFiles = Map.copyOf(dataFiles);
+  }
+
+  /// Returns the Java client, if it also launches the nodes.
+  Optional<ProgramFactory> factory() {
+    return client
+        .filter(_ -> driver == Driver.BUILT_IN)
+        .map(named -> named.create(ProgramFactory.class, Recipe.class.getClassLoader()));
+  }
+
+  /// Returns whether the simulator runs the `start` command.
+  boolean simulatesServers() {
+    return simulatesJava() || simulatesBinaries();
+  }
+
+  /// A Java client uses real sockets, and the programs of an image are not on this machine.
+  boolean simulatesBinaries() {
+    return switch (driver) {
+      case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty();
+      case JVM -> !simulatesJava();
+      case ADAPTER, BUILT_IN -> false;
+    };
+  }
+
+  /// Returns whether the nodes run on the patched JDK.
+  boolean simulatesJava() {
+    return driver == Driver.JVM && JvmRuntime.obstacle().isEmpty();
+  }
+
+  /// Returns whether the commands, the environment or the files of a node have a placeholder.
+  boolean nodesUse(String placeholder) {
+    return Stream.of(start.stream(), environment.values().stream(), operator.nodeTemplates())
+        .flatMap(templates -> templates)
+        .anyMatch(template -> template.has(placeholder));
+  }
+
+  /// Returns the known bugs of this system, or of the one that it extends.
+  List<BugFolder> bugs() {
+    return ReadyMadeSystems.bugsOf(base.orElse(file));
+  }
+
+  /// Returns whether the build can apply the fixes of known bugs.
+  boolean isPatchable() {
+    return bugs().stream().anyMatch(BugFolder::hasFix) && preparation.uses(Builds.PATCHES);
+  }
+
+  Readiness readiness() {
+    return ready
+        .<Readiness>map(Readiness.Line::new)
+        .orElse(new Readiness.Port(Program.CLIENT_PORT));
+  }
+}

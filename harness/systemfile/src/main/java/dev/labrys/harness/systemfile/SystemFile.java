@@ -1,0 +1,242 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.LogPatterns;
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Yaml;
+import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.cluster.container.ComposeSpec;
+import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.history.record.Milestone;
+import dev.labrys.simulator.api.SimulatedSystem;
+import dev.labrys.simulator.jvm.JavaCommand;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Parses system files. [Field] describes their fields.
+final class SystemFile {
+  private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
+
+  private SystemFile() {}
+
+  /// Parses the text of `file`.
+  ///
+  /// @param lab the tree for which the text was generated, if any
+  /// @throws InvalidInputException naming the line that is wrong
+  static SystemUnderTest parse(Path file, String text, Optional<LabTree> lab) {
+    ComposeSpec.rejectComposeFile(file, text);
+    try {
+      return system(file, Field.readFile(Inheritance.apply(YamlReader.read(text))), lab);
+    } catch (IllegalArgumentException e) {
+      throw InvalidInputException.in(file, e);
+    }
+  }
+
+  private static SystemUnderTest system(Path file, YamlFields fields, Optional<LabTree> lab) {
+    DeclaredSettings own = settings(fields).withAbsoluteDefaults(file.resolveSibling(""));
+    Recipe recipe = recipe(file, fields, own);
+    DeclaredSettings settings = withImplied(own, recipe);
+    return new SystemUnderTest(
+        recipe.name(),
+        fields.optional(Field.DESCRIPTION.key(), YamlFields::text).orElse(""),
+        settings,
+        ElectionTimeout.parse(fields.required(Field.ELECTION_TIMEOUT.key()), settings),
+        fields
+            .optional(Field.WORKLOAD.key(), YamlFields::text)
+            .orElseGet(() -> defaultWorkload(recipe.operations())),
+        YamlFields.text(fields.required(Field.FAULTS.key())),
+        YamlFields.isTrue(fields.required(Field.PREFER_SIMULATION.key())),
+        YamlFields.isTrue(fields.required(Field.STATUS.key())),
+        fields.optional(Field.FRAMING.key(), YamlFields::text),
+        Set.copyOf(fields.items(Field.CREDENTIALS.key(), yaml -> credential(yaml, recipe))),
+        new LogPatterns(
+            fields.optional(Field.LOG_PATTERNS.key(), SystemFile::logPatterns).orElse(Map.of())),
+        HuntFields.parse(fields, settings, recipe.simulatesServers()),
+        fields.items(Field.WAIVED_INVARIANTS.key(), YamlFields::text),
+        fields.items(Field.VERIFY.key(), yaml -> Control.parse(yaml, settings)),
+        fields.items(Field.KNOWN.key(), yaml -> yaml),
+        recipe,
+        lab);
+  }
+
+  private static DeclaredSettings withImplied(DeclaredSettings own, Recipe recipe) {
+    if (recipe.simulatesServers()) {
+      return own.with(Setting.of(SimulatedSystem.FILE_SYSTEM_SETTING, "ext4", "ext4", "posix"));
+    }
+    return recipe.isPatchable() ? own.with(Fixes.DECLARATION) : own;
+  }
+
+  private static Recipe recipe(Path file, YamlFields fields, DeclaredSettings settings) {
+    Optional<Library> library =
+        fields.optional(
+            Field.LIBRARY.key(), yaml -> Library.parse(yaml, settings.defaults().values()));
+    Recipe.Addresses addresses =
+        constant(Recipe.Addresses.class, fields.required(Field.ADDRESSES.key()));
+    TemplateParser plain =
+        new TemplateParser(Set.copyOf(settings.names()), library.isPresent(), addresses);
+    TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
+    Recipe.Driver driver = driver(fields, templates);
+    return new Recipe(
+        file,
+        Inheritance.base(fields),
+        settings.system(),
+        driver,
+        settings,
+        OperatorFields.parse(fields, templates, settings),
+        Operations.of(fields.items(Field.OPERATIONS.key(), YamlFields::text)),
+        new Preparation(
+            fields.map(Field.NEEDS.key(), YamlFields::text),
+            fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
+            templates.items(fields, Field.MAVEN),
+            plain.optional(fields, Field.BUILD),
+            fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),
+        library,
+        fields.optional(Field.ADAPTER_FUNCTIONS.key(), AdapterFunctions::parse),
+        templates.optional(fields, Field.START),
+        templates.optional(fields, Field.SIMULATE),
+        fields.optional(Field.CLIENT.key(), yaml -> client(yaml, fields, templates)),
+        addresses,
+        templates.required(fields, Field.MEMBER_FORMAT),
+        fields.map(Field.ENVIRONMENT.key(), yaml -> templates.parse(yaml, Field.ENVIRONMENT)),
+        templates.optional(fields, Field.VERSION),
+        fields.items(Field.CRASH_MESSAGES.key(), YamlFields::text),
+        fields.items(Field.REPLACED_IN_SIMULATION.key(), YamlFields::text),
+        fields.map(Field.SIMULATED_FILES.key(), YamlFields::text),
+        fields.items(Field.REFUSED_CALLS.key(), YamlFields::text),
+        fields.optional(Field.READY.key(), YamlFields::text),
+        plain.optional(fields, Field.GATEWAY),
+        fields.optional(Field.IMAGE.key(), YamlFields::text).orElse(""),
+        fields.optional(Field.COMPOSE.key(), yaml -> ComposeFields.parse(yaml, file, fields)),
+        Administration.parse(fields, templates),
+        fields.optional(Field.FILES.key(), SystemFile::dataFiles).orElse(Map.of()));
+  }
+
+  /// Returns the driver that the file names, after checking that its fields suit that driver.
+  private static Recipe.Driver driver(YamlFields fields, TemplateParser templates) {
+    Yaml name = fields.required(Field.DRIVER.key());
+    Recipe.Driver driver = constant(Recipe.Driver.class, name);
+    if (has(fields, Field.SIMULATE) && driver != Recipe.Driver.ADAPTER) {
+      throw fields.required(Field.SIMULATE.key()).error("'simulate' requires 'driver: adapter'");
+    }
+    Field required =
+        switch (driver) {
+          case BINARY -> has(fields, Field.COMPOSE) ? Field.COMPOSE : Field.START;
+          case JVM -> Field.START;
+          case ADAPTER -> Field.SIMULATE;
+          case BUILT_IN -> Field.CLIENT;
+        };
+    Yaml _ = fields.required(required.key());
+    if (driver == Recipe.Driver.BUILT_IN && has(fields, Field.START)) {
+      throw name.error("'driver: built-in' ignores 'start'; use 'driver: binary'");
+    }
+    if (driver == Recipe.Driver.JVM
+        && (!JavaCommand.isJava(templates.required(fields, Field.START).words().getFirst())
+            || Stream.of(Field.GATEWAY, Field.CLIENT, Field.TEMPLATES, Field.SETUP)
+                .anyMatch(field -> has(fields, field)))) {
+      throw name.error(
+          "'driver: jvm' requires a 'start' that runs 'java' directly, and no 'gateway', 'client',"
+              + " 'templates' or 'setup'; use 'driver: binary'");
+    }
+    return driver;
+  }
+
+  private static String defaultWorkload(Operations operations) {
+    return operations.hasKeyValue()
+        ? SystemUnderTest.DEFAULT_WORKLOAD
+        : operations.models().getFirst();
+  }
+
+  private static boolean has(YamlFields fields, Field field) {
+    return fields.fields().containsKey(field.key());
+  }
+
+  private static DeclaredSettings settings(YamlFields fields) {
+    List<String> reserved = Stream.of(Placeholder.values()).flatMap(Placeholder::names).toList();
+    List<Setting> all = new ArrayList<>();
+    fields
+        .map(Field.SETTINGS.key(), yaml -> yaml)
+        .forEach((name, yaml) -> {
+          if (!NAME.matcher(name).matches()
+              || reserved.contains(name)
+              || name.equals(HuntFields.DEPLOY)) {
+            throw yaml.error("setting name '%s' is invalid or reserved".formatted(name));
+          }
+          all.add(Setting.parse(name, yaml));
+        });
+    DeclaredSettings settings =
+        new DeclaredSettings(YamlFields.text(fields.required(Field.NAME.key())), all);
+    if (has(fields, Field.PROGRAM) || has(fields, Field.IMAGE)) {
+      settings = Releases.declare(settings);
+    }
+    return has(fields, Field.COVERAGE)
+        ? settings.with(Setting.of(SimulatedSystem.COVERAGE_SETTING, "false"))
+        : settings;
+  }
+
+  private static JavaClient client(Yaml yaml, YamlFields fields, TemplateParser templates) {
+    if (has(fields, Field.GATEWAY) || has(fields, Field.ADMIN)) {
+      throw yaml.error("'client' replaces the line protocol: omit 'gateway' and 'admin'");
+    }
+    JavaClient client = JavaClient.parse(yaml, templates);
+    if (!client.classPath().isEmpty() && !has(fields, Field.START) && !has(fields, Field.COMPOSE)) {
+      throw yaml.error("a client with a 'classpath' requires 'start'");
+    }
+    return client;
+  }
+
+  private static Map<NodeFiles.Part, String> dataFiles(Yaml yaml) {
+    Map<NodeFiles.Part, String> patterns = new EnumMap<>(NodeFiles.Part.class);
+    Field.FILES
+        .readNested(yaml)
+        .fields()
+        .forEach((part, pattern) ->
+            patterns.put(
+                NodeFiles.Part.valueOf(part.toUpperCase(Locale.ROOT)), YamlFields.text(pattern)));
+    return patterns;
+  }
+
+  private static Map<Milestone, Pattern> logPatterns(Yaml yaml) {
+    YamlFields fields = Field.LOG_PATTERNS.readNested(yaml);
+    Map<Milestone, Pattern> patterns = new EnumMap<>(Milestone.class);
+    for (Milestone milestone : Milestone.values()) {
+      fields
+          .optional(milestone.key(), text -> YamlFields.parse(text, Pattern::compile))
+          .ifPresent(pattern -> patterns.put(milestone, pattern));
+    }
+    return patterns;
+  }
+
+  private static Credentials.Kind credential(Yaml yaml, Recipe recipe) {
+    if (recipe.gateway().isEmpty() && recipe.client().isEmpty()) {
+      throw yaml.error("'credentials' requires a 'gateway' or a 'client'");
+    }
+    return constant(Credentials.Kind.class, yaml);
+  }
+
+  static <E extends Enum<E>> E constant(Class<E> type, Yaml yaml) {
+    List<String> names = names(type);
+    int index = names.indexOf(YamlFields.text(yaml));
+    if (index < 0) {
+      throw yaml.error("expected one of " + names);
+    }
+    return type.getEnumConstants()[index];
+  }
+
+  /// Returns the names of constants as files have them: `stale-read` for `STALE_READ`.
+  static <E extends Enum<E>> List<String> names(Class<E> type) {
+    return EnumSet.allOf(type).stream()
+        .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .toList();
+  }
+}

@@ -1,0 +1,275 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.LogPatterns;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.Release;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.Tolerance;
+import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.Yaml;
+import dev.labrys.cluster.container.ComposeSpec;
+import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.simulator.api.InProcessFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A system that can be tested, as its system file describes it. [Systems] finds one by name, and a
+/// [Workspace] builds it.
+///
+/// Methods take the settings that were chosen, and apply the defaults. They throw
+/// [dev.labrys.cluster.config.InvalidInputException] if these are invalid or conflict.
+///
+/// @param framing how proxies split peer traffic into messages; empty if that is unknown
+/// @param reportedFindings the findings that have a report, as the entries of a `known` list
+/// @param lab the tree of the MIT labs for which the file was generated, if any
+public record SystemUnderTest(
+    String name,
+    String description,
+    DeclaredSettings settings,
+    ElectionTimeout timeout,
+    String defaultWorkload,
+    String defaultFaults,
+    boolean prefersSimulation,
+    boolean reportsStatus,
+    Optional<String> framing,
+    Set<Credentials.Kind> supportedCredentials,
+    LogPatterns logPatterns,
+    HuntFields hunts,
+    List<String> waivedInvariants,
+    List<Control> controls,
+    List<Yaml> reportedFindings,
+    Recipe recipe,
+    Optional<LabTree> lab) {
+  /// The name of the system that is tested by default.
+  public static final String DEFAULT = "labrys-raft";
+
+  public static final String DEFAULT_WORKLOAD = "mixed";
+  public static final String DEFAULT_FAULTS = "partition,latency,kill,pause";
+
+  /// Returns the text by which [Systems#named] finds this system from any working directory.
+  public String reference() {
+    return lab.map(tree -> tree.directory().toString())
+        .orElse(ReadyMadeSystems.contains(recipe.file()) ? name : recipe.file().toString());
+  }
+
+  /// Returns the values of all settings.
+  public Settings resolve(Settings chosen) {
+    Settings all = settings.resolve(lab.map(tree -> tree.resolve(chosen)).orElse(chosen));
+    if (isPatchable()) {
+      Fixes _ = Fixes.of(all, bugs());
+    }
+    return recipe.factory().map(factory -> factory.resolve(all)).orElse(all);
+  }
+
+  /// Returns the bugs that are on record for this system.
+  public List<BugFolder> bugs() {
+    return recipe.bugs();
+  }
+
+  /// Returns whether the system has the setting of [Fixes].
+  public boolean isPatchable() {
+    return recipe.isPatchable();
+  }
+
+  /// Returns whether a value from an untrusted source is safe to use. Free text can name a program
+  /// or become part of a command, so it is safe only if the system file has it.
+  public boolean isTrusted(String setting, String value) {
+    return settings.find(setting).filter(declared -> declared.isSafe(value)).isPresent()
+        || (setting.equals(Fixes.SETTING) && isPatchable())
+        || controls.stream()
+            .anyMatch(control -> value.equals(control.settings().values().get(setting)))
+        || Stream.concat(hunts.varied().stream(), hunts.simulated().stream())
+            .anyMatch(varied -> varied.name().equals(setting) && varied.values().contains(value));
+  }
+
+  /// Returns the operations that clients can use. Only get, put and compare-and-set pass through
+  /// the simulator protocol, or can be confined to a key prefix by a built-in system.
+  public Operations operations(Deployment deployment) {
+    boolean isBuiltIn = recipe.driver() == Recipe.Driver.BUILT_IN;
+    return deployment == (isBuiltIn ? Deployment.RUNNING : Deployment.SIMULATION)
+            && !recipe.simulatesBinaries()
+        ? Operations.KEY_VALUE
+        : recipe.operations();
+  }
+
+  /// Returns whether a Java client replaces the line protocol.
+  public boolean hasJavaClient() {
+    return recipe.client().isPresent();
+  }
+
+  /// Returns the maximum election timeout.
+  public Duration electionTimeout(Settings chosen) {
+    return timeout.with(resolve(chosen));
+  }
+
+  /// Returns the Compose file that sets up the nodes, if there is one.
+  public Optional<ComposeSpec> compose() {
+    return recipe.compose();
+  }
+
+  /// Returns the deployments in which Labrys can start the nodes.
+  public Set<Deployment> deployments() {
+    if (compose().isPresent()) {
+      return Set.of(Deployment.CONTAINERS);
+    }
+    Set<Deployment> deployments = EnumSet.noneOf(Deployment.class);
+    if (recipe.start().isPresent() || recipe.client().isPresent()) {
+      deployments.addAll(List.of(Deployment.PROCESSES, Deployment.CONTAINERS));
+    }
+    if (recipe.driver() == Recipe.Driver.ADAPTER
+        || recipe.simulatesServers()
+        || recipe.factory().orElse(null) instanceof InProcessFactory) {
+      deployments.add(Deployment.SIMULATION);
+    }
+    return deployments;
+  }
+
+  /// Returns the deployment to use if none is specified.
+  public Deployment defaultDeployment() {
+    if (compose().isPresent()) {
+      return Deployment.CONTAINERS;
+    }
+    if (prefersSimulation || !deployments().contains(Deployment.PROCESSES)) {
+      return Deployment.SIMULATION;
+    }
+    return recipe.image().isEmpty() ? Deployment.PROCESSES : Deployment.CONTAINERS;
+  }
+
+  /// Returns the default deployment of a hunt. A binary or a user's server is simulated only on
+  /// request, since it may need more than the model has.
+  public Deployment fastestDeployment() {
+    boolean isOnRequest =
+        recipe.driver() == Recipe.Driver.BINARY
+            || (recipe.driver() == Recipe.Driver.JVM && !ReadyMadeSystems.contains(recipe.file()));
+    return deployments().contains(Deployment.SIMULATION) && !isOnRequest
+        ? Deployment.SIMULATION
+        : defaultDeployment();
+  }
+
+  /// Returns whether a deployment runs whole servers on the simulated operating system.
+  public boolean simulatesServers(Deployment deployment) {
+    return deployment == Deployment.SIMULATION && recipe.simulatesServers();
+  }
+
+  /// Returns whether those servers are native programs.
+  public boolean simulatesBinaries(Deployment deployment) {
+    return deployment == Deployment.SIMULATION && recipe.simulatesBinaries();
+  }
+
+  /// Returns whether all nodes must use the same IP address to reach a given node. This rules out
+  /// proxies between nodes, so only the kernel can cut their links.
+  public boolean needsIpAddresses() {
+    return recipe.addresses() == Recipe.Addresses.IP || compose().isPresent();
+  }
+
+  /// Returns whether a removed real node can be added again only with an empty data folder.
+  public boolean rejoinsEmpty(SystemSettings chosen) {
+    return recipe.admin().rejoin().isPresent()
+        || recipe
+            .factory()
+            .filter(factory ->
+                Rejoins.areNeeded(factory.program(chosen.with(resolve(chosen.options())))))
+            .isPresent();
+  }
+
+  /// Returns the commands that can serve as faults.
+  public List<Runbook.Declaration> commands(Settings chosen) {
+    return recipe
+        .operator()
+        .commandsWith(resolve(chosen))
+        .map(OperatorFields.Command::declared)
+        .toList();
+  }
+
+  /// Returns the release to which the nodes can change, if the settings select one.
+  public Optional<Release> targetRelease(Settings chosen) {
+    return new Releases(resolve(chosen)).target();
+  }
+
+  /// Returns the numbers of nodes that hunts draw from; empty if any number is supported.
+  public List<Integer> clusterSizes() {
+    return fixedNodes().map(nodes -> List.of(nodes.size())).orElse(hunts.sizes());
+  }
+
+  /// Returns the names of the nodes, if the system prescribes them.
+  public Optional<List<NodeId>> fixedNodes() {
+    return compose().map(spec -> List.copyOf(spec.nodes().keySet()));
+  }
+
+  /// Returns the settings that hunts vary.
+  public List<VariedSetting> variedSettings(Deployment deployment, Settings chosen) {
+    Map<String, VariedSetting> varied = new LinkedHashMap<>();
+    hunts.varied().forEach(setting -> varied.put(setting.name(), setting));
+    if (deployment == Deployment.SIMULATION) {
+      hunts.simulated().forEach(setting -> varied.put(setting.name(), setting));
+    }
+    if (hunts.together().stream().anyMatch(chosen::has)) {
+      hunts.together().forEach(varied::remove);
+    }
+    return List.copyOf(varied.values());
+  }
+
+  /// Returns what the system tolerates beyond what every Raft must.
+  public Set<Tolerance> tolerances(Deployment deployment, Settings chosen) {
+    return HuntFields.Rule.holding(hunts.tolerated(), deployment, conditions(chosen));
+  }
+
+  /// Returns the hazards that hunts and default faults avoid. Explicitly requested faults are still
+  /// injected.
+  public Set<Hazard> notTolerated(Deployment deployment, Settings chosen) {
+    return HuntFields.Rule.holding(hunts.notTolerated(), deployment, conditions(chosen));
+  }
+
+  /// A working tree is expected to tolerate what the default release does.
+  private Settings conditions(Settings chosen) {
+    Settings all = resolve(chosen);
+    return recipe
+        .library()
+        .map(library ->
+            all.with(Library.SETTING, library.releaseOrDefault(all.text(Library.SETTING))))
+        .orElse(all);
+  }
+
+  /// Returns sentences about what is not tested, for reports.
+  public List<String> exclusions(Deployment deployment, Settings chosen) {
+    if (lab.isPresent()) {
+      return LabTree.describeUntested(resolve(chosen)).stream().toList();
+    }
+    List<String> sentences = new ArrayList<>();
+    String hazards =
+        notTolerated(deployment, chosen).stream()
+            .sorted()
+            .map(Hazard::toString)
+            .collect(Collectors.joining(", "));
+    if (!hazards.isEmpty()) {
+      sentences.add(
+          "excluded from hunts and default faults, because %s does not tolerate them: %s"
+              .formatted(name, hazards));
+    }
+    if (deployment == Deployment.SIMULATION && recipe.simulatesJava()) {
+      recipe
+          .replaced()
+          .forEach(part -> sentences.add("replaced in simulation, and so not tested: " + part));
+    }
+    return sentences;
+  }
+
+  /// Returns whether its simulated nodes are built with Go.
+  public boolean isGoAdapter() {
+    return recipe.simulate().isPresent() && recipe.preparation().programs().containsKey("go");
+  }
+}

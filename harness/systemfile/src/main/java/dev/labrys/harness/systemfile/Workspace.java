@@ -1,0 +1,193 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.ImageRecipe;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.ProgramFactory;
+import dev.labrys.cluster.Release;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.simulator.api.InProcessFactory;
+import dev.labrys.simulator.api.SimulatedSystem;
+import dev.labrys.simulator.jvm.JavaCommand;
+import dev.labrys.simulator.jvm.JvmRuntime;
+import dev.labrys.simulator.protocol.Adapter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Turns systems into nodes that can run, and owns what their runs share: builds, the simulator's
+/// child processes, and the class loaders of clients. Each is created on first use. Thread-safe.
+///
+/// Methods throw [InvalidInputException] if the settings are invalid, and
+/// [dev.labrys.cluster.SystemMissingException] if the system is not installed.
+public final class Workspace implements AutoCloseable {
+  private final Builds builds;
+  private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
+  private final Memo<SimulatedServers.Key, SimulatedServers.Hosts> hosts = new Memo<>();
+  private final Memo<List<Object>, SimulatedBinaries.Traits> binaries = new Memo<>();
+
+  // Expanding a class path opens every jar.
+  private final Memo<List<String>, JavaCommand> javaCommands = new Memo<>();
+
+  public Workspace() {
+    this(new BuildMode.Ordinary());
+  }
+
+  public Workspace(BuildMode mode) {
+    this(new Builds(mode));
+  }
+
+  private Workspace(Builds builds) {
+    this.builds = builds;
+  }
+
+  /// Returns a workspace that builds nothing, and loads adapters into this process. They can hang
+  /// or abort it.
+  ///
+  /// @param builds the [builds][#builds()] of another workspace, to which the caller may add
+  public static Workspace loading(Map<String, String> builds) {
+    return new Workspace(new Builds(builds, true, new BuildMode.Ordinary()));
+  }
+
+  /// Returns the folder of each finished build, by an opaque key.
+  public Map<String, String> builds() {
+    return builds.folders();
+  }
+
+  /// Returns the program of a real cluster. Does not build or start it.
+  public Program program(SystemUnderTest system, SystemSettings chosen) {
+    Recipe recipe = system.recipe();
+    SystemSettings settings = chosen.with(resolve(system, chosen.options()));
+    Optional<ProgramFactory> factory = recipe.factory();
+    if (factory.isPresent()) {
+      return factory.get().program(settings);
+    }
+    if (recipe.start().isEmpty() && recipe.compose().isEmpty()) {
+      throw new InvalidInputException(
+          "%s has no 'start' command, so it can only be simulated".formatted(system.name()));
+    }
+    String image = settings.deployment() == Deployment.CONTAINERS ? imageName(recipe, chosen) : "";
+    Launcher launcher = new Launcher(recipe, builds, settings.options(), image);
+    if (settings.deployment() != Deployment.RUNNING) {
+      if (image.isEmpty()) {
+        recipe.preparation().requirePrograms(system.name());
+      }
+      launcher.check();
+    }
+    if (!image.isEmpty()
+        && !image.contains("{version}")
+        && recipe.operator().program().isPresent()
+        && chosen.options().has(Releases.VERSION)) {
+      throw new InvalidInputException(
+          "the image %s determines the version: omit the setting 'version'".formatted(image));
+    }
+    return new DescribedProgram(launcher, settings, Dialer.SOCKETS);
+  }
+
+  /// Returns the container image with which the nodes begin.
+  public ImageRecipe image(SystemUnderTest system, SystemSettings chosen) {
+    return image(system, chosen, new Releases(system.resolve(chosen.options())).initial());
+  }
+
+  /// Returns the container image of a release.
+  public ImageRecipe image(SystemUnderTest system, SystemSettings chosen, Release release) {
+    Settings settings = resolve(system, chosen.options());
+    String image = imageName(system.recipe(), chosen);
+    return system
+        .recipe()
+        .factory()
+        .map(factory -> factory.image(chosen.with(settings)))
+        .orElseGet(() ->
+            image.isEmpty()
+                ? new ImageRecipe.Host()
+                : ImageRecipe.of(new Releases(settings).image(release, image)));
+  }
+
+  private static String imageName(Recipe recipe, SystemSettings chosen) {
+    return chosen.image().isEmpty()
+        ? ImageRecipe.resolve(recipe.image(), recipe.file().resolveSibling(""))
+        : chosen.image();
+  }
+
+  /// Returns the nodes of a system that can be simulated. Does not build or start them.
+  public SimulatedSystem simulated(SystemUnderTest system, SystemSettings chosen) {
+    Recipe recipe = system.recipe();
+    Settings settings = resolve(system, chosen.options());
+    recipe.preparation().requirePrograms(system.name());
+    if (recipe.factory().orElse(null) instanceof InProcessFactory factory) {
+      return factory.simulated(settings);
+    }
+    Launcher launcher = new Launcher(recipe, builds, settings, "");
+    if (recipe.simulatesBinaries()) {
+      if (recipe.driver() == Recipe.Driver.JVM) {
+        builds.warn(
+            "%s runs as a simulated binary, which is slower and does not repeat the runs of the patched JDK: %s"
+                .formatted(system.name(), JvmRuntime.obstacle().orElseThrow()));
+      }
+      launcher.check();
+      return new SimulatedBinaries(
+          system, launcher, chosen.with(settings), binaries, Optional.empty());
+    }
+    return recipe.simulatesJava()
+        ? new SimulatedServers(
+            system,
+            settings,
+            new DescribedProgram(launcher, chosen.with(settings), Dialer.SOCKETS),
+            builds.mode(),
+            hosts,
+            javaCommands)
+        : new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
+  }
+
+  /// Returns the version of the system's library, or else the coordinates on the nodes' class path.
+  public Optional<String> version(SystemUnderTest system, Settings chosen) {
+    Recipe recipe = system.recipe();
+    Map<String, List<String>> values = Template.values(system.resolve(chosen));
+    if (recipe.library().isPresent()) {
+      String patches = chosen.has(Fixes.SETTING) ? " with fixes=" + chosen.text(Fixes.SETTING) : "";
+      return Optional.of(recipe.library().get().describe(values, builds::revision) + patches);
+    }
+    return Stream.concat(recipe.start().stream(), recipe.simulate().stream())
+        .filter(command -> command.has("classpath") && !recipe.preparation().libraries().isEmpty())
+        .findAny()
+        .map(_ -> String.join(", ", recipe.preparation().coordinates(values)));
+  }
+
+  /// Builds the tests in a tree of the MIT labs, and returns the command that runs them.
+  public List<String> buildLabTests(SystemUnderTest system) throws IOException {
+    SystemUnderTest tests =
+        system
+            .lab()
+            .orElseThrow(() ->
+                new InvalidInputException(system.reference() + " is not a tree of the MIT labs"))
+            .tests();
+    Recipe recipe = tests.recipe();
+    recipe.preparation().requirePrograms(tests.name());
+    return recipe.simulate().orElseThrow().fill(builds.get(recipe, tests.settings().defaults()));
+  }
+
+  /// Copies the SDK that a system needs into its project, as each build does. Returns the directory
+  /// of the copy, or empty if it needs none.
+  public static Optional<Path> vendorSdk(SystemUnderTest system) throws IOException {
+    return Builds.vendorSdk(system.recipe());
+  }
+
+  private static Settings resolve(SystemUnderTest system, Settings chosen) {
+    return system.settings().requireComplete(system.resolve(chosen));
+  }
+
+  /// Stops the child processes, and deletes the builds that later commands can't use. All runs must
+  /// have ended.
+  @Override
+  public void close() {
+    adapters.values().forEach(Adapter::close);
+    hosts.values().forEach(host -> host.pool().close());
+    builds.close();
+  }
+}

@@ -1,5 +1,0 @@
-/// Downloads libraries, and caches the results of builds.
-@NullMarked
-package dev.labrys.system.file.artifacts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package dev.labrys.harness.systemfile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import com.networknt.schema.ValidationMessage;
+import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.cluster.container.ComposeSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Generates the schema of system files from [Field].
+final class SystemSchemaTest {
+  private static final Path FILE = Path.of("../../docs/system.schema.json");
+  private static final Map<String, Object> SCALAR =
+      Map.of("type", List.of("string", "number", "boolean"));
+
+  @Test
+  void publishedSchemaIsCurrent() throws IOException {
+    String text =
+        new ObjectMapper()
+                .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .withDefaultPrettyPrinter()
+                .writeValueAsString(schema())
+            + "\n";
+    if (Boolean.getBoolean("golden.rewrite")) {
+      Files.writeString(FILE, text);
+    }
+
+    assertThat(FILE).as("the schema is stale: run `make generate`").hasContent(text);
+  }
+
+  @Test
+  void acceptsTheReadyMadeSystems() {
+    assertThat(ReadyMadeSystems.all())
+        .isNotEmpty()
+        .allSatisfy(
+            system -> assertThat(errors(ReadyMadeSystems.text(system.recipe().file()))).isEmpty());
+    assertThat(errors("extends: etcd")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{name: a}",
+        "{extends: etcd, strat: x}",
+        "{extends: etcd, driver: docker}",
+        "{extends: etcd, admin: [everything]}",
+        "{extends: etcd, verify: [{workload: set}]}",
+        "{extends: etcd, compose: {files: a}}"
+      })
+  void rejectsMistakes(String yaml) {
+    assertThat(errors(yaml)).isNotEmpty();
+  }
+
+  private static Set<ValidationMessage> errors(String yaml) {
+    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+        .getSchema(new ObjectMapper().<JsonNode>valueToTree(schema()))
+        .validate(yaml, InputFormat.YAML);
+  }
+
+  private static Map<String, Object> schema() {
+    Map<String, Object> schema = new HashMap<>(object(Field.withPrefix("")));
+    schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
+    schema.put("title", "Labrys system file");
+    schema.put("if", Map.of("required", List.of(Field.EXTENDS.key())));
+    schema.put("else", Map.of("required", schema.remove("required")));
+    return schema;
+  }
+
+  private static Map<String, Object> object(List<Field> fields) {
+    Map<String, Object> properties = new HashMap<>();
+    for (Field field : fields) {
+      Map<String, Object> property = new HashMap<>(type(field));
+      property.put("description", field.description());
+      properties.put(field.key(), property);
+    }
+    List<String> required =
+        fields.stream().filter(field -> field.type().isRequired()).map(Field::key).toList();
+    return Map.of(
+        "type",
+        "object",
+        "required",
+        required,
+        "properties",
+        properties,
+        "additionalProperties",
+        false);
+  }
+
+  private static Map<String, Object> type(Field field) {
+    return switch (field) {
+      case DOWNGRADE -> type(Field.UPGRADE);
+      case UPGRADE_BEFORE, UPGRADE_AFTER -> type(Field.SETUP);
+      case COMMANDS -> map(object(field.nested()));
+      case SETTINGS -> map(keys(Setting.KEYS));
+      case COMPOSE -> keys(ComposeSpec.FIELDS);
+      case COMMANDS_EFFECTS -> list(constants(OperatorFields.EFFECTS));
+      case WAIVED_INVARIANTS -> list(constants(Waivers.OPTIONAL));
+      default -> declaredType(field);
+    };
+  }
+
+  private static Map<String, Object> declaredType(Field field) {
+    List<String> choices = field.type().choices();
+    Map<String, Object> value = choices.isEmpty() ? SCALAR : Map.of("enum", choices);
+    return switch (field.type().form()) {
+      case STRING, DURATION -> value;
+      case BOOLEAN -> Map.of("type", "boolean");
+      case COMMAND, STRING_OR_LIST -> Map.of("anyOf", List.of(value, list(value)));
+      case LIST -> list(value);
+      case LIST_OF_RULES ->
+          list(Map.of("anyOf", List.of(value, Map.of("type", "object", "propertyNames", value))));
+      case LIST_OF_OBJECTS -> list(object(field.nested()));
+      case MAP -> Map.of("type", "object");
+      case OBJECT -> object(field.nested());
+    };
+  }
+
+  private static Map<String, Object> constants(List<? extends Enum<?>> values) {
+    return Map.of(
+        "enum",
+        values.stream()
+            .map(value -> value.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+            .toList());
+  }
+
+  private static Map<String, Object> keys(Set<String> names) {
+    return Map.of("propertyNames", Map.of("enum", new TreeSet<>(names)));
+  }
+
+  private static Map<String, Object> list(Object item) {
+    return Map.of("type", "array", "items", item);
+  }
+
+  private static Map<String, Object> map(Object value) {
+    return Map.of("type", "object", "additionalProperties", value);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.labrys.raft.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.process.ProcessCluster;
+import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.running.Pods;
+import dev.labrys.cluster.running.RunningCluster;
+import dev.labrys.nemesis.links.LinkProxies;
+import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
+import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests that links are cut, delayed and healed on an existing cluster with an externally managed
+/// Toxiproxy.
+@Tag("night-clusters")
+@Timeout(300)
+final class ProxiesOfARunningClusterTest {
+  private static final Pattern PROXY =
+      Pattern.compile("\"(labrys\\.\\w+\\.(n\\d)\\.(n\\d)-\\d+)\":");
+
+  @TempDir private Path folder;
+
+  private ClusterFile describe(ToxiproxyServer server, ProcessCluster started) {
+    Map<NodeId, StringBuilder> proxies = new HashMap<>();
+    Matcher each = PROXY.matcher(server.toxiproxy().request("GET", "/proxies", "").body());
+    while (each.find()) {
+      proxies
+          .computeIfAbsent(new NodeId(each.group(3)), _ -> new StringBuilder())
+          .append("%s: \"%s/proxies/%s\", ".formatted(each.group(2), server.url(), each.group(1)));
+    }
+    StringBuilder text =
+        new StringBuilder("name: proxied\nsystem: labrys-raft\nallow-faults: proxied\nnodes:\n");
+    for (NodeId node : started.nodes()) {
+      text.append(
+          "  %s: {client: \"%s\", toxiproxy: {%s}}\n"
+              .formatted(
+                  node,
+                  started.directAddress(node, RaftProgram.CLIENT_PORT),
+                  proxies
+                      .getOrDefault(node, new StringBuilder())
+                      .toString()
+                      .replaceAll(", $", "")));
+    }
+    return ClusterFile.parse(folder.resolve("proxied.yaml"), text.toString());
+  }
+
+  private static Map<DirectedLink, LinkState> around(
+      NodeId node, List<NodeId> all, LinkState state) {
+    Map<DirectedLink, LinkState> links = new HashMap<>();
+    for (NodeId other : without(node, all)) {
+      links.put(DirectedLink.between(node, other), state);
+      links.put(DirectedLink.between(other, node), state);
+    }
+    return links;
+  }
+
+  private static List<NodeId> without(NodeId node, List<NodeId> all) {
+    return all.stream().filter(each -> !each.equals(node)).toList();
+  }
+
+  @Test
+  void cutsLinksOnlyInBothDirectionsAndHealsThem() throws IOException {
+    try (ToxiproxyServer server =
+            ToxiproxyServer.start(ToxiproxyOptions.anywhere(name -> new Random(name.hashCode())));
+        LinkProxies links = LinkProxies.shared(address(server));
+        ProcessCluster started =
+            RaftInProcessesTest.start(RaftInProcessesTest.options(folder, 3).withLinks(links))) {
+      RaftNodes raft = RaftInProcessesTest.over(started);
+      NodeId old = raft.leader(started.nodes());
+      List<NodeId> rest = without(old, started.nodes());
+      String untouched = server.toxiproxy().request("GET", "/proxies", "").body();
+
+      try (RunningCluster cluster =
+          RunningCluster.open(
+              Pods.connect(describe(server, started)),
+              RaftNodes.program(),
+              folder.resolve("logs"))) {
+        cluster.capabilities().require(Capability.CUT_LINKS);
+        DirectedLink oneWay = DirectedLink.between(old, rest.getFirst());
+        assertThatThrownBy(() -> cluster.network(Map.of(oneWay, LinkState.Blocked.HELD)))
+            .hasMessageContaining("disabling a proxy cuts both directions");
+        assertThat(server.toxiproxy().request("GET", "/proxies", "").body()).isEqualTo(untouched);
+
+        cluster.network(around(old, started.nodes(), LinkState.Blocked.HELD));
+        raft.write(rest, 1);
+        NodeId next = raft.leader(rest);
+        assertThat(raft.isWritten(old, "lost")).isFalse();
+
+        cluster.network(around(next, started.nodes(), new LinkState.Delayed(5_000_000, 0)));
+        assertThat(server.toxiproxy().request("GET", "/proxies", "").body())
+            .contains("\"latency\":5")
+            .doesNotContain("\"enabled\":false");
+        RaftNodes.until("the old leader learns of the commit", () -> raft.committed(old) > 0);
+        assertThat(raft.read(old)).isEqualTo(RaftNodes.found(1));
+      }
+
+      assertThat(server.toxiproxy().request("GET", "/proxies", "").body()).isEqualTo(untouched);
+    }
+  }
+
+  private static Address address(ToxiproxyServer server) {
+    URI url = URI.create(server.url());
+    return new Address(url.getHost(), url.getPort());
+  }
+}

@@ -1,0 +1,33 @@
+package dev.labrys.history.record;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// What the record knows about a fault.
+///
+/// @param text its canonical text, from which it can be injected again
+/// @param kind the name by which reports count it; checks use its effects instead
+/// @param nodes the nodes that it targets
+/// @param links the links that it impairs, such as `n1>n2`
+/// @param delayNanos the longest delay that it adds to a message or a sync, by which its effect can
+///   outlast its healing
+public record FaultDescription(
+    String text,
+    String kind,
+    List<String> nodes,
+    List<String> links,
+    Set<FaultEffect> effects,
+    long delayNanos) {
+  public FaultDescription {
+    nodes = List.copyOf(nodes);
+    links = List.copyOf(links);
+    effects = Collections.unmodifiableSet(new TreeSet<>(effects));
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.labrys.history.record;
+
+import java.util.OptionalLong;
+
+/// The status that a node reports.
+///
+/// @param isLeader whether the node believes that it is the leader
+/// @param log its log indexes
+/// @param hash the hash of all commands up to [Log#applied], if the node reports one
+public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash) {
+  public NodeStatus(boolean isLeader, long term, Log log) {
+    this(isLeader, term, log, OptionalLong.empty());
+  }
+
+  /// Creates the status of a node that reports only its commit index.
+  ///
+  /// @param committed the commit index; -1 if unknown
+  public NodeStatus(boolean isLeader, long term, long committed) {
+    this(isLeader, term, new Log(committed, -1, -1, -1, -1));
+  }
+
+  /// The log indexes of a node; -1 if unknown.
+  ///
+  /// @param committed the commit index
+  /// @param last the index of the last entry
+  /// @param snapshot the last index included in a snapshot
+  /// @param applied the last index applied to the state machine
+  /// @param lastTerm the term of the last entry
+  public record Log(long committed, long last, long snapshot, long applied, long lastTerm) {
+
+    /// Returns whether the end of the log and the commit index are known.
+    public boolean isKnown() {
+      return last >= 0 && committed >= 0;
+    }
+  }
+}

@@ -1,0 +1,238 @@
+package dev.labrys.history.record;
+
+import dev.labrys.history.Interval;
+import dev.labrys.history.record.NodePeriod.Condition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/// The [entries][Entry] of a run so far, indexed for the checks. It only grows. Thread-safe.
+public final class RunEvents {
+  private final Setup setup;
+  private final List<Timed<?>> entries = new ArrayList<>();
+  private final Map<Class<?>, List<Timed<?>>> entriesByType = new HashMap<>();
+  private final Map<Long, RecordedFault> faults = new LinkedHashMap<>();
+  private final List<NodePeriod> periods = new ArrayList<>();
+
+  /// The position in [#periods] of each node's current period.
+  private final Map<String, Integer> currentPeriods = new HashMap<>();
+
+  private final Set<String> nodesWithStatus = new HashSet<>();
+  private Entry.Origin origin = new Entry.Origin(0, 0);
+  private long endNanos;
+
+  RunEvents(Setup setup) {
+    this.setup = setup;
+  }
+
+  /// @throws IllegalArgumentException if the entry contradicts earlier ones
+  synchronized void add(Timed<?> timed) {
+    long nanos = timed.nanos();
+    switch (timed.entry()) {
+      case Entry.Origin latest -> origin = latest;
+      case Entry.FaultChanged change -> onFault(nanos, change);
+      case Entry.Polled polled -> onPoll(nanos, polled);
+      case Entry.RoleChanged(String node, boolean isLeader, long term) ->
+          observe(nanos, node, role(isLeader), term);
+      default -> {}
+    }
+    entries.add(timed);
+    entriesByType.computeIfAbsent(timed.entry().getClass(), unused -> new ArrayList<>()).add(timed);
+    extendTo(nanos);
+  }
+
+  synchronized void extendTo(long nanos) {
+    endNanos = Math.max(endNanos, nanos);
+  }
+
+  private void onFault(long nanos, Entry.FaultChanged change) {
+    RecordedFault before =
+        change
+            .fault()
+            .map(fault -> RecordedFault.starting(change.id(), fault, nanos))
+            .or(() -> Optional.ofNullable(faults.get(change.id())))
+            .orElseThrow(() ->
+                new IllegalArgumentException("fault %d never started".formatted(change.id())));
+    faults.put(change.id(), before.after(nanos, change.phase(), change.detail()));
+  }
+
+  private void onPoll(long nanos, Entry.Polled polled) {
+    String node = polled.node();
+    Optional<NodeStatus> status =
+        polled.status().filter(unused -> polled.state() == NodeState.RUNNING);
+    polled.status().ifPresent(unused -> nodesWithStatus.add(node));
+    Condition condition =
+        switch (polled.state()) {
+          case STOPPED -> Condition.DOWN;
+          case PAUSED -> Condition.PAUSED;
+          case RUNNING ->
+              status
+                  .map(reported -> role(reported.isLeader()))
+                  .orElse(
+                      nodesWithStatus.contains(node) ? Condition.UNRESPONSIVE : Condition.UNKNOWN);
+        };
+    observe(nanos, node, condition, status.map(NodeStatus::term).orElse(0L));
+  }
+
+  private static Condition role(boolean isLeader) {
+    return isLeader ? Condition.LEADER : Condition.FOLLOWER;
+  }
+
+  private void observe(long nanos, String node, Condition condition, long term) {
+    Integer position = currentPeriods.get(node);
+    if (position != null) {
+      NodePeriod current = periods.get(position);
+      if (current.condition() == condition && current.term() == term) {
+        return;
+      }
+      periods.set(position, current.until(nanos));
+    }
+    currentPeriods.put(node, periods.size());
+    periods.add(new NodePeriod(node, condition, term, new Interval(nanos, nanos)));
+  }
+
+  public Setup setup() {
+    return setup;
+  }
+
+  public synchronized Entry.Origin origin() {
+    return origin;
+  }
+
+  /// Returns the time of the last entry or operation.
+  public synchronized long endNanos() {
+    return endNanos;
+  }
+
+  /// Returns all entries, in order.
+  public synchronized List<Timed<?>> all() {
+    return List.copyOf(entries);
+  }
+
+  /// Returns the entries of one type, in order.
+  public synchronized <E extends Entry> List<Timed<E>> all(Class<E> type) {
+    return entriesByType.getOrDefault(type, List.of()).stream()
+        .map(timed -> new Timed<>(timed.nanos(), type.cast(timed.entry())))
+        .toList();
+  }
+
+  /// Returns the entries of one type without their times, in order.
+  public <E extends Entry> List<E> entries(Class<E> type) {
+    return all(type).stream().map(Timed::entry).toList();
+  }
+
+  /// Returns the time at which `phase` started, if it did.
+  public OptionalLong start(Entry.Phase phase) {
+    return all(Entry.PhaseStarted.class).stream()
+        .filter(timed -> timed.entry().phase() == phase)
+        .mapToLong(Timed::nanos)
+        .findFirst();
+  }
+
+  /// Returns whether the run finished, as opposed to its process being killed.
+  public synchronized boolean isComplete() {
+    return entriesByType.containsKey(Entry.Finished.class);
+  }
+
+  /// Returns how the adapter of a simulated system failed, if it did.
+  public Optional<String> adapterFailure() {
+    return entries(Entry.AdapterFailed.class).stream().map(Entry.AdapterFailed::reason).findFirst();
+  }
+
+  /// Returns the faults, including missed ones, in the order in which they started.
+  public synchronized List<RecordedFault> faults() {
+    return List.copyOf(faults.values());
+  }
+
+  /// Returns whether a permanent fault explains why `node` does not catch up. Another node that
+  /// stays down, or stays a learner, does not.
+  public boolean hasPermanentFault(String node) {
+    return isRetired(node)
+        || permanentFaults().stream()
+            .anyMatch(fault ->
+                fault.targets(node)
+                    || fault.isFailed()
+                    || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.MAKES_LEARNER));
+  }
+
+  /// Returns whether `node` has been asked to leave the cluster for good.
+  public boolean isRetired(String node) {
+    return faults().stream()
+        .anyMatch(fault ->
+            fault.targets(node) && fault.wasStarted() && fault.has(FaultEffect.RETIRES_NODE));
+  }
+
+  /// Returns the faults that outlast the start of the quiet period.
+  public List<RecordedFault> permanentFaults() {
+    long quietNanos = start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
+    return faults().stream()
+        .filter(fault -> !fault.isMissed() && fault.healedNanos() > quietNanos)
+        .toList();
+  }
+
+  /// Returns the nodes whose files `fault` has changed.
+  public List<String> damagedBy(RecordedFault fault) {
+    return all(Entry.Damaged.class).stream()
+        .filter(damage ->
+            fault.has(damage.entry().effect()) && fault.overlaps(damage.nanos(), damage.nanos()))
+        .map(damage -> damage.entry().node())
+        .filter(fault::targets)
+        .toList();
+  }
+
+  /// Returns whether `fault` should have damaged files, but changed none.
+  public boolean hasLeftFilesIntact(RecordedFault fault) {
+    return fault.has(FaultEffect.CORRUPTS_DATA, FaultEffect.LOSES_DURABLE_DATA)
+        && damagedBy(fault).isEmpty();
+  }
+
+  /// Returns whether a trigger fired on `node` during `fault`.
+  public boolean hasFired(RecordedFault fault, String node) {
+    return all(Entry.TriggerFired.class).stream()
+        .anyMatch(fired ->
+            fired.entry().node().equals(node) && fault.overlaps(fired.nanos(), fired.nanos()));
+  }
+
+  /// Returns the periods of all nodes, in the order in which they started.
+  public synchronized List<NodePeriod> periods() {
+    List<NodePeriod> all = new ArrayList<>(periods);
+    currentPeriods
+        .values()
+        .forEach(position -> all.set(position, all.get(position).until(endNanos)));
+    return all;
+  }
+
+  /// Returns the periods in which a node claimed to be the leader.
+  public List<NodePeriod> leaderships() {
+    return periods().stream().filter(NodePeriod::isLeader).toList();
+  }
+
+  /// Returns the current period of a node, if it has been observed.
+  public synchronized Optional<NodePeriod> current(String node) {
+    return Optional.ofNullable(currentPeriods.get(node)).map(periods::get);
+  }
+
+  /// Returns whether `node` has ever reported its status.
+  public synchronized boolean hasReportedStatus(String node) {
+    return nodesWithStatus.contains(node);
+  }
+
+  /// Returns how far the host was monitored.
+  public Entry.HostMonitored hostMonitored() {
+    List<Entry.HostMonitored> all = entries(Entry.HostMonitored.class);
+    return all.isEmpty() ? new Entry.HostMonitored(0, 0) : all.getLast();
+  }
+
+  /// Returns the length of the longest host stall, even if it was too short to be recorded.
+  public long longestStallNanos() {
+    return entries(Entry.HostStalled.class).stream()
+        .mapToLong(Entry.HostStalled::nanos)
+        .reduce(hostMonitored().longestNanos(), Math::max);
+  }
+}

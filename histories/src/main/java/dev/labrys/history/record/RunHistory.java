@@ -1,0 +1,124 @@
+package dev.labrys.history.record;
+
+import dev.labrys.history.Event;
+import dev.labrys.history.History;
+import dev.labrys.history.HistoryBuilder;
+import dev.labrys.history.Operation;
+import dev.labrys.history.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The operations of a run, both complete and partitioned by model.
+///
+/// @param parts the history of each model, by model name; operations keep their indices
+/// @param contactedNodes the node that received each operation, by operation index; empty if
+///   unknown
+/// @param errors the error messages of unsuccessful operations, by operation index
+/// @param malformed the replies that violated the client protocol, in order
+public record RunHistory(
+    History whole,
+    Map<String, History> parts,
+    List<String> contactedNodes,
+    Map<Integer, String> errors,
+    List<MalformedReply> malformed) {
+  /// The key of the invocation metadata field that names the model.
+  public static final Value MODEL = Value.keyword("model");
+
+  /// The key of the metadata field that names the node that is contacted first, or that answered.
+  public static final Value NODE = Value.keyword("node");
+
+  /// The key of the completion metadata field that gives the reason for a failed or unknown
+  /// outcome.
+  public static final Value ERROR = Value.keyword("error");
+
+  /// The key of the completion metadata field that is `true` if the reply violated the client
+  /// protocol.
+  public static final Value MALFORMED = Value.keyword("malformed");
+
+  /// The key of the completion metadata field that is `true` if a malformed reply suggests that
+  /// others were matched to the wrong requests.
+  public static final Value MISMATCHED = Value.keyword("mismatched");
+
+  /// The key of the completion metadata field that is `true` if a malformed reply had a stored
+  /// value that no client can have written.
+  public static final Value CORRUPT = Value.keyword("corrupt");
+
+  /// A reply that violated the client protocol.
+  public record MalformedReply(
+      long nanos, String reason, boolean isMismatched, boolean isCorrupt) {}
+
+  /// Returns the operations of one model.
+  public History of(String model) {
+    return parts.getOrDefault(model, new History(List.of()));
+  }
+
+  /// Builds a [RunHistory] from events.
+  static final class Builder {
+
+    private final String defaultModel;
+    private final HistoryBuilder builder;
+    private final List<String> models = new ArrayList<>();
+    private final List<String> contactedNodes = new ArrayList<>();
+
+    /// The last operation of each process.
+    private final Map<Integer, Integer> lastOperationByProcess = new HashMap<>();
+
+    private final Map<Integer, String> errors = new HashMap<>();
+    private final List<MalformedReply> malformed = new ArrayList<>();
+
+    /// @param source the name of the file that the events come from, for messages
+    Builder(Setup setup, String source) {
+      this.defaultModel = setup.checks().getFirst().model();
+      this.builder = new HistoryBuilder(source);
+    }
+
+    void add(Event event, long line) {
+      builder.add(event, line);
+      if (event instanceof Event.Invoked invoked) {
+        lastOperationByProcess.put(invoked.process(), models.size());
+        models.add(text(invoked, MODEL).orElse(defaultModel));
+        contactedNodes.add(text(invoked, NODE).orElse("").intern());
+      } else if (event instanceof Event.Completed completed) {
+        Map<Value, Value> extras = completed.extras().entries();
+        int index = lastOperationByProcess.getOrDefault(completed.process(), -1);
+        if (index >= 0 && extras.get(NODE) instanceof Value.Text(String node)) {
+          contactedNodes.set(index, node.intern());
+        }
+        if (extras.get(ERROR) instanceof Value.Text(String reason)) {
+          errors.put(index, reason);
+          if (extras.containsKey(MALFORMED)) {
+            malformed.add(
+                new MalformedReply(
+                    completed.time(),
+                    reason,
+                    extras.containsKey(MISMATCHED),
+                    extras.containsKey(CORRUPT)));
+          }
+        }
+      }
+    }
+
+    RunHistory build() {
+      History whole = builder.build();
+      Map<String, List<Operation>> byModel = new TreeMap<>();
+      for (Operation operation : whole.operations()) {
+        String model = models.get(operation.index());
+        byModel.computeIfAbsent(model, unused -> new ArrayList<>()).add(operation);
+      }
+      Map<String, History> parts = new TreeMap<>();
+      byModel.forEach(
+          (model, operations) -> parts.put(model, new History(operations, whole.annotations())));
+      return new RunHistory(whole, parts, contactedNodes, errors, malformed);
+    }
+  }
+
+  private static Optional<String> text(Event.Invoked invoked, Value extra) {
+    return invoked.extras().entries().get(extra) instanceof Value.Text(String text)
+        ? Optional.of(text)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.labrys.history.record;
+
+import java.util.OptionalInt;
+
+/// An exit of a node that was not requested.
+///
+/// @param code the exit code, or 128 plus the signal number; empty if the node was restarted before
+///   the code was read
+/// @param isMemoryKill whether the OOM killer terminated the node
+/// @param output the last output of the node, which is untrusted
+/// @param start the 1-based incarnation of the node that exited; 0 if unknown
+public record UnexpectedExit(OptionalInt code, boolean isMemoryKill, String output, long start) {
+
+  /// The exit code of a process terminated by `SIGKILL`, which the OOM killer also sends.
+  public static final int KILLED = 128 + 9;
+
+  /// Creates an exit whose incarnation is unknown.
+  public UnexpectedExit(OptionalInt code, boolean isMemoryKill, String output) {
+    this(code, isMemoryKill, output, 0);
+  }
+
+  /// Returns whether this exit and `earlier` belong to consecutive incarnations of the same node.
+  public boolean follows(UnexpectedExit earlier) {
+    return earlier.start > 0 && start == earlier.start + 1;
+  }
+}

@@ -1,5 +1,0 @@
-/// Observation of what nodes receive, do and report. Simulated and real nodes share it.
-@NullMarked
-package dev.labrys.record.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The record of a run: everything that was observed, and the only input of its checks.
-@NullMarked
-package dev.labrys.record;
-
-import org.jspecify.annotations.NullMarked;

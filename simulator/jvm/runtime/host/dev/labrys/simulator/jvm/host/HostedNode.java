@@ -1,0 +1,134 @@
+package dev.labrys.simulator.jvm.host;
+
+import static dev.labrys.simulator.server.NodeDevices.LOOKAHEAD_NANOS;
+
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.simulator.jvm.Boot;
+import dev.labrys.simulator.os.Clock;
+import dev.labrys.simulator.os.Devices;
+import dev.labrys.simulator.server.LineSessions;
+import dev.labrys.simulator.server.NodeDevices;
+import dev.labrys.simulator.server.Placement;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import jdk.internal.sim.Hardware;
+import jdk.internal.sim.Machine;
+import jdk.internal.sim.ReflectionHooks;
+
+/// Runs a [Machine] as a node of the simulator.
+final class HostedNode implements Node, Hardware {
+  /// The address in the name of a hidden class, such as that of a lambda.
+  private static final Pattern ADDRESS = Pattern.compile("[/.]0x[0-9a-f]{16}");
+
+  private final int classes;
+  private final NodeDevices devices =
+      new NodeDevices(this::emit, events -> emit(new Output.Append(Boot.EVENTS, events)));
+  private Consumer<Output> outputs;
+  private Machine machine;
+  private LineSessions client;
+  private long timerNanos = Clock.NEVER;
+
+  HostedNode(int classes) {
+    this.classes = classes;
+  }
+
+  @Override
+  public void step(long nowNanos, Input input, Consumer<Output> sink) {
+    outputs = sink;
+    if (input instanceof Input.Start start) {
+      boot(start, nowNanos);
+    }
+    machine.clock.advanceTo(nowNanos);
+    switch (input) {
+      case Input.Start _ -> {}
+      case Input.Stop _ -> machine.kill();
+      case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
+      case Input.Request(long id, byte[] line) -> client.send(id, line);
+      case Input.Synced sync -> devices.complete(sync);
+      case Input.Timer _ -> timerNanos = Clock.NEVER;
+      default -> throw new IllegalArgumentException("unexpected input " + input);
+    }
+    if (!(input instanceof Input.Stop)) {
+      run(nowNanos);
+    }
+  }
+
+  private void run(long nowNanos) {
+    if (timerNanos < nowNanos - LOOKAHEAD_NANOS) {
+      // After a pause or during a stall, the simulator decides when overdue timers fire.
+      machine.scheduler.runThreadsUntil(nowNanos + LOOKAHEAD_NANOS);
+    } else {
+      machine.scheduler.runUntil(nowNanos + LOOKAHEAD_NANOS);
+    }
+    machine.flush();
+    if (timerNanos != machine.scheduler.nextNanos()) {
+      timerNanos = machine.scheduler.nextNanos();
+      outputs.accept(new Output.SetTimer(Boot.TIMER, timerNanos - nowNanos));
+    }
+  }
+
+  private void boot(Input.Start start, long nowNanos) {
+    Boot boot = Boot.fromSettings(start.settings());
+    // The previous process may have run ahead, and clocks must not go back.
+    machine =
+        new Machine(start.node(), start.seed(), nowNanos + 2 * LOOKAHEAD_NANOS, classes, this);
+    devices.mount(machine.volume, start, boot.powerLoss(), machine.random);
+    System.getProperties().stringPropertyNames().stream()
+        .filter(HostedNode::isVisible)
+        .sorted()
+        .forEach(name -> machine.properties.put(name, System.getProperty(name)));
+    // The first entry has all classes. Others may be temporary, and programs log this property.
+    machine.properties.put(
+        "java.class.path", System.getProperty("java.class.path").split(":", 2)[0]);
+    machine.properties.putAll(boot.properties());
+    machine.environment.putAll(boot.environment());
+    client = new LineSessions(machine, machine.network, Placement.CLIENT_PORT, this::emit);
+    machine.start(() -> ReflectionHooks.runMain(boot.arguments()));
+  }
+
+  /// Some programs loop over all properties, so their number must not depend on the machine.
+  private static boolean isVisible(String property) {
+    return !property.matches("sun\\.java\\.command|sun\\.std.*|user\\.(script|variant|.*\\..*)");
+  }
+
+  private void emit(Output output) {
+    outputs.accept(output);
+  }
+
+  @Override
+  public Devices devices() {
+    return devices;
+  }
+
+  @Override
+  public void print(String line) {
+    if (!line.isBlank()) {
+      outputs.accept(
+          new Output.Print(line.contains("0x0") ? ADDRESS.matcher(line).replaceAll("") : line));
+    }
+  }
+
+  @Override
+  public void refused(String message) {
+    outputs.accept(new Output.Append(Boot.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Override
+  public void exit(int code) {
+    outputs.accept(new Output.Append(Boot.EXIT_CODE, new byte[] {(byte) code}));
+  }
+
+  @Override
+  public void deadlock(String description) {
+    outputs.accept(new Event.Violation("No Deadlock", description));
+  }
+
+  @Override
+  public void abort(String reason) {
+    outputs.accept(new Output.Abort(reason));
+  }
+}

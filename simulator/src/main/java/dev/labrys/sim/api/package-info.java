@@ -1,5 +1,0 @@
-/// The interface between the simulator and the [dev.labrys.sdk.node.Node]s of a run.
-@NullMarked
-package dev.labrys.sim.api;
-
-import org.jspecify.annotations.NullMarked;

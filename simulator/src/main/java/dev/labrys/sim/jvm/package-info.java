@@ -1,5 +1,0 @@
-/// Runs unmodified Java servers in the simulator, on the operating system in `runtime`.
-@NullMarked
-package dev.labrys.sim.jvm;
-
-import org.jspecify.annotations.NullMarked;

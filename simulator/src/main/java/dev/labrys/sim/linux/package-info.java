@@ -1,6 +1,0 @@
-/// Runs unmodified x86-64 Linux programs on the model in `sim.os`. Each process is a real one,
-/// whose system calls the stub in `simulator/stub` traps.
-@NullMarked
-package dev.labrys.sim.linux;
-
-import org.jspecify.annotations.NullMarked;

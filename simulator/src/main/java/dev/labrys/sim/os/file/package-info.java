@@ -1,5 +1,0 @@
-/// A file system whose state is a function of its journal.
-@NullMarked
-package dev.labrys.sim.os.file;
-
-import org.jspecify.annotations.NullMarked;

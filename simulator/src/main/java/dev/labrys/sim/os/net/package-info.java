@@ -1,5 +1,0 @@
-/// TCP, UDP and `epoll`, over packets that may be lost.
-@NullMarked
-package dev.labrys.sim.os.net;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The model of Linux on which Java servers and native binaries run. Its classes are also added to
-/// the simulated JDK, so they depend only on `java.base`, and never block.
-@NullMarked
-package dev.labrys.sim.os;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// A deterministic simulator for any Raft: one thread, virtual time, and simulated networks, disks
-/// and clocks. It treats messages and files as bytes. Start with [Simulation].
-@NullMarked
-package dev.labrys.sim;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,531 @@
+package dev.labrys.simulator.binary;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeAction;
+import dev.labrys.cluster.NodeConditions;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.Party;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Release;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Ticker;
+import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.UnexpectedExit;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.simulator.CrashPoints;
+import dev.labrys.simulator.SimCluster;
+import dev.labrys.simulator.SimNode;
+import dev.labrys.simulator.Simulation;
+import dev.labrys.simulator.linux.SimProcess;
+import dev.labrys.simulator.server.Placement;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Simulated machines that are operated like real ones. Methods that wait do so in virtual time, on
+/// the [#fibers].
+public final class BinaryCluster
+    implements Rejoins.Host,
+        Cluster.Addressable,
+        Cluster.Leadership,
+        Cluster.Membership,
+        Cluster.Snapshots,
+        Cluster.Operated,
+        Cluster.Supervised,
+        Cluster.Storage,
+        Cluster.Triggers,
+        Cluster.AbortableStart {
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final int QUOTED_LINES = 5;
+
+  private final Simulation simulation;
+  private final SimCluster hardware;
+  private final BinarySystem system;
+  private final BinaryNodes machines;
+  private final Fibers fibers;
+  private final Program program;
+  private final Capabilities capabilities;
+  private final Rejoins rejoins;
+  private final List<Member> members;
+  private BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
+  private Set<NodeId> requestedMembers = Set.of();
+
+  public BinaryCluster(Simulation simulation, SimCluster hardware, BinarySystem system)
+      throws IOException {
+    this.simulation = simulation;
+    this.hardware = hardware;
+    this.system = system;
+    this.capabilities = system.capabilities();
+    this.machines = (BinaryNodes) simulation.processes().orElseThrow();
+    this.fibers = new Fibers(simulation);
+    this.program = system.program(new SimDialer(simulation, machines, fibers));
+    this.rejoins = new Rejoins(program);
+    this.members = simulation.nodes().stream().map(Member::new).toList();
+    machines.launchWith(node -> members.get(node - 1).launch());
+  }
+
+  /// Returns the faults that a cluster of a program supports.
+  public static Capabilities capabilities(Program program, Set<Feature> features) {
+    Capabilities all =
+        SimCluster.capabilities(features)
+            .with(Capability.STALL_THREADS)
+            .probed(
+                Set.of(Capability.OBSERVE_STEPS, Capability.CLASSIFY_MESSAGES),
+                Optional.of("the simulator sees only the packets of a binary"))
+            .probed(
+                Set.of(Capability.DAMAGE_FILES, Capability.SHIFT_CLOCK),
+                Optional.of("this needs processes or containers"));
+    for (Capability admin :
+        List.of(
+            Capability.CHANGE_MEMBERS, Capability.TRANSFER_LEADERSHIP, Capability.TAKE_SNAPSHOTS)) {
+      all =
+          all.probed(
+              admin,
+              Optional.of("the field 'admin' does not list that request")
+                  .filter(_ -> !program.offers().contains(admin)));
+    }
+    return all.with(program.runbook().capabilities());
+  }
+
+  public Fibers fibers() {
+    return fibers;
+  }
+
+  public Program program() {
+    return program;
+  }
+
+  /// Starts all nodes, and sets the cluster up. As on real machines, the run begins when there is a
+  /// leader.
+  public void start() throws IOException {
+    simulation.prepare(() -> {
+      simulation.start();
+      for (Member member : members) {
+        member.awaitReady();
+      }
+      setUp();
+      long deadline = fibers.nanos() + runbook().timeout().toNanos();
+      while (system.reportsStatus() && leader().isEmpty() && fibers.nanos() < deadline) {
+        fibers.sleep(pollInterval());
+      }
+    });
+  }
+
+  /// Starts all nodes at time 0, so that faults can hit their first start.
+  public void startCold() {
+    simulation.start();
+    setUpInBackground();
+  }
+
+  /// If this never succeeds, clients see an outage.
+  private void setUpInBackground() {
+    fibers.perform("setup", 0, this::setUp, failure -> failure.ifPresent(_ -> setUpInBackground()));
+  }
+
+  private void setUp() throws IOException {
+    runbook().perform(runbook().setup(), List.copyOf(members));
+  }
+
+  private Member member(NodeId id) {
+    return members.get(nodes().indexOf(id));
+  }
+
+  @Override
+  public void act(NodeAction action, NodeId id) throws IOException {
+    Member member = member(id);
+    if (action == NodeAction.START && (member.node.isUp() || rejoins.isAbsent(id))) {
+      return;
+    }
+    if (action == NodeAction.START && member.isJoining) {
+      // A simulated start takes no time, so it could overtake the news of its own addition.
+      member.isJoining = false;
+      fibers.sleep(system.electionTimeout().dividedBy(2));
+    }
+    if (action == NodeAction.STOP && member.node.isUp()) {
+      member.terminate();
+    }
+    hardware.act(action, id);
+    if (action != NodeAction.RESUME && !member.node.isUp()) {
+      member.halting = new CompletableFuture<>();
+    }
+    // A server may hang or exit on a faulty disk, and is started again when that is healed.
+    if (action == NodeAction.START
+        && member.conditions.disk() == NodeConditions.Disk.HEALTHY
+        && member.conditions.syncDelayNanos() == 0) {
+      member.awaitReady();
+      member.applyStall();
+    }
+  }
+
+  @Override
+  public void expectHalt(NodeId id) {
+    member(id).halting.complete(true);
+  }
+
+  @Override
+  public void setConditions(NodeId id, NodeConditions conditions) throws IOException {
+    conditions.require(capabilities);
+    // The timers of the kernel and of the gateway keep running.
+    hardware.setConditions(
+        id, conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths())));
+    member(id).conditions = conditions;
+    member(id).applyStall();
+  }
+
+  @Override
+  public boolean members(SortedSet<NodeId> wanted, SortedSet<NodeId> learners) throws IOException {
+
+    if (!wanted.equals(requestedMembers)) {
+      requestedMembers = Set.copyOf(wanted);
+      hardware.crashPoints().begin(CrashPoints.Activity.MEMBERSHIP_CHANGE);
+    }
+    return rejoins.change(this, wanted, learners);
+  }
+
+  @Override
+  public Constraints constraints() {
+    return Constraints.polledEvery(pollInterval());
+  }
+
+  /// A status costs a server as much as several requests.
+  private Duration pollInterval() {
+    return Duration.ofNanos(
+        Math.clamp(
+            system.electionTimeout().toNanos() / 2,
+            MIN_POLL_INTERVAL.toNanos(),
+            MAX_POLL_INTERVAL.toNanos()));
+  }
+
+  @Override
+  public void transfer(NodeId id) throws IOException {
+    capabilities.require(Capability.TRANSFER_LEADERSHIP);
+    program.as(Program.Admin.class).transfer(nodes(), this::directAddress, id);
+  }
+
+  @Override
+  public void takeSnapshot(NodeId id) throws IOException {
+    capabilities.require(Capability.TAKE_SNAPSHOTS);
+    hardware.crashPoints().begin(CrashPoints.Activity.SNAPSHOT);
+    program.as(Program.Snapshots.class).takeSnapshot(id, member(id)::address);
+  }
+
+  @Override
+  public Optional<NodeStatus> status(NodeId id) {
+    return state(id) == NodeState.RUNNING ? member(id).status() : Optional.empty();
+  }
+
+  @Override
+  public List<UnexpectedExit> takeUnexpectedExits(NodeId id) {
+    return Stream.generate(member(id).exits::poll).takeWhile(Objects::nonNull).toList();
+  }
+
+  @Override
+  public Optional<String> takeCrashLine(NodeId id) {
+    return Optional.ofNullable(member(id).crashLines.poll());
+  }
+
+  @Override
+  public void expectExit(NodeId id) {
+    member(id).expectsExit = true;
+  }
+
+  @Override
+  public void emptyData(NodeId id) {
+    member(id).node.disk().restore(Map.of());
+    member(id).isJoining = true;
+  }
+
+  @Override
+  public boolean completesRemovals() {
+    return Rejoins.areNeeded(program);
+  }
+
+  @Override
+  public Runbook runbook() {
+    return program.runbook();
+  }
+
+  @Override
+  public Runbook.Node access(NodeId id) {
+    return member(id);
+  }
+
+  @Override
+  public void select(NodeId id, Release release) {
+    member(id).selected = release;
+  }
+
+  @Override
+  public void onReleaseChange(BiConsumer<NodeId, Release> listener) {
+    onReleaseChange = listener;
+  }
+
+  @Override
+  public Address address(NodeId id, Party viewer) {
+    return SimDialer.address(member(id).node.number(), false);
+  }
+
+  @Override
+  public Address directAddress(NodeId id, String port) {
+    return member(id).address(port);
+  }
+
+  @Override
+  public Capabilities capabilities() {
+    return capabilities;
+  }
+
+  @Override
+  public List<NodeId> nodes() {
+    return hardware.nodes();
+  }
+
+  @Override
+  public NodeState state(NodeId id) {
+    return hardware.state(id);
+  }
+
+  @Override
+  public void network(Map<DirectedLink, LinkState> links) {
+    hardware.network(links);
+  }
+
+  @Override
+  public Optional<Set<DirectedLink>> usedLinks() {
+    return hardware.usedLinks();
+  }
+
+  @Override
+  public void onTriggeredCrash(Consumer<NodeId> listener) {
+    hardware.onTriggeredCrash(listener);
+  }
+
+  @Override
+  public void onDamage(BiConsumer<NodeId, FaultEffect> listener) {
+    hardware.onDamage(listener);
+  }
+
+  @Override
+  public void onRepair(Consumer<NodeId> listener) {
+    hardware.onRepair(listener);
+  }
+
+  @Override
+  public boolean mayHaveDisabledItself(NodeId id) {
+    return hardware.mayHaveDisabledItself(id);
+  }
+
+  @Override
+  public void close() {
+    fibers.close();
+  }
+
+  /// One node through all its restarts.
+  private final class Member implements Runbook.Node {
+    private final SimNode node;
+    private final Queue<UnexpectedExit> exits = new ArrayDeque<>();
+    private final Queue<String> crashLines = new ArrayDeque<>();
+    private Release selected = runbook().initial();
+    private Release release = selected;
+    private NodeConditions.Stall stall = NodeConditions.Stall.NONE;
+    private NodeConditions conditions = NodeConditions.DEFAULT;
+
+    /// Done from the announcement of a halt until the node is down.
+    private CompletableFuture<Boolean> halting = new CompletableFuture<>();
+
+    private boolean expectsExit;
+    private boolean isJoining;
+    private boolean hasLoggedCrash;
+    private Optional<NodeStatus> status = Optional.empty();
+    private long statusExpiryNanos;
+
+    Member(SimNode node) {
+      this.node = node;
+    }
+
+    Server.Setup launch() {
+      if (release != selected) {
+        release = selected;
+        onReleaseChange.accept(id(), release);
+      }
+      stall = NodeConditions.Stall.NONE;
+      expectsExit = rejoins.isAbsent(id());
+      hasLoggedCrash = false;
+      statusExpiryNanos = 0;
+      long life = node.incarnation();
+      // The outputs before these events may trigger a crash, and then they never happen.
+      Consumer<Runnable> afterStep =
+          task ->
+              simulation.after(
+                  0,
+                  () -> {
+                    if (node.incarnation() == life) {
+                      task.run();
+                    }
+                  });
+      return new Server.Setup(
+          placement(),
+          program.launch(placement()),
+          program.as(Program.Portable.class).gateway(placement(), Server.GATEWAY),
+          line -> {
+            if (program.crashMessages().stream().anyMatch(line::contains)) {
+              afterStep.accept(() -> logCrash(line));
+            }
+          },
+          code -> afterStep.accept(() -> exit(code)));
+    }
+
+    private Placement placement() {
+      return new Placement(id(), nodes(), program.needsCommonAddresses(), release);
+    }
+
+    private Server server() {
+      return machines.server(node.number());
+    }
+
+    /// Reuses a recent answer, because a plan that waits for a leader asks every few milliseconds.
+    Optional<NodeStatus> status() {
+      if (fibers.nanos() >= statusExpiryNanos) {
+        Server asked = server();
+        status = program.status(id(), this::address).filter(_ -> !asked.stopped.isDone());
+        statusExpiryNanos = fibers.nanos() + pollInterval().toNanos() / 2;
+      }
+      return status;
+    }
+
+    private void logCrash(String line) {
+      if (!hasLoggedCrash && !node.hasDiskError()) {
+        hasLoggedCrash = true;
+        crashLines.add(line);
+      }
+    }
+
+    /// A server may exit after a failed sync.
+    private void exit(int code) {
+      if (!expectsExit && !node.hasDiskError()) {
+        exits.add(
+            new UnexpectedExit(
+                OptionalInt.of(code),
+                false,
+                server().tail(Integer.MAX_VALUE),
+                node.incarnation() + 1));
+      }
+      node.kill();
+    }
+
+    /// A trigger may restart the node meanwhile.
+    void awaitReady() throws IOException {
+      long deadline = fibers.nanos() + runbook().timeout().toNanos();
+      while (!server().ready.getNow(false) && !(halting.isDone() && node.isUp())) {
+        if (!node.isUp()
+            || !fibers.await(CompletableFuture.anyOf(server().ready, halting), deadline)) {
+          throw new IOException(
+              "%s %s. Its last output:%n%s"
+                  .formatted(
+                      id(),
+                      node.isUp()
+                          ? "did not start within "
+                              + Durations.format(runbook().timeout().toNanos())
+                          : "exited during startup",
+                      server().tail(QUOTED_LINES)));
+        }
+      }
+    }
+
+    void terminate() {
+      expectsExit = true;
+      node.enqueue(server().task(process -> process.signal(SimProcess.SIGTERM)));
+      node.resume();
+      fibers.await(server().stopped, fibers.nanos() + STOP_TIMEOUT.toNanos());
+    }
+
+    void applyStall() {
+      NodeConditions.Stall next = conditions.timers().stall();
+      if (next != stall && node.isUp()) {
+        stall = next;
+        node.enqueue(server().task(process -> process.stall(next)));
+      }
+    }
+
+    @Override
+    public void run(Function<NodeSetup, List<String>> command, Duration timeout)
+        throws IOException {
+      if (!node.isUp()) {
+        throw new IOException(id() + " is down");
+      }
+      List<String> words = command.apply(placement());
+      AtomicReference<String> output = new AtomicReference<>("");
+      CompletableFuture<SimProcess> started = new CompletableFuture<>();
+      CompletableFuture<Integer> code = started.thenCompose(SimProcess::onExit);
+      Server server = server();
+      node.enqueue(server.task(_ -> started.complete(server.execute(words, output::set))));
+      if (!fibers.await(
+              CompletableFuture.anyOf(code, server.stopped), fibers.nanos() + timeout.toNanos())
+          && !server.stopped.isDone()) {
+        node.enqueue(server.task(_ -> started.join().signal(SimProcess.SIGKILL)));
+      }
+      if (code.getNow(1) != 0) {
+        throw new IOException(
+            "%s has failed or timed out: %s"
+                .formatted(Path.of(words.getFirst()).getFileName(), output.get()));
+      }
+    }
+
+    @Override
+    public NodeId id() {
+      return NodeId.numbered(node.number());
+    }
+
+    @Override
+    public List<NodeId> nodes() {
+      return hardware.nodes();
+    }
+
+    @Override
+    public Address address(String port) {
+      return SimDialer.address(node.number(), true);
+    }
+
+    @Override
+    public Release release() {
+      return release;
+    }
+
+    @Override
+    public Ticker ticker() {
+      return fibers;
+    }
+
+    @Override
+    public boolean acceptsClients() {
+      return node.isUp() && server().acceptsClients();
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.labrys.simulator.linux;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+
+/// The host files and settings that all simulated machines share.
+///
+/// @param stub the folder with the built stub and its vDSO
+/// @param mounts real folders, by the paths under which programs see them. Their real paths differ
+///   between commands or users, and would change a run
+/// @param refusedCalls the system calls that fail with `ENOSYS` if the model lacks them
+public record Installation(Path stub, SequencedMap<Path, Path> mounts, List<String> refusedCalls) {
+  /// Replaces the real paths of the mounted folders in a text.
+  public String inside(String text) {
+    String result = text;
+    for (Map.Entry<Path, Path> mount : mounts.entrySet()) {
+      result = result.replace(mount.getValue().toString(), mount.getKey().toString());
+    }
+    return result;
+  }
+
+  /// Returns the real file that a program sees under a path.
+  Path outside(Path path) {
+    return mounts.entrySet().stream()
+        .filter(mount -> path.startsWith(mount.getKey()))
+        .findFirst()
+        .map(mount ->
+            Path.of(
+                mount.getValue() + path.toString().substring(mount.getKey().toString().length())))
+        .orElse(path);
+  }
+}

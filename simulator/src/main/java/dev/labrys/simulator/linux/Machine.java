@@ -1,0 +1,195 @@
+package dev.labrys.simulator.linux;
+
+import dev.labrys.history.record.node.AdapterException;
+import dev.labrys.simulator.os.Clock;
+import dev.labrys.simulator.os.Devices;
+import dev.labrys.simulator.os.Errno;
+import dev.labrys.simulator.os.Kernel;
+import dev.labrys.simulator.os.SharedMemory;
+import dev.labrys.simulator.os.SystemError;
+import dev.labrys.simulator.os.file.OpenFile;
+import dev.labrys.simulator.os.file.Volume;
+import dev.labrys.simulator.os.net.Network;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// One host between a start and a crash: its kernel and its processes.
+public final class Machine implements Kernel, AutoCloseable {
+  private static final int MAX_PROCESSES = 100;
+
+  public final Network network;
+  public final Volume volume = new Volume(this);
+  public final FileView files;
+
+  final Installation installation;
+  final RandomGenerator random;
+
+  /// The processes that have not exited, the latest first.
+  final List<SimProcess> processes = new CopyOnWriteArrayList<>();
+
+  /// The open files that hold a lock, and whether it is exclusive.
+  final Map<OpenFile, Boolean> locks = new HashMap<>();
+
+  /// The addresses of Unix domain sockets. Each is a port on loopback.
+  final List<String> socketNames = new ArrayList<>();
+
+  private final int number;
+  private final Clock clock;
+  private final Devices devices;
+  private final List<MemoryFile> mappings = new ArrayList<>();
+  private int startedProcesses;
+
+  public Machine(
+      int number,
+      Installation installation,
+      RandomGenerator random,
+      long nowNanos,
+      Devices devices) {
+    this.number = number;
+    this.installation = installation;
+    this.random = random;
+    this.devices = devices;
+    this.clock = new Clock(random, nowNanos);
+    this.network = new Network(this, random);
+    this.files = new FileView(this);
+  }
+
+  /// Starts a program, which is sought on the `PATH` of its environment.
+  ///
+  /// @param output receives each line of its standard output and error
+  public SimProcess start(
+      List<String> command, Map<String, String> environment, Consumer<String> output) {
+    SimProcess process = new SimProcess(this, output);
+    try {
+      Path program =
+          Stream.of(environment.getOrDefault("PATH", "").split(":", -1))
+              .map(folder -> Path.of(folder).resolve(command.getFirst()))
+              .filter(Files::isExecutable)
+              .findFirst()
+              .orElseThrow(() -> new SystemError(Errno.ENOENT));
+      process.execute(
+          Path.of(installation.inside(program.toString())),
+          command.stream().map(installation::inside).toList(),
+          environment.entrySet().stream()
+              .map(each -> installation.inside(each.getKey() + "=" + each.getValue()))
+              .sorted()
+              .toList());
+      return process;
+    } catch (IOException e) {
+      throw new AdapterException(
+          "n%d can't execute %s: %s".formatted(number, command.getFirst(), e.getMessage()));
+    }
+  }
+
+  /// Returns an ID that leaves room for those of the process's threads.
+  int nextPid() {
+    if (processes.size() >= MAX_PROCESSES) {
+      unsupported("more than %d processes".formatted(MAX_PROCESSES));
+    }
+    return ++startedProcesses * Guest.MAX_THREADS;
+  }
+
+  /// Does everything that is due by a time, and returns when there is more to do.
+  ///
+  /// The latest process runs first. A gateway therefore passes a reply on before its server can
+  /// make it true.
+  public long runUntil(long limitNanos) {
+    while (true) {
+      completeCalls();
+      SimProcess first = null;
+      long firstNanos = Math.max(clock.nextNanos(), clock.nowNanos());
+      long secondNanos = limitNanos;
+      for (SimProcess process : processes) {
+        long nanos = Math.max(process.nextNanos(), clock.nowNanos());
+        secondNanos = Math.min(secondNanos, Math.max(firstNanos, nanos));
+        if (nanos < firstNanos) {
+          first = process;
+          firstNanos = nanos;
+        }
+      }
+      if (firstNanos > limitNanos) {
+        flush();
+        return firstNanos;
+      }
+      clock.advanceTo(firstNanos);
+      if (first == null) {
+        clock.fireNext();
+      } else {
+        first.run(secondNanos, limitNanos);
+      }
+    }
+  }
+
+  private void completeCalls() {
+    for (boolean hasChanged = true; hasChanged; ) {
+      hasChanged = false;
+      for (SimProcess process : processes) {
+        hasChanged |= process.retryCalls();
+      }
+    }
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  @Override
+  public Clock clock() {
+    return clock;
+  }
+
+  @Override
+  public Devices devices() {
+    return devices;
+  }
+
+  @Override
+  public void flush() {
+    volume.saveMappings();
+    network.flush();
+  }
+
+  @Override
+  public SharedMemory share() {
+    // A program's own mapping of a deleted file stays valid.
+    for (SharedMemory unused :
+        volume.unmapDeleted(
+            inode -> processes.stream().anyMatch(process -> process.descriptors.hasOpen(inode)))) {
+      mappings.remove(unused);
+      ((MemoryFile) unused).close();
+    }
+    mappings.add(new MemoryFile(SharedMemory.MAX_BYTES));
+    return mappings.getLast();
+  }
+
+  @Override
+  public void unsupported(String feature) {
+    throw gap("uses " + feature);
+  }
+
+  /// Returns the exception that ends a run without a verdict.
+  public AdapterException gap(String predicate) {
+    return new AdapterException(
+        "n%d %s, which the simulation does not support; avoid that, or use --deploy processes"
+            .formatted(number, predicate));
+  }
+
+  /// Ends the real processes, without any simulated effect.
+  @Override
+  public void close() {
+    processes.forEach(process -> process.guest().close());
+    mappings.forEach(MemoryFile::close);
+    processes.clear();
+    mappings.clear();
+  }
+}

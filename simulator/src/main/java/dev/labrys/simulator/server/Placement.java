@@ -1,0 +1,63 @@
+package dev.labrys.simulator.server;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Release;
+import dev.labrys.simulator.os.file.Volume;
+import dev.labrys.simulator.os.net.Network;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The addresses and folders of a simulated server.
+///
+/// @param hasNames whether addresses are host names
+public record Placement(NodeId node, List<NodeId> members, boolean hasNames, Release release)
+    implements NodeSetup {
+  public static final int CLIENT_PORT = 7000;
+
+  private static final int PEER_PORT = 6000;
+
+  @Override
+  public List<NodeId> nodes() {
+    return members;
+  }
+
+  @Override
+  public Path data() {
+    return Volume.DATA_FOLDER;
+  }
+
+  @Override
+  public Path events() {
+    return Volume.EVENT_FILE;
+  }
+
+  @Override
+  public Path templates() {
+    return Volume.MOUNT_POINT.resolve("templates");
+  }
+
+  @Override
+  public Address listen(String port) {
+    return advertised(node, port);
+  }
+
+  @Override
+  public Address peer(NodeId peer) {
+    return advertised(peer, Program.PEER_PORT);
+  }
+
+  @Override
+  public Address advertised(NodeId other, String port) {
+    return new Address(
+        hasNames ? other.name() : Network.address(members.indexOf(other) + 1).getHostAddress(),
+        switch (port) {
+          case Program.CLIENT_PORT -> CLIENT_PORT;
+          case Program.PEER_PORT -> PEER_PORT;
+          case Program.SECOND_PEER_PORT -> PEER_PORT + 1;
+          default -> PEER_PORT + 2;
+        });
+  }
+}

@@ -1,7 +1,0 @@
-package dev.labrys.sim.jvm.conformance;
-
-/// A block of code that may throw.
-@FunctionalInterface
-interface Action {
-  void run() throws Exception;
-}

@@ -1,0 +1,295 @@
+package dev.labrys.raft.system;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.ImageRecipe;
+import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.NodeConditions;
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.keyvalue.KeyValueClient;
+import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.line.LineStatus;
+import dev.labrys.cluster.keyvalue.line.LineStore;
+import dev.labrys.cluster.keyvalue.store.Store;
+import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.history.Seed;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.raft.node.NodeMain;
+import dev.labrys.sdk.node.Node;
+import dev.labrys.simulator.ReplicaState;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Runs the built-in Raft server, `raft-node`, as a cluster node.
+///
+/// @param java the JVM command line, without the main class
+/// @param cluster the cluster name, which nodes verify on every connection
+/// @param options additional command-line options
+/// @param keyPrefix the prefix of all client keys; empty if clients may use any key
+public record RaftProgram(
+    List<String> java, String cluster, List<String> options, String keyPrefix, boolean writesEvents)
+    implements Program,
+        Program.Admin,
+        Program.DataFiles,
+        Program.SelfInjection,
+        Program.ShiftableClock {
+
+  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  public RaftProgram {
+    java = List.copyOf(java);
+    options = List.copyOf(options);
+  }
+
+  /// Returns the program for a cluster that is already running.
+  static RaftProgram running(String cluster, String keyPrefix) {
+    return new RaftProgram(List.of(), cluster, List.of(), keyPrefix, false);
+  }
+
+  /// Returns the image built on `base`, or on a base that needs no download if `base` is empty.
+  static ImageRecipe image(String base) {
+    return new ImageRecipe.Classes("localhost/labrys-node", base, classPath());
+  }
+
+  /// Returns the program for the container image.
+  static RaftProgram inImage(String cluster, List<String> options) {
+    return new RaftProgram(
+        List.of("java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MaxRAMPercentage=50"),
+        cluster,
+        options,
+        "",
+        false);
+  }
+
+  /// Returns the jars or directories that contain the classes of the server.
+  private static List<Path> classPath() {
+    return Stream.of(
+            NodeMain.class,
+            Store.class,
+            Node.class,
+            NodeStatus.class,
+            Await.class,
+            ReplicaState.class,
+            Seed.class)
+        .map(RaftProgram::location)
+        .distinct()
+        .toList();
+  }
+
+  private static Path location(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// Returns a program that runs the server with the JDK and classes of this JVM.
+  public static RaftProgram ofThisJvm(String cluster, List<String> options) {
+    String executable = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    // Without -XX:-UsePerfData, a killed JVM leaves its hsperfdata file in the temp directory.
+    List<String> java =
+        List.of(
+            executable,
+            "-XX:+UseSerialGC",
+            // Nodes are short-lived, so the optimizing compiler costs more than it saves.
+            "-XX:TieredStopAtLevel=1",
+            "-Xmx256m",
+            "-XX:-UsePerfData",
+            "-cp",
+            String.join(File.pathSeparator, classPath().stream().map(Path::toString).toList()));
+    return new RaftProgram(java, cluster, options, "", true);
+  }
+
+  RaftProgram withoutEvents() {
+    return new RaftProgram(java, cluster, options, keyPrefix, false);
+  }
+
+  @Override
+  public String name() {
+    return "raft";
+  }
+
+  @Override
+  public List<String> ports() {
+    return List.of(PEER_PORT, CLIENT_PORT);
+  }
+
+  @Override
+  public Launch launch(NodeSetup setup) {
+    List<String> command = new ArrayList<>(java);
+    command.add(NodeMain.class.getName());
+    add(command, "cluster", cluster);
+    add(command, "node", setup.node().name());
+    add(command, "data", setup.data().resolve("data").toString());
+    if (setup.members().contains(setup.node())) {
+      add(command, "members", names(setup.members()));
+    }
+    String peers =
+        setup.nodes().stream()
+            .filter(node -> !node.equals(setup.node()))
+            .map(node -> node + "=" + setup.peer(node))
+            .collect(Collectors.joining(","));
+    if (!peers.isEmpty()) {
+      add(command, "peers", peers);
+    }
+    for (String port : ports()) {
+      add(command, "listen-" + port, setup.listen(port).toString());
+    }
+    if (writesEvents) {
+      add(command, "events", setup.events().toString());
+    }
+    command.addAll(options);
+    return new Launch(command, new TreeMap<>(), new Readiness.Line("\"event\":\"READY\""));
+  }
+
+  @Override
+  public Set<Capability> offers() {
+    return Set.of(
+        Capability.STALL_TIMERS,
+        Capability.DRIFT_TIMERS,
+        Capability.TRANSFER_LEADERSHIP,
+        Capability.CHANGE_MEMBERS,
+        Capability.DAMAGE_FILES,
+        Capability.FILL_DISK,
+        Capability.STALL_DISK,
+        Capability.PROTECT_DISK,
+        Capability.FAIL_SYNCS,
+        Capability.DELAY_SYNCS);
+  }
+
+  @Override
+  public void stallTimers(Function<String, Address> ports, Duration length) throws IOException {
+    send(ports, "stall-timers " + length.toNanos(), TIMEOUT);
+  }
+
+  @Override
+  public void driftTimers(Function<String, Address> ports, long millionths) throws IOException {
+    send(ports, "drift-timers " + millionths, TIMEOUT);
+  }
+
+  @Override
+  public void setDiskFault(
+      Function<String, Address> ports, NodeConditions.Disk disk, Duration syncDelay)
+      throws IOException {
+    send(ports, "disk " + disk.name() + " " + syncDelay.toNanos(), TIMEOUT);
+  }
+
+  /// Sends one request to a node, and returns the text after `ok` in the reply.
+  String send(Function<String, Address> ports, String request, Duration timeout)
+      throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Address address = ports.apply(CLIENT_PORT);
+    try (LineConnection connection = LineConnection.open(address.toString(), address, deadline)) {
+      return connection.send("@" + cluster + " " + request, deadline);
+    }
+  }
+
+  @Override
+  public List<Path> files(NodeFiles.Part part, Path data) {
+    String name =
+        switch (part) {
+          case LOG -> "log";
+          case SNAPSHOT -> "snapshot";
+          case VOTE -> "vote";
+        };
+    Path file = data.resolve("data").resolve(name);
+    return Files.exists(file) ? List.of(file) : List.of();
+  }
+
+  @Override
+  public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
+      throws IOException {
+    send(leader(nodes, ports), "transfer " + target, TIMEOUT);
+  }
+
+  @Override
+  public OptionalLong clockMillis(Function<String, Address> ports) {
+    return status(ports).map(reply -> LineStatus.fields(reply).get("clock")).stream()
+        .mapToLong(Long::parseLong)
+        .findFirst();
+  }
+
+  @Override
+  public boolean members(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
+      throws IOException {
+    Function<String, Address> leader = leader(nodes, ports);
+    try {
+      send(leader, "members " + names(List.copyOf(members)), TIMEOUT);
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /// Returns the ports of the leader with the highest term.
+  private Function<String, Address> leader(
+      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports) throws IOException {
+    TreeMap<Long, NodeId> leaders = new TreeMap<>();
+    for (NodeId node : nodes) {
+      status(node, port -> ports.apply(node, port))
+          .filter(NodeStatus::isLeader)
+          .ifPresent(status -> leaders.put(status.term(), node));
+    }
+    if (leaders.isEmpty()) {
+      throw new IOException("no leader among %s".formatted(nodes));
+    }
+    return port -> ports.apply(leaders.lastEntry().getValue(), port);
+  }
+
+  @Override
+  public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
+    return status(ports).flatMap(LineStatus::parse);
+  }
+
+  /// Returns the reply to `status`, or empty if the node does not respond promptly.
+  private Optional<String> status(Function<String, Address> ports) {
+    try {
+      return Optional.of(send(ports, "status", STATUS_TIMEOUT));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing) {
+    SequencedMap<String, Address> named = new LinkedHashMap<>();
+    nodes.forEach((node, address) -> named.put(node.name(), address));
+    return keyPrefix.isEmpty()
+        ? new RaftClient(named, cluster, routing)
+        : new KeyValueClient(new LineStore(named, Client.Routing.LEADER), keyPrefix);
+  }
+
+  private static void add(List<String> command, String option, String value) {
+    command.add("--" + option);
+    command.add(value);
+  }
+
+  private static String names(List<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).collect(Collectors.joining(","));
+  }
+}

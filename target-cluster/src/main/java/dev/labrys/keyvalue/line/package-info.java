@@ -1,5 +1,0 @@
-/// The client side of the line protocol, which docs/reference/line-protocol.md describes.
-@NullMarked
-package dev.labrys.keyvalue.line;
-
-import org.jspecify.annotations.NullMarked;
