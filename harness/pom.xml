@@ -13,12 +13,6 @@
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
-    <!-- Their hunts are long enough for the optimizing compiler, with the launcher's options. -->
-    <test.jvm>
-      -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6 -XX:TypeProfileLevel=0
-      -XX:Tier4InvocationThreshold=60000 -XX:Tier4MinInvocationThreshold=20000
-      -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
-    </test.jvm>
   </properties>
   <dependencies>
     <dependency>
@@ -140,6 +134,22 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <id>night</id>
+      <activation>
+        <property>
+          <name>test.full</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- These hunts are long enough for the optimizing compiler, with the launcher's options. -->
+        <test.jvm>
+          -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6 -XX:TypeProfileLevel=0
+          -XX:Tier4InvocationThreshold=60000 -XX:Tier4MinInvocationThreshold=20000
+          -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
+        </test.jvm>
+      </properties>
+    </profile>
     <profile>
       <!-- Records the commit that a release was built from. -->
       <id>release</id>

@@ -10,6 +10,10 @@
   <artifactId>labrys-nemesis</artifactId>
   <name>${project.artifactId}</name>
   <description>Schedules, injects and heals faults.</description>
+  <properties>
+    <!-- The tests of proxies spend most of their time waiting. -->
+    <test.classes-at-once>4</test.classes-at-once>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>

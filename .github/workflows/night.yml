@@ -14,7 +14,9 @@ jobs:
       fail-fast: false
       matrix:
         area: [random, pages, clusters, systems, languages, release, bugs, suite, soak, kubernetes]
-    # The Kubernetes tests need cgroup v1, and fail on GitHub's own runners.
+        # The Kubernetes tests need cgroup v1, so they run only if this variable names such a runner.
+        exclude:
+          - area: ${{ !vars.KUBERNETES_RUNNER && 'kubernetes' || '' }}
     runs-on: ${{ matrix.area == 'kubernetes' && vars.KUBERNETES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 180
     steps:

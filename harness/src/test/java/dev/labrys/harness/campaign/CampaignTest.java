@@ -24,6 +24,7 @@ import dev.labrys.harness.scenario.Scenarios;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.Seed;
+import dev.labrys.synthetic.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +91,7 @@ final class CampaignTest {
         "reads-locally",
         "no-request-deduplication"
       })
+  @Tag("night-random")
   void findsPlantedBug(String mutant) throws Exception {
     Tally result = hunt(swarm("mutant=" + mutant), 500, 1, true);
 
@@ -101,7 +104,7 @@ final class CampaignTest {
     Tally result =
         hunt(
             mutant.isEmpty() ? swarm() : swarm("mutant=" + mutant),
-            IS_NIGHTLY ? 10_000 : 20,
+            IS_NIGHTLY ? 10_000 : Tier.cases(60),
             2,
             false);
 
@@ -209,6 +212,7 @@ final class CampaignTest {
   }
 
   @Test
+  @Tag("night-random")
   void violationIsShrunkToAStory() throws Exception {
     Swarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();

@@ -65,6 +65,7 @@ final class ShrinkerTest {
   }
 
   @Test
+  @Tag("night-random")
   void numberOfSimultaneousRunsDoesNotChangeTheResult() throws IOException {
     Optional<Experiment> alone =
         shrinker(executor(Deployment.SIMULATION, 1), Deadline.none()).shrink(Monitor.NONE);
@@ -75,6 +76,7 @@ final class ShrinkerTest {
   }
 
   @Test
+  @Tag("night-random")
   void keepsWhatIsPinnedOrDistinguishesTheViolationFromAKnownOne() throws IOException {
     Experiment base = stale(Deployment.SIMULATION);
     List<String> kept = List.of("reads=local", "batch-entries=7", "pre-vote=false");

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,6 +145,7 @@ final class UnorderedEventsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"commits-old-terms", "counts-rejected-votes", "no-fsync"})
+  @Tag("night-random")
   void plantedBugsAreFoundInAnyOrder(String mutant) throws IOException {
     assertThat(violations(300, "mutant=" + mutant).findFirst()).isPresent();
   }

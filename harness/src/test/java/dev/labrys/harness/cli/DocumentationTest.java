@@ -32,6 +32,7 @@ final class DocumentationTest {
 
   @TestFactory
   @Execution(ExecutionMode.CONCURRENT)
+  @Tag("night-pages")
   List<DynamicTest> commandsPrintDocumentedOutput() throws IOException {
     return documents().stream()
         .map(file -> DynamicTest.dynamicTest(ROOT.relativize(file).toString(), () -> check(file)))
@@ -47,14 +48,16 @@ final class DocumentationTest {
 
   private void check(Path document) throws IOException {
     Path directory = Files.createTempDirectory(temporary, "document");
-    Path histories =
-        Files.createSymbolicLink(directory.resolve("histories"), ROOT.resolve("histories"));
-    Path docs = Files.createSymbolicLink(directory.resolve("docs"), ROOT.resolve("docs"));
+    List<String> linked = List.of("docs", "histories", "systems");
+    for (String name : linked) {
+      Files.createSymbolicLink(directory.resolve(name), ROOT.resolve(name));
+    }
     try {
       run(document, new DocumentShell(directory));
     } finally {
-      Files.delete(histories);
-      Files.delete(docs);
+      for (String name : linked) {
+        Files.delete(directory.resolve(name));
+      }
     }
   }
 

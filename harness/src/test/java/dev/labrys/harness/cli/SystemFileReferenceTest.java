@@ -110,7 +110,7 @@ final class SystemFileReferenceTest {
   }
 
   private static String describe(Field field) {
-    Field.Type type = field.type();
+    FieldType type = field.type();
     String absent =
         type.defaultValue()
             .map(SystemFileReferenceTest::code)

@@ -1,5 +1,5 @@
-/// Runs unmodified x86-64 Linux programs on the model in `sim.os`. Each process is a real one,
-/// whose system calls the stub in `simulator/stub` traps.
+/// Runs unmodified x86-64 Linux programs on the model in `simulator.os`. Each process is a real
+/// one, whose system calls the stub in `simulator/stub` traps.
 @NullMarked
 package dev.labrys.simulator.linux;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Timeout(120)
 @Isolated("It finds the leftovers of other tests.")
+@Tag("gate")
 final class CleanCommandTest {
   @TempDir private Path folder;
 
@@ -98,7 +99,6 @@ final class CleanCommandTest {
   }
 
   @Test
-  @Tag("gate")
   void allStopsLiveRunBeforeRemovingItsResources() throws IOException {
     Process cleaning = CleanedRun.start(folder);
     try {
@@ -117,7 +117,6 @@ final class CleanCommandTest {
 
   /// Deleting a file on a stalled disk would block forever.
   @Test
-  @Tag("gate")
   void prunesKilledRunWithItsDisks() throws IOException {
     Path run = Files.createDirectories(folder.resolve("runs/killed"));
     Files.writeString(run.resolve("experiment.json"), "{}");
@@ -131,7 +130,6 @@ final class CleanCommandTest {
   }
 
   @Test
-  @Tag("gate")
   void cleaningContainersRequiresEngine() {
     CommandLineResult result =
         CommandLineResult.in(folder, "clean", "--deploy", "containers", "--dry-run");
@@ -146,7 +144,6 @@ final class CleanCommandTest {
   }
 
   @Test
-  @Tag("gate")
   void skipsContainersWithoutEngine() {
     CommandLineResult result = labrys("clean", "--dry-run");
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ final class KnownFindingsTest {
   }
 
   @Test
+  @Tag("night-random")
   void knownCrashDoesNotHideAnother() throws IOException {
     String entry = hunt(COMPACTED, 30, "").out().split("--ignore '", -1)[1].split("'", -1)[0];
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the shards of a hunt, and its output for CI.
+@Tag("night-random")
 final class MergeCommandTest {
   private static final String HUNT = "hunt --set mutant=no-fsync --nodes 3 --seed 1 --runs 12";
 
@@ -123,7 +124,6 @@ final class MergeCommandTest {
   }
 
   @Test
-  @Tag("night-languages")
   void annotatesTheLineOfACrashInTheProject(@TempDir Path project) throws Exception {
     Files.createDirectory(project.resolve(".git"));
     Files.writeString(

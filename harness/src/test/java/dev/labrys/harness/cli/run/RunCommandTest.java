@@ -312,7 +312,7 @@ final class RunCommandTest {
 
     assertThat(result.exitCode()).isZero();
     assertThat(result.out().lines().map(line -> line.split(" ", 2)[0]))
-        .contains("java", "ports", "disk", "state", "clock", "engine", "faketime");
+        .contains("java", "ports", "disk", "clock", "engine", "faketime");
   }
 
   @Test

@@ -48,6 +48,7 @@ final class SuiteCommandTest {
   }
 
   @Test
+  @Tag("night-random")
   void acceptedFindingNoLongerFailsButIsNoEvidence() throws IOException {
     CommandLineResult first = run(SUITE, "");
 
@@ -85,6 +86,7 @@ final class SuiteCommandTest {
   }
 
   @Test
+  @Tag("night-random")
   void mergesShards() throws IOException {
     run(SUITE, " --shard 1/2 --out one");
     run(SUITE, " --shard 2/2 --out two");
@@ -105,6 +107,7 @@ final class SuiteCommandTest {
   }
 
   @Test
+  @Tag("night-random")
   void limitsDiskUsageOfKeptRuns() throws IOException {
     CommandLineResult result = run(SUITE + "disk: 0B\n", "");
 

@@ -35,14 +35,19 @@ final class MachineInspection {
   /// @param machine the file system that holds the runs
   MachineInspection(Path machine) throws IOException {
     this.machine = machine;
-    this.before = Set.copyOf(mountsAndProcesses());
+    this.before = Set.copyOf(unmarkedResources());
   }
 
-  private static List<String> mountsAndProcesses() throws IOException {
+  private static List<String> unmarkedResources() throws IOException {
     List<String> found = new ArrayList<>();
     for (String line : Files.readAllLines(MOUNTS)) {
       String[] words = line.split(" ", -1);
       found.add("mount of %s at %s".formatted(words[DEVICE], words[MOUNT_POINT]));
+    }
+    for (String kind : List.of("container ls --all", "network ls", "volume ls")) {
+      ExternalCommand.run(("docker " + kind + " --quiet").split(" "))
+          .lines()
+          .forEach(id -> found.add("docker " + kind + ": " + id));
     }
     ProcessHandle.allProcesses()
         .filter(each -> ProcessIdentity.of(each).find().isPresent())
@@ -70,7 +75,7 @@ final class MachineInspection {
   }
 
   private List<String> find() throws IOException {
-    List<String> found = mountsAndProcesses();
+    List<String> found = unmarkedResources();
     found.removeAll(before);
     names(NAMESPACES).forEach(name -> found.add("namespace " + name));
 

@@ -42,6 +42,10 @@ public final class Soak {
   private static final Set<FaultKind> FORGETTING =
       EnumSet.of(FaultKind.WIPE, FaultKind.ROLL_BACK, FaultKind.CORRUPT);
 
+  /// The faults whose runs use containers. The others use processes.
+  private static final Set<FaultKind> IN_CONTAINERS =
+      EnumSet.of(FaultKind.ISOLATE, FaultKind.KILL, FaultKind.PAUSE, FaultKind.LATENCY);
+
   private final Path image;
   private final Path machine;
   private final Path log;
@@ -123,6 +127,7 @@ public final class Soak {
     return new String[] {
       "run",
       "--nodes=3",
+      "--deploy=" + (IN_CONTAINERS.contains(kind) ? "containers" : "processes"),
       "--workload=register",
       "--clients=3",
       "--rate=100",

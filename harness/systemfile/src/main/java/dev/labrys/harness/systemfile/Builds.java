@@ -9,6 +9,7 @@ import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.harness.systemfile.artifacts.BuildCache;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
+import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.jvm.JvmRuntime;

@@ -23,6 +23,7 @@ import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
 import dev.labrys.cluster.keyvalue.line.LineStore;
 import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
 import java.io.Closeable;

@@ -1,5 +1,16 @@
 package dev.labrys.harness.systemfile;
 
+import static dev.labrys.harness.systemfile.FieldType.BOOLEAN;
+import static dev.labrys.harness.systemfile.FieldType.COMMAND;
+import static dev.labrys.harness.systemfile.FieldType.DURATION;
+import static dev.labrys.harness.systemfile.FieldType.ENTRIES;
+import static dev.labrys.harness.systemfile.FieldType.FIELDS;
+import static dev.labrys.harness.systemfile.FieldType.LIST;
+import static dev.labrys.harness.systemfile.FieldType.MAP;
+import static dev.labrys.harness.systemfile.FieldType.RULES;
+import static dev.labrys.harness.systemfile.FieldType.STRING;
+import static dev.labrys.harness.systemfile.FieldType.STRING_OR_LIST;
+
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.Tolerance;
@@ -9,7 +20,6 @@ import dev.labrys.cluster.credentials.Credentials;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,22 +27,22 @@ import java.util.stream.Stream;
 /// The fields of a system file. The parser takes their names and defaults from this table, and
 /// `docs/reference/system-file.md` and `docs/system.schema.json` are generated from it.
 public enum Field {
-  NAME("name", Type.STRING.required(), Scope.ALL, "The name in messages and reports."),
+  NAME("name", STRING.required(), Scope.ALL, "The name in messages and reports."),
   EXTENDS(
       "extends",
-      Type.STRING,
+      STRING,
       Scope.ALL,
       "A built-in system whose fields this file inherits. `settings`, `environment`, `templates`,"
           + " `commands` and `vary` are merged by key, and other fields replaced. A setting that"
           + " gets a new default is no longer varied."),
   DESCRIPTION(
       "description",
-      Type.STRING,
+      STRING,
       Scope.ALL,
       "A one-line summary, which `labrys systems` shows for built-in systems."),
   DRIVER(
       "driver",
-      Type.STRING.among(Recipe.Driver.class).orElse("binary"),
+      STRING.among(Recipe.Driver.class).orElse("binary"),
       Scope.ALL,
       "How the simulator runs the nodes. `binary`: `start`, on [a simulated"
           + " Linux](../how-to/binaries.md). `jvm`: `start`, on [a patched"
@@ -40,13 +50,13 @@ public enum Field {
           + " `client`, as for labrys-raft."),
   ELECTION_TIMEOUT(
       "election-timeout",
-      Type.DURATION.required(),
+      DURATION.required(),
       Scope.ALL,
       "The maximum election timeout, including its random part: `300ms`, or with a setting,"
           + " `\"{timeout}ms\"` or `2 * {timeout}ms`. Hunts scale their faults by it."),
   SETTINGS(
       "settings",
-      Type.MAP,
+      MAP,
       Scope.ALL,
       "Settings and their defaults. Each is a placeholder, and `--set KEY=VALUE` overrides it. One"
           + " with an empty default is required. Values may contain `{here}`. A boolean or integer"
@@ -59,127 +69,127 @@ public enum Field {
           + " a variable is omitted if a setting in it has no value."),
   ENVIRONMENT(
       "environment",
-      Type.MAP,
+      MAP,
       Scope.ALL,
       "Environment variables of `start` and `simulate`. A server inherits only a few"
           + " others, such as `PATH`. For `simulate`, the placeholders of a node are empty."),
   STATUS(
       "status",
-      Type.BOOLEAN,
+      BOOLEAN,
       Scope.ALL,
       "Whether nodes report their role and term. Hunts need this to time faults by"
           + " elections."),
   WORKLOAD(
       "workload",
-      Type.STRING,
+      STRING,
       Scope.ALL,
       "The default of `run --workload`, if not `mixed` or, without `key-value`, the first of"
           + " `operations`."),
   OPERATIONS(
       "operations",
-      Type.LIST,
+      LIST,
       Scope.ALL,
       "What a server offers, if not just `key-value` (get, put and compare-and-set). Any other"
           + " entry is a model whose [operations](operations.md) it has itself, such as `watch`."
           + " Hunts draw their workloads."),
   FAULTS(
       "faults",
-      Type.STRING.orElse(SystemUnderTest.DEFAULT_FAULTS),
+      STRING.orElse(SystemUnderTest.DEFAULT_FAULTS),
       Scope.ALL,
       "The default of `run --faults`. Impossible ones are skipped."),
   DOES_NOT_TOLERATE(
       "does-not-tolerate",
-      Type.RULES.among(Hazard.class),
+      RULES.among(Hazard.class),
       Scope.ALL,
       "What hunts, the default faults and `--faults auto` avoid. `kill` covers every fault"
           + " that may terminate a node. Reports list these exclusions."
           + " They take conditions as in `tolerates`."),
   WAIVED_INVARIANTS(
       "waived-invariants",
-      Type.LIST,
+      LIST,
       Scope.ALL,
       "[Invariants](checks.md#waiving-an-invariant) that don't apply to this design, such as"
           + " `commitment`. Every summary lists them."),
   NEEDS(
       "needs",
-      Type.MAP,
+      MAP,
       Scope.BUILDS,
       "Programs that must be on the `PATH`, each with a hint: `{go: install Go}`."),
   VENDOR_SDK(
       "vendor-sdk",
-      Type.STRING.among(VendoredSdk.class),
+      STRING.among(VendoredSdk.class),
       Scope.BUILDS,
       "`go`, `rust`, `python` or `java`. Each build first updates a copy of that SDK in `.labrys`,"
           + " beside this file. Commit it."),
   MAVEN(
       "maven",
-      Type.LIST,
+      LIST,
       Scope.BUILDS,
       "Java libraries to download for `{classpath}`, each as `GROUP:ARTIFACT:VERSION`."),
   BUILD(
       "build",
-      Type.COMMAND,
+      COMMAND,
       Scope.BUILDS,
       "Builds the nodes. It runs in `{build}` with the environment of Labrys, once per"
           + " `labrys` command and combination of the settings that it uses."),
   LIBRARY(
       "library",
-      Type.FIELDS,
+      FIELDS,
       Scope.BUILDS,
       "Lets `--set library=` select a release or a directory of the library, which runs"
           + " then record. Declare the default release as the setting `library`, and pass"
           + " `{library}` to `build`. Omit this to test only your working tree."),
   LIBRARY_NAME(
-      "library.name", Type.STRING.required(), Scope.BUILDS, "Its name in its package registry."),
+      "library.name", STRING.required(), Scope.BUILDS, "Its name in its package registry."),
   LIBRARY_VERSIONS(
       "library.versions",
-      Type.LIST,
+      LIST,
       Scope.BUILDS,
       "The minor versions that may be selected: `[\"3.6\", \"3.7\"]`."),
   SIMULATE(
       "simulate",
-      Type.COMMAND,
+      COMMAND,
       Scope.ADAPTERS,
       "Starts the adapter: a process that hosts all nodes of a run, and speaks [the"
           + " simulator protocol](simulator-protocol.md). Later runs reuse it."),
   ADAPTER_FUNCTIONS(
       "adapter-functions",
-      Type.STRING,
+      STRING,
       Scope.ADAPTERS,
       "A regular expression for the start of the names of the adapter's functions. A crash"
           + " in one of them is inconclusive, and not blamed on the library."),
   COVERAGE(
       "coverage",
-      Type.FIELDS,
+      FIELDS,
       Scope.ADAPTERS,
       "Enables `hunt --coverage`. It adds the setting `coverage`, which is then `true`, so"
           + " that `build` can instrument the code."),
   COVERAGE_REPORT(
       "coverage.report",
-      Type.COMMAND.required(),
+      COMMAND.required(),
       Scope.ADAPTERS,
       "Runs in `{build}` after the hunt. It must write `{report}/index.html`, and print the"
           + " total on its last line."),
   COVERAGE_MAVEN(
       "coverage.maven",
-      Type.LIST,
+      LIST,
       Scope.ADAPTERS,
       "Libraries that join `{classpath}` while coverage is measured."),
   START(
       "start",
-      Type.COMMAND,
+      COMMAND,
       Scope.SERVERS,
       "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`. It runs"
           + " in `{data}`, and must recover from there after a kill. Required by the drivers"
           + " `binary` and `jvm`."),
   MEMBER_FORMAT(
       "member-format",
-      Type.STRING.orElse("{id}={dial}"),
+      STRING.orElse("{id}={dial}"),
       Scope.SERVERS,
       "The text for each node in `{others}` and `{all}`."),
   ADDRESSES(
       "addresses",
-      Type.STRING.among(Recipe.Addresses.class).orElse("per-link"),
+      STRING.among(Recipe.Addresses.class).orElse("per-link"),
       Scope.SERVERS,
       "`per-link`: each node dials a peer at a different address, that of the link's proxy."
           + " `common`: all use the same host name, as libraries that replicate addresses need;"
@@ -188,52 +198,48 @@ public enum Field {
           + " `http-proxy`: all use the same address, speak plain HTTP, and honor `HTTP_PROXY`."),
   READY(
       "ready",
-      Type.STRING,
+      STRING,
       Scope.SERVERS,
       "Text that a node prints when it is ready. Without it, a node is ready when"
           + " `{client}` accepts connections."),
-  VERSION(
-      "version", Type.COMMAND, Scope.SERVERS, "Prints the version for reports on its first line."),
+  VERSION("version", COMMAND, Scope.SERVERS, "Prints the version for reports on its first line."),
   CRASH_MESSAGES(
       "crash-messages",
-      Type.LIST,
+      LIST,
       Scope.SERVERS,
       "Log messages that indicate a crash even if the process keeps running: `[\"panic:\","
           + " FATAL]`. Exits are always detected."),
   LOG_PATTERNS(
       "log-patterns",
-      Type.FIELDS,
+      FIELDS,
       Scope.SERVERS,
       "Regular expressions for lines of a node's output. Hunts count them, and say if none"
           + " appeared."),
   LOG_PATTERNS_SNAPSHOT_TRANSFER(
       "log-patterns.snapshot-transfer",
-      Type.STRING,
+      STRING,
       Scope.SERVERS,
       "The node has installed another node's snapshot."),
   LOG_PATTERNS_COMPACTION(
-      "log-patterns.compaction", Type.STRING, Scope.SERVERS, "It has compacted its log."),
+      "log-patterns.compaction", STRING, Scope.SERVERS, "It has compacted its log."),
   GATEWAY(
       "gateway",
-      Type.COMMAND,
+      COMMAND,
       Scope.SERVERS,
       "Starts a gateway for each node that has its own client protocol. It serves the line"
           + " protocol on `{listen}` and forwards to `{node}`, without retries. Faults don't"
           + " affect it."),
   CLIENT(
       "client",
-      Type.FIELDS,
+      FIELDS,
       Scope.SERVERS,
       "A [Java client](systems.md#java-clients), which replaces the line protocol."),
-  CLIENT_CLASS("client.class", Type.STRING.required(), Scope.SERVERS, "The name of its class."),
+  CLIENT_CLASS("client.class", STRING.required(), Scope.SERVERS, "The name of its class."),
   CLIENT_CLASSPATH(
-      "client.classpath",
-      Type.LIST,
-      Scope.SERVERS,
-      "Its jars and directories, relative to this file."),
+      "client.classpath", LIST, Scope.SERVERS, "Its jars and directories, relative to this file."),
   CREDENTIALS(
       "credentials",
-      Type.LIST.among(Credentials.Kind.class),
+      LIST.among(Credentials.Kind.class),
       Scope.SERVERS,
       "The credentials of a cluster file that the gateway reads from its environment."
           + " `tls`: `LABRYS_TLS`, `LABRYS_TLS_CA`, `LABRYS_TLS_CERT`, `LABRYS_TLS_KEY`."
@@ -241,124 +247,119 @@ public enum Field {
           + " `LABRYS_PASSWORD`."),
   ADMIN(
       "admin",
-      Type.LIST.among(Administration.Request.class),
+      LIST.among(Administration.Request.class),
       Scope.SERVERS,
       "The admin requests of the line protocol that nodes implement: any of `members`,"
           + " `transfer`, `snapshot`, `prefix`, `local-get` and `hash`."),
   ADMIN_USER(
       "admin-user",
-      Type.STRING,
+      STRING,
       Scope.SERVERS,
       "If a cluster file names another user, no admin requests are sent as faults."),
   REJOIN(
       "rejoin",
-      Type.COMMAND,
+      COMMAND,
       Scope.SERVERS,
       "Declares that a removed node can [rejoin](line-protocol.md#admin-requests) only without"
           + " its data. These arguments, possibly `[]`, are then appended to `start`."),
   FRAMING(
       "framing",
-      Type.STRING,
+      STRING,
       Scope.SERVERS,
       "How messages between nodes are [delimited](faults.md#links), such as `lines` or"
           + " `length:4:big`. It enables the fault `unreliable`."),
-  FILES(
-      "files",
-      Type.FIELDS,
-      Scope.SERVERS,
-      "Glob patterns within `{data}`, for the fault `corrupt`."),
-  FILES_LOG("files.log", Type.STRING, Scope.SERVERS, "The log, such as `wal/*`."),
-  FILES_SNAPSHOT("files.snapshot", Type.STRING, Scope.SERVERS, "The snapshots."),
-  FILES_VOTE("files.vote", Type.STRING, Scope.SERVERS, "The term and the vote."),
+  FILES("files", FIELDS, Scope.SERVERS, "Glob patterns within `{data}`, for the fault `corrupt`."),
+  FILES_LOG("files.log", STRING, Scope.SERVERS, "The log, such as `wal/*`."),
+  FILES_SNAPSHOT("files.snapshot", STRING, Scope.SERVERS, "The snapshots."),
+  FILES_VOTE("files.vote", STRING, Scope.SERVERS, "The term and the vote."),
   START_TIMEOUT(
       "start-timeout",
-      Type.DURATION,
+      DURATION,
       Scope.SERVERS,
       "The time limit for starting a node, otherwise 30s (60s in containers), and for gateways,"
           + " steps and commands, otherwise 60s."),
   TEMPLATES(
       "templates",
-      Type.MAP,
+      MAP,
       Scope.SERVERS,
       "The names and texts of configuration files, which are written to `{templates}` before each"
           + " start. The placeholders of `start` are replaced, and other braces kept."),
   SETUP(
       "setup",
-      Type.ENTRIES,
+      ENTRIES,
       Scope.SERVERS,
       "Steps that follow the start of all nodes and gateways. Each is repeated until it succeeds."
           + " They don't follow a restart, except when `systems check` has deleted all data;"
           + " gateways keep running then."),
   SETUP_REQUEST(
       "setup.request",
-      Type.STRING,
+      STRING,
       Scope.SERVERS,
       "A request of the line protocol, which must be answered with `ok`. It may use settings,"
           + " `{id}`, `{number}` and `{nodes}`."),
   SETUP_RUN(
       "setup.run",
-      Type.COMMAND,
+      COMMAND,
       Scope.SERVERS,
       "Instead, a command with the placeholders of `start`. It runs in the node's container or"
           + " namespace, with its environment. It is skipped for a cluster file."),
   SETUP_ON(
       "setup.on",
-      Type.STRING.orElse("one"),
+      STRING.orElse("one"),
       Scope.SERVERS,
       "`one` node, which is another in each attempt, or `each` in turn."),
   PROGRAM(
       "program",
-      Type.STRING,
+      STRING,
       Scope.OPERATORS,
       "The name of the server's binary, for `{program}`. It adds the setting `version`: a release"
           + " number, a path, or `installed`, which is the default. Like `image`, it adds"
           + " `upgrade-to` and `downgrade-to`."),
   INSTALL(
       "install",
-      Type.COMMAND,
+      COMMAND,
       Scope.OPERATORS,
       "Installs the release `{version}` as `bin/PROGRAM` in its working directory, which is then"
           + " cached."),
   UPGRADE(
       "upgrade",
-      Type.FIELDS,
+      FIELDS,
       Scope.OPERATORS,
       "The vendor's steps, as in `setup`. They may use `{target-version}`."),
-  UPGRADE_BEFORE(
-      "upgrade.before", Type.ENTRIES, Scope.OPERATORS, "Before the first node is upgraded."),
-  UPGRADE_AFTER("upgrade.after", Type.ENTRIES, Scope.OPERATORS, "Once all nodes are upgraded."),
-  DOWNGRADE("downgrade", Type.FIELDS, Scope.OPERATORS, "Like `upgrade`."),
-  COMMANDS("commands", Type.MAP, Scope.OPERATORS, "The commands of the fault `command`, by name."),
-  COMMANDS_REQUEST("commands.request", Type.STRING, Scope.OPERATORS, "As in `setup`."),
-  COMMANDS_RUN("commands.run", Type.COMMAND, Scope.OPERATORS, "As in `setup`."),
+  UPGRADE_BEFORE("upgrade.before", ENTRIES, Scope.OPERATORS, "Before the first node is upgraded."),
+  UPGRADE_AFTER("upgrade.after", ENTRIES, Scope.OPERATORS, "Once all nodes are upgraded."),
+  DOWNGRADE("downgrade", FIELDS, Scope.OPERATORS, "Like `upgrade`."),
+  COMMANDS("commands", MAP, Scope.OPERATORS, "The commands of the fault `command`, by name."),
+  COMMANDS_REQUEST("commands.request", STRING, Scope.OPERATORS, "As in `setup`."),
+  COMMANDS_RUN("commands.run", COMMAND, Scope.OPERATORS, "As in `setup`."),
   COMMANDS_UNDO(
       "commands.undo",
-      Type.COMMAND,
+      COMMAND,
       Scope.OPERATORS,
       "The request or command that heals the fault. It is repeated until it succeeds, also after a"
           + " restart."),
   COMMANDS_EFFECTS(
       "commands.effects",
-      Type.LIST,
+      LIST,
       Scope.OPERATORS,
       "Any of `may-crash`, `may-depose-leader`, `changes-membership`, `fails-writes`,"
           + " `delays-writes` and `cuts-off-clients`."),
   COMMANDS_CRASH_MESSAGE(
       "commands.crash-message",
-      Type.STRING,
+      STRING,
       Scope.OPERATORS,
       "Text in the report of the crash that `may-crash` excuses. Without it, only a shutdown or a"
           + " kill is excused."),
   COMMANDS_EACH(
       "commands.each",
-      Type.LIST,
+      LIST,
       Scope.OPERATORS,
       "Values of `{each}`. Each makes a command named `NAME.VALUE`."),
   COMMANDS_WHEN(
-      "commands.when", Type.MAP, Scope.OPERATORS, "The values of settings that the command needs."),
+      "commands.when", MAP, Scope.OPERATORS, "The values of settings that the command needs."),
   IMAGE(
       "image",
-      Type.STRING,
+      STRING,
       Scope.CONTAINERS,
       "An image, which may contain `{version}`, or the path of a Dockerfile, starting with `.` or"
           + " `/`. It makes containers the default. If `start` begins with an option, it is passed"
@@ -366,53 +367,53 @@ public enum Field {
           + " `version` are ignored."),
   COMPOSE(
       "compose",
-      Type.MAP,
+      MAP,
       Scope.CONTAINERS,
       "[A Compose file](../how-to/compose.md) and its nodes, instead of `start`."),
   PREFER_SIMULATION(
       "prefer-simulation",
-      Type.BOOLEAN,
+      BOOLEAN,
       Scope.JAVA_SERVERS,
       "Whether commands simulate the server unless `--deploy` says otherwise."),
   REPLACED_IN_SIMULATION(
       "replaced-in-simulation",
-      Type.LIST,
+      LIST,
       Scope.JAVA_SERVERS,
       "The parts that the server replaces if the system property `labrys.simulated` is set,"
           + " such as native code. Summaries list them as not tested."),
   SIMULATED_FILES(
       "simulated-files",
-      Type.MAP,
+      MAP,
       Scope.SERVERS,
       "The text of further system files for a simulated binary, by their absolute paths, such as"
           + " those in `/proc` and `/sys`."),
   REFUSED_CALLS(
       "refused-calls",
-      Type.LIST,
+      LIST,
       Scope.SERVERS,
       "The system calls that a simulated binary can do without. If the model lacks one, it fails"
           + " with `ENOSYS` instead of ending the run."),
   VARY(
       "vary",
-      Type.MAP,
+      MAP,
       Scope.HUNTS,
       "The values from which each run draws a setting, unless `--set` pins it: `{pre-vote:"
           + " [true, false]}`. Repeat a value to make it more likely."),
   VARY_IN_SIMULATION(
-      "vary-in-simulation", Type.MAP, Scope.HUNTS, "Replaces entries of `vary` in simulation."),
+      "vary-in-simulation", MAP, Scope.HUNTS, "Replaces entries of `vary` in simulation."),
   VARY_TOGETHER(
       "vary-together",
-      Type.LIST,
+      LIST,
       Scope.HUNTS,
       "Settings that depend on each other: if `--set` pins one, none is varied."),
   CLUSTER_SIZES(
       "cluster-sizes",
-      Type.LIST,
+      LIST,
       Scope.HUNTS,
       "Restricts the numbers of nodes, each from 1 to 9: `[3, 5]`."),
   TOLERATES(
       "tolerates",
-      Type.RULES.among(Tolerance.class),
+      RULES.among(Tolerance.class),
       Scope.HUNTS,
       "[Conditions](#conditions) that hunts create only if they are listed. `CONDITION: {SETTING:"
           + " VALUE}` holds only with all of those values; repeat the condition for alternatives,"
@@ -420,52 +421,49 @@ public enum Field {
           + " counts as the default `library`."),
   KNOWN(
       "known",
-      Type.ENTRIES,
+      ENTRIES,
       Scope.HUNTS,
       "Findings that have a bug report. A hunt labels those that match all fields of an"
           + " entry, but still fails. In a suite file or the file of `--known`, the same entries"
           + " accept them."),
   KNOWN_FINDING(
       "known.finding",
-      Type.STRING.required(),
+      STRING.required(),
       Scope.HUNTS,
       "The name of the violation, such as `stale-read`, or the ID of the finding."),
-  KNOWN_AT("known.at", Type.STRING, Scope.HUNTS, "Text that the place of the crash contains."),
-  KNOWN_VERSION("known.version", Type.STRING, Scope.HUNTS, "The version of the system or library."),
+  KNOWN_AT("known.at", STRING, Scope.HUNTS, "Text that the place of the crash contains."),
+  KNOWN_VERSION("known.version", STRING, Scope.HUNTS, "The version of the system or library."),
   KNOWN_SET(
-      "known.set",
-      Type.MAP,
-      Scope.HUNTS,
-      "Values of settings, whether drawn, chosen or by default."),
+      "known.set", MAP, Scope.HUNTS, "Values of settings, whether drawn, chosen or by default."),
   KNOWN_FAULTS(
       "known.faults",
-      Type.LIST,
+      LIST,
       Scope.HUNTS,
       "Kinds of faults and situations that preceded the violation, or `single-node`."),
-  KNOWN_ISSUE("known.issue", Type.STRING, Scope.HUNTS, "Where the bug is tracked."),
+  KNOWN_ISSUE("known.issue", STRING, Scope.HUNTS, "Where the bug is tracked."),
   KNOWN_UNTIL(
       "known.until",
-      Type.STRING,
+      STRING,
       Scope.HUNTS,
       "The last day on which the entry accepts the finding, as `YYYY-MM-DD`."),
   VERIFY(
       "verify",
-      Type.ENTRIES,
+      ENTRIES,
       Scope.VERIFICATION,
       "The runs of `systems check --verify`. Include a broken configuration, to show that"
           + " tests can fail."),
   VERIFY_EXPECT(
       "verify.expect",
-      Type.of(Form.STRING_OR_LIST).required(),
+      STRING_OR_LIST.required(),
       Scope.VERIFICATION,
       "`valid`, or a list of the violations that the run is meant to cause: `%s`, or an adapter's own invariant. No other counts."
           .formatted(String.join("`, `", Symptom.builtIn().stream().map(Symptom::name).toList()))),
-  VERIFY_SET("verify.set", Type.MAP, Scope.VERIFICATION, "Values of settings."),
+  VERIFY_SET("verify.set", MAP, Scope.VERIFICATION, "Values of settings."),
   VERIFY_WORKLOAD(
-      "verify.workload", Type.STRING.orElse("register"), Scope.VERIFICATION, "The workload."),
+      "verify.workload", STRING.orElse("register"), Scope.VERIFICATION, "The workload."),
   VERIFY_FAULTS(
       "verify.faults",
-      Type.STRING,
+      STRING,
       Scope.VERIFICATION,
       "The kinds of faults, if not those of `faults`.");
 
@@ -482,62 +480,16 @@ public enum Field {
     VERIFICATION
   }
 
-  /// The structure of a value in YAML.
-  public enum Form {
-    STRING,
-    BOOLEAN,
-    DURATION,
-    COMMAND,
-    STRING_OR_LIST,
-    LIST,
-    LIST_OF_RULES,
-    LIST_OF_OBJECTS,
-    MAP,
-    OBJECT
-  }
-
-  /// The form of a field's value, and what its absence means.
-  ///
-  /// @param choices the permitted values or items; empty if any is permitted
-  public record Type(
-      Form form, List<String> choices, boolean isRequired, Optional<String> defaultValue) {
-    private static final Type STRING = of(Form.STRING);
-    private static final Type BOOLEAN = of(Form.BOOLEAN).orElse("false");
-    private static final Type DURATION = of(Form.DURATION);
-    private static final Type COMMAND = of(Form.COMMAND);
-    private static final Type LIST = of(Form.LIST);
-    private static final Type RULES = of(Form.LIST_OF_RULES);
-    private static final Type MAP = of(Form.MAP);
-    private static final Type FIELDS = of(Form.OBJECT);
-    private static final Type ENTRIES = of(Form.LIST_OF_OBJECTS);
-
-    private static Type of(Form form) {
-      return new Type(form, List.of(), false, Optional.empty());
-    }
-
-    private <E extends Enum<E>> Type among(Class<E> type) {
-      return new Type(form, SystemFile.names(type), isRequired, defaultValue);
-    }
-
-    private Type required() {
-      return new Type(form, choices, true, Optional.empty());
-    }
-
-    private Type orElse(String value) {
-      return new Type(form, choices, false, Optional.of(value));
-    }
-  }
-
   private final String path;
 
   // A record of immutable values.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final Type type;
+  private final FieldType type;
 
   private final Scope scope;
   private final String description;
 
-  Field(String path, Type type, Scope scope, String description) {
+  Field(String path, FieldType type, Scope scope, String description) {
     this.path = path;
     this.type = type;
     this.scope = scope;
@@ -583,7 +535,7 @@ public enum Field {
     return path.substring(path.indexOf('.') + 1);
   }
 
-  public Type type() {
+  public FieldType type() {
     return type;
   }
 

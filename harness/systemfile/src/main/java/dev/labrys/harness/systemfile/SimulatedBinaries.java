@@ -6,6 +6,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.LimitException;

@@ -6,6 +6,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.VariedSetting;
+import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.LimitException;

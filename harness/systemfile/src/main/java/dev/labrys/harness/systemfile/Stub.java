@@ -1,6 +1,7 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.simulator.api.NotSimulatedException;

@@ -16,9 +16,11 @@ import java.util.List;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Limits the length of files and methods.
+@Tag("lint")
 final class SizeTest {
   private static final int METHOD = 60;
   private static final int MAIN_FILE = 600;

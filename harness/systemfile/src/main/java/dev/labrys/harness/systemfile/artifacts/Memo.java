@@ -1,4 +1,4 @@
-package dev.labrys.harness.systemfile;
+package dev.labrys.harness.systemfile.artifacts;
 
 import java.io.IOException;
 import java.util.List;
@@ -8,16 +8,16 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Results that are computed once for each key. Unlike with [ConcurrentHashMap#computeIfAbsent], a
 /// computation may take minutes without blocking other keys. Thread-safe.
-final class Memo<K, V> {
+public final class Memo<K, V> {
   private final Map<K, Object> locks = new ConcurrentHashMap<>();
   private final Map<K, V> results = new ConcurrentHashMap<>();
 
   @FunctionalInterface
-  interface Computation<V> {
+  public interface Computation<V> {
     V compute() throws IOException;
   }
 
-  V get(K key, Computation<V> computation) throws IOException {
+  public V get(K key, Computation<V> computation) throws IOException {
     synchronized (locks.computeIfAbsent(key, _ -> new Object())) {
       V result = results.get(key);
       if (result == null) {
@@ -29,11 +29,11 @@ final class Memo<K, V> {
   }
 
   /// Returns the result for a key if it has been computed.
-  Optional<V> find(K key) {
+  public Optional<V> find(K key) {
     return Optional.ofNullable(results.get(key));
   }
 
-  List<V> values() {
+  public List<V> values() {
     return List.copyOf(results.values());
   }
 }
