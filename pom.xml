@@ -463,23 +463,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>select-jdk-25</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <!-- Finds an installed JDK without a toolchains.xml, preferring LTS releases. A plain 25 would not match
-                   25.0.1. -->
-              <version>[25,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
   <profiles>
@@ -622,6 +605,23 @@
                       <message>${jdk.missing}</message>
                     </evaluateBeanshell>
                   </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>select-jdk-25</id>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <!-- Finds an installed JDK without a toolchains.xml, preferring LTS releases. A plain 25 would not match
+                       25.0.1. -->
+                  <version>[25,)</version>
                 </configuration>
               </execution>
             </executions>

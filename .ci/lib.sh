@@ -79,7 +79,7 @@ record() {
   ((passed + failed > 0)) || passed=1
   echo "$passed $failed $skipped $((SECONDS - start))" >"$results/$name.result"
   if ((failed > 0)); then
-    { grep -E '^(\[(ERROR|WARNING)]|FAIL)' "$log" | tail -n 60 || true; tail -n 30 "$log"; } |
+    { grep -E '^(\[ERROR]|\[WARNING] /|FAIL)' "$log" | tail -n 60 || true; tail -n 30 "$log"; } |
       cut -c -400 | sed 's/^/  | /'
   fi
   describe "$name"

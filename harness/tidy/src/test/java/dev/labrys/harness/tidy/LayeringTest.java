@@ -188,7 +188,7 @@ final class LayeringTest {
               may("nemesis.toxiproxy", "com.fasterxml.jackson.core..", "com.sun.net.httpserver"),
               may(
                   "harness.campaign",
-                  "cluster.process",
+                  "simulator.api",
                   "simulator",
                   "simulator.protocol",
                   "harness.systemfile",
@@ -204,6 +204,7 @@ final class LayeringTest {
                   "com.sun.management"),
               may(
                   "harness.results",
+                  "simulator.api",
                   "com.fasterxml.jackson.annotation",
                   "harness.systemfile",
                   "history.record",
@@ -388,7 +389,7 @@ final class LayeringTest {
       return type.getPackageName();
     }
     String name = type.getPackageName().substring("dev.labrys.".length());
-    while (name.contains(".") && !ALLOWED.containsKey(name)) {
+    while (name.contains(".") && !ALLOWED.containsKey(name) && !TOP_LEVEL.contains(name)) {
       name = name.substring(0, name.lastIndexOf('.'));
     }
     return name;
