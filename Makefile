@@ -59,7 +59,7 @@ bugs: ## Check that they reproduce and that their fixes work, or only BUG=SYSTEM
 	systems/verify-bugs $(BUG)
 
 stories: ## Rewrite their stories, or only those of BUG=SYSTEM[/NAME]
-	$(NAMED)=KeptStoriesTest '-Dbugs=$(BUG).*' -Dgolden.rewrite=true
+	$(NAMED)='KeptStoriesTest#storyIs*' '-Dbugs=$(or $(BUG),.*)(/.*)?' -Dgolden.rewrite=true
 
 ##@ Measurements
 
@@ -73,7 +73,7 @@ oracle: ## Compare every algorithm of the checker with brute force, on a million
 	$(NAMED)=OracleTest -Doracle.histories=1000000
 
 stress: ## Run the longest randomized tests, and each fault ten times in containers
-	$(MVN) test '-Dtags=none() | night-random | night-clusters' -Dtest.full -Dnightly=containers
+	$(MVN) test '-Dtags=none() | night-random | night-clusters' -Dtest.full -Dstress
 
 false-alarms: ## Hunt for an hour in labrys-raft, where nothing must be found
 	./labrys hunt --runs 100000 --for 1h

@@ -12,13 +12,13 @@ fail() {
   exit 69
 }
 
-# Prepares a script that runs steps, and writes their logs and results to the folder $1.
+# begin FOLDER STEP_TIMEOUT: prepares a script that runs steps. The folder gets their logs and results.
 begin() {
   ((EUID == 0)) || fail "the tests create namespaces, disks and containers; run this as root"
   ./labrys --check-prerequisites
   JAVA_HOME=$(./labrys --java-home)
   export JAVA_HOME
-  results=$PWD/$1
+  results=$PWD/$1 step_timeout=$2
   mkdir -p "$results"
   # A short path outside the checkout, because that of a socket is limited to 107 bytes.
   scratch=$(mktemp -d)
@@ -31,10 +31,10 @@ begin() {
 # Stops everything that the script has started, however it exits.
 finish() {
   local job mount
-  for job in $(jobs -pr); do
-    kill -TERM -- "-$job" 2>/dev/null || true
+  # In reverse order, because a step needs the engine to clean up.
+  for job in $(jobs -pr | tac); do
+    kill -TERM "$job" && wait "$job" || true
   done
-  wait
   # Docker may leave a network namespace mounted.
   for mount in $(findmnt -rno TARGET | grep "^$scratch/" | sort -r); do
     umount --lazy "$mount" || true
@@ -42,7 +42,7 @@ finish() {
   rm -rf --one-file-system "$scratch"
 }
 
-# Starts a command in its own process group, so that its children can be stopped with it.
+# Starts a command in its own process group, so that Ctrl-C leaves the order of stopping to finish.
 spawn() {
   set -m
   "$@" </dev/null &
@@ -71,7 +71,11 @@ step() {
 record() {
   local name=$1 log=$results/$1.log start=$SECONDS status=0 passed failed skipped
   echo "started $name; see ${log#"$PWD/"}"
-  "${@:2}" &>"$log" || status=$?
+  # timeout leads a process group, and passes signals on to it.
+  timeout --verbose --kill-after 1m "$step_timeout" \
+    bash -c 'source .ci/lib.sh && "$@"' "$name" "${@:2}" &>"$log" &
+  trap 'kill -TERM $! && timeout 1m pidwait --pgroup $!; exit 143' TERM
+  wait $! || status=$?
   read -r passed failed skipped < <(awk '
     /^[0-9]+ passed, [0-9]+ failed/ { passed += $1; failed += $3; skipped += $5 }
     END { print passed + 0, failed + 0, skipped + 0 }' "$log")
@@ -109,7 +113,7 @@ summarize() {
 }
 
 # count_tests COMMAND...: runs Maven's tests to their end, and prints their totals. Fails if a test
-# has failed, or none has passed.
+# has failed or, with NO_SKIPS set, was skipped, and if none has passed.
 count_tests() {
   local status=0
   find . -type d -name surefire-reports -prune -exec rm -r {} +
@@ -121,6 +125,6 @@ count_tests() {
     /^ *<skipped/ { skipped++ }
     END {
       printf "\n%d passed, %d failed, %d skipped\n", tests - failed - skipped, failed, skipped
-      exit failed > 0 || tests == skipped
+      exit failed > 0 || tests == skipped || (skipped && ENVIRON["NO_SKIPS"])
     }' && return "$status"
 }

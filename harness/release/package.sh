@@ -95,7 +95,7 @@ consume_java() {
   JAVA_HOME=$("$root/labrys" --java-home)
   export JAVA_HOME
   mkdir -p src/main/java
-  cp "$sdk/../src/test/java/dev/labrys/simulator/protocol/ConformanceNode.java" src/main/java
+  cp "$root/simulator/src/test/java/dev/labrys/simulator/protocol/ConformanceNode.java" src/main/java
   cp "$root/harness/release/src/test/sample-pom.xml" pom.xml
   mvn -B -ntp -Dmaven.repo.local=cache -Dstaging="file://$out" compiler:compile
   expect_greeting "$JAVA_HOME/bin/java" -cp "target/classes:cache/dev/labrys/labrys-sdk/$maven_version/*" \

@@ -29,12 +29,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Metamorphic tests: checks each [Law] on small histories of every model, and on medium ones of
 /// every kind of object.
 final class PropertyTest {
-  private static final boolean IS_NIGHTLY = System.getProperty("nightly") != null;
-  private static final int SMALL_RUNS = IS_NIGHTLY ? 1_000 : 100;
-  private static final int MEDIUM_RUNS = IS_NIGHTLY ? 10 : 1;
+  private static final boolean IS_STRESS_TEST = Boolean.getBoolean("stress");
+  private static final int SMALL_RUNS = IS_STRESS_TEST ? 1_000 : 100;
+  private static final int MEDIUM_RUNS = IS_STRESS_TEST ? 10 : 1;
 
   /// The maximum number of operations of a medium history, in hundreds.
-  private static final int MEDIUM_SIZE = IS_NIGHTLY ? 20 : 6;
+  private static final int MEDIUM_SIZE = IS_STRESS_TEST ? 20 : 6;
 
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(5), 1 << 20, 1);
 

@@ -57,7 +57,7 @@ public final class RunExecutor {
   private final Triage triage;
   private volatile boolean endsAtViolation = true;
 
-  /// Creates trials with at most one run per processor.
+  /// Creates an executor with at most one run per processor.
   public RunExecutor(Path parent, Drivers drivers, ClusterPlan cluster) {
     this(
         parent,
@@ -233,7 +233,7 @@ public final class RunExecutor {
   /// Returns the results of `run` for all `items`, in order.
   <T, R> List<R> inParallel(List<T> items, Function<T, R> run) {
     try (ExecutorService threads =
-        Executors.newFixedThreadPool(parallel, Thread.ofPlatform().name("trial-", 0).factory())) {
+        Executors.newFixedThreadPool(parallel, Thread.ofPlatform().name("run-", 0).factory())) {
       List<CompletableFuture<R>> results =
           items.stream()
               .map(item -> CompletableFuture.supplyAsync(() -> run.apply(item), threads))

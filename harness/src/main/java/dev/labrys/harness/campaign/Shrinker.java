@@ -220,7 +220,7 @@ public final class Shrinker {
   }
 
   private boolean isFinished() {
-    return exhaustedSeeds >= (!isRepeatable() ? 1 : maxSeeds());
+    return exhaustedSeeds >= (isRepeatable() ? maxSeeds() : 1);
   }
 
   private int nextSeeds() {
@@ -351,10 +351,9 @@ public final class Shrinker {
     try {
       runs.incrementAndGet();
       RunResult runResult =
-          !isRepeatable()
-              ? executor.perform(experiment, deadline, result -> result.violation(id).isPresent())
-              : SimulatedRun.until(
-                  horizonNanos(), experiment, executor.drivers(), deadline::isOver);
+          isRepeatable()
+              ? SimulatedRun.until(horizonNanos(), experiment, executor.drivers(), deadline::isOver)
+              : executor.perform(experiment, deadline, result -> result.violation(id).isPresent());
       runResult.violation(id).ifPresent(_ -> reproductions.add(experiment));
       return Sample.of(experiment, runResult, id)
           .filter(result -> result.injected().size() <= maxFaults && match(runResult).equals(known))

@@ -81,6 +81,12 @@ public record Retest(
       }
     }
     Experiment first = saved.getFirst();
+    if (test.isPresent() && first.cluster().tested().fallsBackToStub()) {
+      tally =
+          tally.withProblem(
+              "without the patched JDK, the seeds of this test may miss its bug; use JDK 25, or set"
+                  + " 'driver: binary' and keep the test again");
+    }
     Origin origin =
         Origin.of(
             Origin.Kind.TEST,

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The `mutants` benchmark hunts for all planted bugs; these are a few that are found quickly.
 final class CampaignTest {
-  private static final boolean IS_NIGHTLY = System.getProperty("nightly") != null;
+  private static final boolean IS_STRESS_TEST = Boolean.getBoolean("stress");
 
   @TempDir private Path folder;
 
@@ -104,7 +104,7 @@ final class CampaignTest {
     Tally result =
         hunt(
             mutant.isEmpty() ? swarm() : swarm("mutant=" + mutant),
-            IS_NIGHTLY ? 10_000 : Tier.cases(60),
+            IS_STRESS_TEST ? 10_000 : Tier.cases(60),
             2,
             false);
 

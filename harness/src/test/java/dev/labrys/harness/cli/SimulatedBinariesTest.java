@@ -2,7 +2,6 @@ package dev.labrys.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.history.record.RecordedFault;
@@ -225,17 +224,12 @@ final class SimulatedBinariesTest {
   void findsAndReplaysARealBugOfEtcd() throws IOException {
     CommandLineResult hunt =
         simulate(
-            "hunt etcd --set version=installed --scenario sole-first-start --runs 40 --fail-fast"
-                + " --no-shrink");
-    assertThat(hunt.out()).as("%s", hunt).contains("docs/findings/etcd/first-start.md");
-    Path run =
-        FileTrees.tree(folder).stream()
-            .filter(file -> file.endsWith("history.jsonl"))
-            .findFirst()
-            .orElseThrow()
-            .getParent();
+            "hunt etcd --set version=installed --set file-system=ext4 --scenario sole-first-start"
+                + " --runs 40 --fail-fast --no-shrink");
+    assertThat(hunt.out()).as("%s", hunt).contains("docs/findings/etcd/torn-database.md");
 
-    CommandLineResult replay = CommandLineResult.in(folder, "replay", run.toString(), "--trust");
+    CommandLineResult replay =
+        CommandLineResult.in(folder, "replay", firstRun().toString(), "--trust");
 
     assertThat(replay.exitCode()).as("%s", replay).isOne();
   }

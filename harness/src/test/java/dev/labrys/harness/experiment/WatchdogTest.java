@@ -84,7 +84,7 @@ final class WatchdogTest {
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(report.conclusion().reasons()).anyMatch(reason -> reason.contains("threads.txt"));
-    assertThat(folder.threadDump()).content().contains("WatchdogTest", "Run.Phases.run");
+    assertThat(folder.threadDump()).content().contains("WatchdogTest", "Run$Phases.run");
   }
 
   @Test

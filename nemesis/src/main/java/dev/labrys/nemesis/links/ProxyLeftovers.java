@@ -6,6 +6,7 @@ import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 
 /// Proxies that terminated runs left on a shared Toxiproxy server, identified by the run tag in
 /// their names.
@@ -35,6 +36,12 @@ public final class ProxyLeftovers implements Leftovers {
                 .map(tag -> new Leftover(name(proxy), tag, () -> api.delete(proxy)))
                 .stream())
         .toList();
+  }
+
+  /// Anyone can create a proxy with a forged tag, so its name must not get a process stopped.
+  @Override
+  public Set<ProcessHandle> runners() {
+    return Set.of();
   }
 
   private String name(String proxy) {

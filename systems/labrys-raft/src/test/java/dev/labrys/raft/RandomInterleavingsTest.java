@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 /// rules verify that the monitor detects violations.
 final class RandomInterleavingsTest {
   private static final int RUNS =
-      (Boolean.getBoolean("test.full") ? 1_000 : 200) * (Boolean.getBoolean("nightly") ? 10 : 1);
+      (Boolean.getBoolean("test.full") ? 1_000 : 200) * (Boolean.getBoolean("stress") ? 10 : 1);
 
   /// Enough to find Figure 8, which needs a long sequence of faults.
   private static final int RUNS_WITH_FAULTY_RULES = 30_000;

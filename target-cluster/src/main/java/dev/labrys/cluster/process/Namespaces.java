@@ -138,8 +138,11 @@ final class Namespaces implements AutoCloseable {
     return PREFIX + owner;
   }
 
-  /// Returns the owners of all networks on this machine.
+  /// Returns the owners of the networks that this user can remove.
   static List<RunTag> owners() throws IOException {
+    if (!Files.isWritable(FOLDER)) {
+      return List.of();
+    }
     return names(FOLDER, PREFIX + ".+")
         .flatMap(name -> RunTag.parse(name.split("-", -1)[1]).stream())
         .distinct()
@@ -180,7 +183,6 @@ final class Namespaces implements AutoCloseable {
 
   /// Removes everything that belongs to the network of `owner`.
   static void remove(RunTag owner) throws IOException {
-
     // A command may fail because a link has disappeared together with its peer.
     Await.retry(
         TIMEOUT,

@@ -3,6 +3,7 @@ package dev.labrys.cluster.process;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.ProcessGuard;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.machine.MachineNode;
 import dev.labrys.cluster.machine.Suspension;
@@ -12,11 +13,9 @@ import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.UnexpectedExit;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,48 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A node that runs as a local process group, which terminates with this JVM even if the JVM is
 /// killed.
-///
-/// A shell starts a guard process and then execs the node in a new session. The guard runs in
-/// another session and blocks on a pipe from this JVM. When the pipe closes, as it does if the JVM
-/// is killed, the guard kills the process group. The JVM also closes the pipe when the node's main
-/// process exits, so that the guard kills any remaining children.
 final class NodeProcess implements MachineNode {
-  /// Takes the guard script as its first argument, followed by the node's command. The guard has no
-  /// tag, so that cleanup does not kill it before the node.
-  private static final String START_SCRIPT =
-      """
-      alone=setsid
-      command -v setsid >/dev/null || alone=
-      exec 3<&0
-      LABRYS_OWNER= $alone /bin/sh -c "$1" guard $$ <&3 3<&- >/dev/null 2>&1 &
-      shift
-      exec $alone "$@" </dev/null 3<&-
-      """;
-
-  /// The guard of process `$1`, which is its parent.
-  ///
-  /// While the parent is alive, its PID is unambiguous. After it exits, the PID stays reserved as
-  /// long as its group has members, so a live process with that PID is unrelated. The word `later`
-  /// gives the group the [#STOP_TIMEOUT] to exit.
-  private static final String GUARD_SCRIPT =
-      """
-      read -r word
-      tenths=0
-      while [ "$word" = later ] && [ $((tenths += 1)) -le 100 ]; do
-        kill -s 0 -- "-$1" || kill -s 0 "$1" || exit
-        sleep 0.1
-      done
-      if [ -r "/proc/$$/stat" ]; then
-        read -r self name state parent rest <"/proc/$$/stat"
-      else
-        parent=$(ps -o ppid= -p $$)
-      fi
-      if [ "$parent" -eq "$1" ]; then
-        kill -s KILL -- "-$1" || kill -s KILL "$1"
-      elif ! kill -s 0 "$1"; then
-        kill -s KILL -- "-$1"
-      fi
-      """;
 
   /// How often the size of the log is checked.
   private static final long TRIM_INTERVAL_MILLIS = 100;
@@ -154,10 +112,7 @@ final class NodeProcess implements MachineNode {
   }
 
   private ProcessBuilder guarded(List<String> command) {
-    List<String> words =
-        new ArrayList<>(List.of("/bin/sh", "-c", START_SCRIPT, node.name(), GUARD_SCRIPT));
-    words.addAll(command);
-    ProcessBuilder builder = ExternalCommand.builder(words);
+    ProcessBuilder builder = ProcessGuard.builder(command);
     builder.environment().keySet().removeIf(name -> !NodeEnvironment.isDefault(name));
     builder.environment().putAll(environment);
     builder.environment().put(RunTag.VARIABLE, owner.text());
@@ -249,7 +204,7 @@ final class NodeProcess implements MachineNode {
     }
     exits.expectExit();
     resume();
-    delayGuard(process);
+    ProcessGuard.delay(process);
     long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
     ProcessGroup group = new ProcessGroup(process.toHandle());
     process.toHandle().destroy();
@@ -258,15 +213,6 @@ final class NodeProcess implements MachineNode {
       group.awaitExit(deadline);
     }
     kill();
-  }
-
-  /// Delays the guard, which would otherwise kill the remaining processes immediately.
-  private static void delayGuard(Process process) {
-    try (OutputStream guard = process.getOutputStream()) {
-      guard.write("later\n".getBytes(StandardCharsets.US_ASCII));
-    } catch (IOException e) {
-      // The process has already exited and the JVM closed the pipe, or the guard was killed.
-    }
   }
 
   @Override

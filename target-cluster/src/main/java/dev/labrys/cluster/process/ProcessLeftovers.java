@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /// The processes that have a [RunTag] in their environment; none without `/proc`.
 ///
 /// Nodes are rarely left behind, since their guard kills them when the runner exits. Usually only
-/// builds remain, and daemons that have left the process group of their node.
+/// daemons remain, which have left the process group of their node.
 public final class ProcessLeftovers implements Leftovers {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Pattern TAG = Pattern.compile("(?:^|\0)" + RunTag.VARIABLE + "=(\\w+)\0");
@@ -67,7 +67,6 @@ public final class ProcessLeftovers implements Leftovers {
     ProcessHandle self = ProcessHandle.current();
     Map<RunTag, List<ProcessHandle>> found = new LinkedHashMap<>();
     for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
-
       ownerOf(process)
           .filter(_ -> !process.equals(self))
           .ifPresent(owner -> found.computeIfAbsent(owner, _ -> new ArrayList<>()).add(process));

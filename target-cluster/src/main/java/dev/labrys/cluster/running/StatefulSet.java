@@ -4,7 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
-import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.ProcessGuard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -118,8 +118,7 @@ public record StatefulSet(
   /// Starts a `kubectl` command that runs until its standard input is closed, which also happens if
   /// the runner is killed.
   Process spawn(ProcessBuilder.Redirect output, String... arguments) throws IOException {
-    String script = "exec 3<&0; (read _ <&3; kill $$) >/dev/null 2>&1 & exec " + command(arguments);
-    return ExternalCommand.builder(List.of("sh", "-c", script))
+    return ProcessGuard.builder(kubectl(arguments))
         .redirectOutput(output)
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .start();

@@ -24,14 +24,11 @@ public final class CleanedRun {
     }
   }
 
-  /// Starts the program; as root, in a separate PID namespace.
+  /// Starts the program in a separate PID namespace.
   public static Process start(Path folder) throws IOException {
     List<String> alone =
         List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "--");
-    List<String> command = new ArrayList<>();
-    if (System.getProperty("user.name").equals("root")) {
-      command.addAll(alone);
-    }
+    List<String> command = new ArrayList<>(alone);
     command.addAll(AbandonedRun.java(CleanedRun.class, folder.toString()));
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }

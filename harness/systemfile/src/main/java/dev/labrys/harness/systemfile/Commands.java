@@ -2,6 +2,8 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.ProcessGuard;
+import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.watch.LogTail;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,10 +32,13 @@ final class Commands {
       String purpose, List<String> command, Path folder, Map<String, String> variables)
       throws IOException {
     ProcessBuilder builder =
-        ExternalCommand.builder(command).directory(folder.toFile()).redirectErrorStream(true);
+        ProcessGuard.builder(command).directory(folder.toFile()).redirectErrorStream(true);
+    // A daemon that leaves the group, such as Gradle's, also serves the user's other builds.
+    builder.environment().remove(RunTag.VARIABLE);
     builder.environment().putAll(variables);
     ExternalCommand external =
         new ExternalCommand(builder)
+            .keepInputOpen()
             .timeout(TIMEOUT)
             .interruptible()
             .onProgress((elapsed, line) -> printProgress(purpose, elapsed, line));

@@ -4,44 +4,21 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.FreePorts;
+import dev.labrys.cluster.host.ProcessGuard;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
 /// A process that translates the line protocol to a node's native protocol. Faults never affect it,
 /// and it terminates with this JVM, even if the JVM is killed.
 record Gateway(Process process, Address address, Path folder) implements Closeable {
-
-  /// Runs a command until standard input is closed. The kernel closes it when this JVM exits for
-  /// any reason, including a signal to its whole process group.
-  private static final String WATCHDOG_SCRIPT =
-      """
-      exec 3<&0
-      alone=setsid
-      command -v setsid >/dev/null || alone=
-      $alone "$@" </dev/null 3<&- &
-      gateway=$!
-      {
-        trap '' HUP TERM
-        read -r nothing
-        kill -s KILL -- "-$gateway" || kill -s KILL "$gateway"
-      } <&3 >/dev/null 2>&1 &
-      exec 3<&-
-      wait "$gateway"
-      code=$?
-      kill -s KILL $! 2>/dev/null
-      kill -s KILL -- "-$gateway" 2>/dev/null
-      exit $code
-      """;
 
   /// Starts a gateway and waits until it accepts connections.
   ///
@@ -52,9 +29,7 @@ record Gateway(Process process, Address address, Path folder) implements Closeab
       Function<Address, List<String>> command, Credentials credentials, Duration timeout)
       throws IOException {
     Address address = new Address("127.0.0.1", FreePorts.take(1).getFirst());
-    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "gateway"));
-    arguments.addAll(command.apply(address));
-    ProcessBuilder builder = ExternalCommand.builder(arguments).redirectErrorStream(true);
+    ProcessBuilder builder = ProcessGuard.builder(command.apply(address)).redirectErrorStream(true);
     credentials.export(builder.environment());
     Path folder = new TemporaryFolders().create("gateway");
     Gateway gateway =

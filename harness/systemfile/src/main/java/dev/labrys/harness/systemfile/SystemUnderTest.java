@@ -170,6 +170,11 @@ public record SystemUnderTest(
     return deployment == Deployment.SIMULATION && recipe.simulatesBinaries();
   }
 
+  /// Returns whether the system asks for the patched JDK, which this machine cannot provide.
+  public boolean fallsBackToStub() {
+    return recipe.driver() == Recipe.Driver.JVM && !recipe.simulatesJava();
+  }
+
   /// Returns whether all nodes must use the same IP address to reach a given node. This rules out
   /// proxies between nodes, so only the kernel can cut their links.
   public boolean needsIpAddresses() {

@@ -126,7 +126,7 @@ public final class Workspace implements AutoCloseable {
     }
     Launcher launcher = new Launcher(recipe, builds, settings, "");
     if (recipe.simulatesBinaries()) {
-      if (recipe.driver() == Recipe.Driver.JVM) {
+      if (system.fallsBackToStub()) {
         builds.warn(
             "%s runs as a simulated binary, which is slower and does not repeat the runs of the patched JDK: %s"
                 .formatted(system.name(), JvmRuntime.obstacle().orElseThrow()));

@@ -87,7 +87,7 @@ final class SystemSchemaTest {
     Map<String, Object> properties = new HashMap<>();
     for (Field field : fields) {
       Map<String, Object> property = new HashMap<>(type(field));
-      property.put("description", field.description());
+      property.put("description", field.description().replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"));
       properties.put(field.key(), property);
     }
     List<String> required =

@@ -72,7 +72,7 @@ final class DiskFaultsTest {
   @ParameterizedClass
   @MethodSource("deployments")
   final class OnDevices extends DiskFaultsContract {
-    /// Containers, and with `-Dnightly=containers` also processes.
+    /// Containers, and at night also processes.
     static List<RealCluster.Deployment> deployments() {
       return RealCluster.isContainerNight()
           ? RealCluster.deployments()

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests the nemesis on three labrys-raft servers, as processes and in containers, with proxies
-/// between them. `-Dnightly` runs more rounds of random faults.
+/// between them. `-Dstress` runs more rounds of random faults.
 @Tag("night-clusters")
 @ParameterizedClass
 @MethodSource("dev.labrys.raft.system.RealCluster#deployments")
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 // The cluster is started before all tests.
 @SuppressWarnings("NullAway.Init")
 final class NemesisOnRealClustersTest {
-  private static final int ROUNDS = System.getProperty("nightly") == null ? 1 : 10;
+  private static final int ROUNDS = Boolean.getBoolean("stress") ? 10 : 1;
   private static final long MILLI = 1_000_000;
   private static final Seed SEED = new Seed(20_261);
 

@@ -25,13 +25,13 @@ record RealCluster(MachineCluster<?> cluster, RaftNodes raft) implements AutoClo
     CONTAINERS
   }
 
-  /// Processes, and with `-Dnightly=containers` also containers.
+  /// Processes, and at night also containers.
   static List<Deployment> deployments() {
     return isContainerNight() ? List.of(Deployment.values()) : List.of(Deployment.PROCESSES);
   }
 
   static boolean isContainerNight() {
-    return "containers".equals(System.getProperty("nightly"));
+    return Boolean.getBoolean("test.full");
   }
 
   /// Starts the cluster.
