@@ -349,7 +349,6 @@
             <!-- Keeps the names of parameters and record components for error messages. -->
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>-Xlint:all</arg>
               <!-- Suppresses the irrelevant warning "No processor claimed any of these annotations". -->
@@ -467,6 +466,16 @@
   </build>
   <profiles>
     <profile>
+      <!-- A later JDK may have new warnings, which must not stop a user's build. -->
+      <id>warnings-are-errors</id>
+      <activation>
+        <jdk>25</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <profile>
       <!-- Maven resolves test libraries even if it compiles no tests, as in the launcher's build. -->
       <id>tests</id>
       <activation>
@@ -491,7 +500,8 @@
       <!-- Adds Error Prone and NullAway to the compilation of the main code. -->
       <id>analysis</id>
       <properties>
-        <!-- Warnings fail the build (failOnWarning), so the default severities suffice. -->
+        <!-- With this, the default severities suffice. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <error-prone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone>
       </properties>
       <build>

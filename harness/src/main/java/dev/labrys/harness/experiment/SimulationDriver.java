@@ -31,6 +31,7 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
   public Optional<String> version() {
     try {
       return plan.tested().simulatesBinaries(plan.deployment())
+              && !plan.tested().fallsBackToStub()
               && system() instanceof BinarySystem binaries
           ? Optional.of(binaries.version())
           : workspace.version(plan.tested(), plan.settings());

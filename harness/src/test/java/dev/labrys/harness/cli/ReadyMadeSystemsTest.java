@@ -15,7 +15,9 @@ import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.simulator.Trace;
+import dev.labrys.simulator.jvm.JvmRuntime;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +84,23 @@ final class ReadyMadeSystemsTest {
     List<Trace.Line> first = traceOfValidRun(experiment);
 
     assertThat(traceOfValidRun(experiment)).isEqualTo(first);
+  }
+
+  /// This is how it runs on a JDK that cannot be patched.
+  @ParameterizedTest
+  @ValueSource(strings = {"ratis", "zookeeper", "jraft", "jgroups-raft"})
+  @Timeout(600)
+  void javaServerRunsOnTheStub(String system) throws IOException {
+    Files.writeString(
+        folder.resolve("stub.yaml"),
+        "{extends: %s, driver: binary, environment: {JDK_JAVA_OPTIONS: %s}}"
+            .formatted(system, JvmRuntime.SIMULATED_OPTION));
+    String command =
+        "run stub.yaml --deploy simulation --nodes 3 --faults none --workload register --time 5s";
+
+    CommandLineResult run = CommandLineResult.in(folder, command.split(" "));
+
+    assertThat(run.exitCode()).as("%s", run).isZero();
   }
 
   private static List<Trace.Line> traceOfValidRun(Experiment experiment) throws IOException {

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 ///
 /// @param folder has the patches of the JDK, and the classes of the host
 public record JvmRuntime(Path folder) {
+  /// Tells a server to replace the parts that cannot be simulated.
+  public static final String SIMULATED_OPTION = "-Dlabrys.simulated=true";
+
   private static final int JDK = 25;
   private static final String BASE = "java.base";
   private static final String HOST = "host";
@@ -67,7 +70,7 @@ public record JvmRuntime(Path folder) {
           "-Duser.home=/simulated/tmp",
           "-Djava.io.tmpdir=/simulated/tmp",
           "-Duser.name=node",
-          "-Dlabrys.simulated=true");
+          SIMULATED_OPTION);
 
   /// Returns why programs can't be simulated on this machine; empty if they can.
   public static Optional<String> obstacle() {

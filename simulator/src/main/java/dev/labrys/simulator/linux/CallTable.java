@@ -31,8 +31,8 @@ final class CallTable {
         _ -> -Errno.ENOSYS.number());
     // Most programs have a fallback for these, because older kernels and sandboxes lack them.
     refuse(
-        "io_uring_setup copy_file_range openat2 sendmmsg preadv2 pwritev2 landlock_create_ruleset"
-            + " seccomp bpf perf_event_open userfaultfd memfd_create",
+        "io_uring_setup copy_file_range openat2 recvmmsg sendmmsg preadv2 pwritev2"
+            + " landlock_create_ruleset seccomp bpf perf_event_open userfaultfd memfd_create",
         Errno.ENOSYS);
     refuse("sendfile splice", Errno.EINVAL);
     refuse(

@@ -138,7 +138,8 @@ final class TransferCalls {
       case FIONBIO -> description.setBlocking(call.get(call.word(2), Integer.BYTES).getInt() == 0);
       case FIOCLEX, FIONCLEX ->
           call.process.descriptors.closesOnExec.set(call.integer(0), call.integer(1) == FIOCLEX);
-      default -> throw new SystemError(Errno.ENOTTY);
+      case Interfaces.SIOCGIFCONF -> Interfaces.list(call);
+      default -> Interfaces.describe(call);
     }
   }
 }

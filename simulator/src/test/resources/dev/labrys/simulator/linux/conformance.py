@@ -182,6 +182,17 @@ def datagrams_keep_their_bounds():
 
 
 @case
+def first_interface_is_loopback():
+    siocgifconf, siocgifflags, up_and_loopback = 0x8912, 0x8913, 0x9
+    entry = ctypes.create_string_buffer(40)
+    with socket.socket(type=socket.SOCK_DGRAM) as probe:
+        reply = fcntl.ioctl(probe, siocgifconf, struct.pack("iP", 40, ctypes.addressof(entry)))
+        assert struct.unpack("iP", reply)[0] == 40
+        assert (entry.value, socket.inet_ntoa(entry.raw[20:24])) == (b"lo", "127.0.0.1")
+        assert fcntl.ioctl(probe, siocgifflags, entry.raw)[16] & up_and_loopback == up_and_loopback
+
+
+@case
 def unix_sockets_leave_a_file():
     with socket.socket(socket.AF_UNIX) as listener, socket.socket(socket.AF_UNIX) as client:
         listener.bind("s")

@@ -90,7 +90,7 @@ record Recipe(
   boolean simulatesBinaries() {
     return switch (driver) {
       case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty();
-      case JVM -> !simulatesJava();
+      case JVM -> fallsBackToStub();
       case ADAPTER, BUILT_IN -> false;
     };
   }
@@ -98,6 +98,10 @@ record Recipe(
   /// Returns whether the nodes run on the patched JDK.
   boolean simulatesJava() {
     return driver == Driver.JVM && JvmRuntime.obstacle().isEmpty();
+  }
+
+  boolean fallsBackToStub() {
+    return driver == Driver.JVM && !simulatesJava();
   }
 
   /// Returns whether the commands, the environment or the files of a node have a placeholder.

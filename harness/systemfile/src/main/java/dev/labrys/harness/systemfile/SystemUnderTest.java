@@ -172,7 +172,7 @@ public record SystemUnderTest(
 
   /// Returns whether the system asks for the patched JDK, which this machine cannot provide.
   public boolean fallsBackToStub() {
-    return recipe.driver() == Recipe.Driver.JVM && !recipe.simulatesJava();
+    return recipe.fallsBackToStub();
   }
 
   /// Returns whether all nodes must use the same IP address to reach a given node. This rules out
@@ -265,7 +265,7 @@ public record SystemUnderTest(
           "excluded from hunts and default faults, because %s does not tolerate them: %s"
               .formatted(name, hazards));
     }
-    if (deployment == Deployment.SIMULATION && recipe.simulatesJava()) {
+    if (simulatesServers(deployment)) {
       recipe
           .replaced()
           .forEach(part -> sentences.add("replaced in simulation, and so not tested: " + part));
