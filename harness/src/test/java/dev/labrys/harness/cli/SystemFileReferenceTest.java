@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.systemfile.Field;
+import dev.labrys.harness.systemfile.FieldType;
 import dev.labrys.harness.systemfile.Placeholder;
 import java.io.IOException;
 import java.util.Locale;

@@ -97,12 +97,12 @@ final class Api {
   }
 
   private ApiResponse create(String body) throws ApiException, IOException {
-    Proxy.Config config = config(Json.object(body), "");
+    Proxy.Config config = config(Json.parseObject(body), "");
     return ApiResponse.json(201, ResponseJson.proxy(proxies.create(config)));
   }
 
   /// @param location identifies the list element in error messages; empty for a single proxy
-  private static Proxy.Config config(Json.Fields fields, String location) throws ApiException {
+  private static Proxy.Config config(Json fields, String location) throws ApiException {
     String name = fields.text("name").orElse("");
     String listen = fields.text("listen").orElse("");
     String upstream = fields.text("upstream").orElse("");
@@ -120,7 +120,7 @@ final class Api {
     List<Proxy> created = new ArrayList<>();
     try {
       List<Proxy.Config> all = new ArrayList<>();
-      for (Json.Fields fields : Json.objects(body)) {
+      for (Json fields : Json.parseObjects(body)) {
         all.add(config(fields, " at proxy " + (all.size() + 1)));
       }
       proxies.populate(all, created);
@@ -133,7 +133,7 @@ final class Api {
   }
 
   private ApiResponse update(Proxy proxy, String body) throws ApiException, IOException {
-    Json.Fields fields = Json.object(body);
+    Json fields = Json.parseObject(body);
     proxies.update(
         proxy,
         new Proxies.Change(fields.text("listen"), fields.text("upstream"), fields.bool("enabled")));
@@ -151,14 +151,14 @@ final class Api {
   }
 
   private ApiResponse addToxic(Proxy proxy, String body) throws ApiException, IOException {
-    Toxic toxic = ToxicRequest.parseCreate(Json.object(body), proxy);
+    Toxic toxic = ToxicRequest.parseCreate(Json.parseObject(body), proxy);
     proxies.add(proxy, toxic);
     return ApiResponse.json(200, ResponseJson.toxic(toxic));
   }
 
   private ApiResponse updateToxic(Proxy proxy, Toxic toxic, String body)
       throws ApiException, IOException {
-    Toxic updated = ToxicRequest.parseUpdate(Json.object(body), toxic);
+    Toxic updated = ToxicRequest.parseUpdate(Json.parseObject(body), toxic);
     proxy.update(updated);
     return ApiResponse.json(200, ResponseJson.toxic(updated));
   }

@@ -1,142 +1,87 @@
 package dev.labrys.nemesis.toxiproxy;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.labrys.nemesis.toxiproxy.internal.ApiException;
 import dev.labrys.nemesis.toxiproxy.toxic.Toxic;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 
 /// Serializes API responses as JSON.
 final class ResponseJson {
-  private static final JsonFactory FACTORY = new JsonFactory();
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private ResponseJson() {}
 
-  private interface Content {
-    void writeTo(JsonGenerator json) throws IOException;
-  }
-
-  /// Returns an object with the given fields.
-  private static String object(Content fields) {
-    return text(json -> {
-      json.writeStartObject();
-      fields.writeTo(json);
-      json.writeEndObject();
-    });
-  }
-
-  private static String text(Content content) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = FACTORY.createGenerator(text)) {
-      content.writeTo(json);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
-  }
-
   static String proxy(Proxy proxy) {
-    return text(json -> write(proxy, json));
+    return node(proxy).toString();
   }
 
   /// Returns an object with all proxies by name.
   static String proxies(Collection<Proxy> proxies) {
-    return object(json -> {
-      for (Proxy proxy : proxies) {
-        json.writeFieldName(proxy.name());
-        write(proxy, json);
-      }
-    });
+    ObjectNode all = NODES.objectNode();
+    proxies.forEach(proxy -> all.set(proxy.name(), node(proxy)));
+    return all.toString();
   }
 
   /// Returns the response to `/populate`, in which an empty list is `null`.
   static String populated(List<Proxy> proxies) {
-    return object(json -> writeList(proxies, json));
+    return withProxies(NODES.objectNode(), proxies);
   }
 
   /// Returns the error response to `/populate`, which lists the proxies handled before the error.
   static String populated(List<Proxy> proxies, ApiException error) {
-    return object(json -> {
-      writeError(error, json);
-      writeList(proxies, json);
-    });
+    return withProxies(node(error), proxies);
   }
 
-  private static void writeList(List<Proxy> proxies, JsonGenerator json) throws IOException {
-    json.writeFieldName("proxies");
-    if (proxies.isEmpty()) {
-      json.writeNull();
-      return;
-    }
-    json.writeStartArray();
-    for (Proxy proxy : proxies) {
-      write(proxy, json);
-    }
-    json.writeEndArray();
+  private static String withProxies(ObjectNode response, List<Proxy> proxies) {
+    ArrayNode all = NODES.arrayNode().addAll(proxies.stream().map(ResponseJson::node).toList());
+    return response.set("proxies", all.isEmpty() ? NODES.nullNode() : all).toString();
   }
 
   static String toxic(Toxic toxic) {
-    return text(json -> write(toxic, json));
+    return node(toxic).toString();
   }
 
   static String toxics(List<Toxic> toxics) {
-    return text(json -> writeAll(toxics, json));
+    return node(toxics).toString();
   }
 
   static String error(ApiException error) {
-    return object(json -> writeError(error, json));
+    return node(error).toString();
   }
 
-  private static void writeError(ApiException error, JsonGenerator json) throws IOException {
-    json.writeStringField("error", error.text());
-    json.writeNumberField("status", error.status());
+  private static ObjectNode node(ApiException error) {
+    return NODES.objectNode().put("error", error.text()).put("status", error.status());
   }
 
-  private static void write(Proxy proxy, JsonGenerator json) throws IOException {
-    json.writeStartObject();
-    json.writeStringField("name", proxy.name());
-    json.writeStringField("listen", proxy.listen());
-    json.writeStringField("upstream", proxy.upstream());
-    json.writeBooleanField("enabled", proxy.isEnabled());
-    json.writeFieldName("toxics");
-    writeAll(proxy.toxics(), json);
-    json.writeEndObject();
+  private static ObjectNode node(Proxy proxy) {
+    return NODES
+        .objectNode()
+        .put("name", proxy.name())
+        .put("listen", proxy.listen())
+        .put("upstream", proxy.upstream())
+        .put("enabled", proxy.isEnabled())
+        .set("toxics", node(proxy.toxics()));
   }
 
-  private static void writeAll(List<Toxic> toxics, JsonGenerator json) throws IOException {
-    json.writeStartArray();
-    for (Toxic toxic : toxics) {
-      write(toxic, json);
-    }
-    json.writeEndArray();
+  private static ArrayNode node(List<Toxic> toxics) {
+    return NODES.arrayNode().addAll(toxics.stream().map(ResponseJson::node).toList());
   }
 
-  private static void write(Toxic toxic, JsonGenerator json) throws IOException {
-    json.writeStartObject();
-    json.writeObjectFieldStart("attributes");
-    for (Map.Entry<String, Long> attribute : toxic.attributes().values().entrySet()) {
-      json.writeNumberField(attribute.getKey(), attribute.getValue());
-    }
-    for (Map.Entry<String, String> attribute : toxic.attributes().strings().entrySet()) {
-      json.writeStringField(attribute.getKey(), attribute.getValue());
-    }
-    json.writeEndObject();
-    json.writeStringField("name", toxic.name());
-    json.writeStringField("type", toxic.type().word());
-    json.writeStringField("stream", toxic.stream());
-    json.writeFieldName("toxicity");
-    json.writeNumber(shortest(toxic.toxicity()));
-    json.writeEndObject();
-  }
-
-  /// Formats a float as Go does: `1` rather than `1.0`, and `0.3` without rounding noise.
-  private static String shortest(float number) {
-    return new BigDecimal(Float.toString(number)).stripTrailingZeros().toPlainString();
+  private static ObjectNode node(Toxic toxic) {
+    ObjectNode json = NODES.objectNode();
+    ObjectNode attributes = json.putObject("attributes");
+    toxic.attributes().values().forEach(attributes::put);
+    toxic.attributes().strings().forEach(attributes::put);
+    // Go prints 1 rather than 1.0, and 0.3 without rounding noise.
+    BigDecimal toxicity = new BigDecimal(Float.toString(toxic.toxicity())).stripTrailingZeros();
+    return json.put("name", toxic.name())
+        .put("type", toxic.type().word())
+        .put("stream", toxic.stream())
+        .putRawValue("toxicity", new RawValue(toxicity.toPlainString()));
   }
 }

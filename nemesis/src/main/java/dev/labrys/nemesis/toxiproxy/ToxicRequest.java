@@ -14,12 +14,12 @@ final class ToxicRequest {
   private ToxicRequest() {}
 
   /// Parses a request for a new toxic.
-  static Toxic parseCreate(Json.Fields fields, Proxy proxy) throws ApiException {
+  static Toxic parseCreate(Json fields, Proxy proxy) throws ApiException {
     Optional<String> name = fields.text("name");
     String stream = fields.text("stream").orElse("downstream");
     String typeName = fields.text("type").orElse("");
     Optional<Float> toxicity = fields.real("toxicity");
-    Json.Fields attributes = fields.object("attributes");
+    Json attributes = fields.object("attributes");
     Direction direction =
         Direction.parse(stream)
             .orElseThrow(() ->
@@ -36,7 +36,7 @@ final class ToxicRequest {
   }
 
   /// Returns `toxic` with the updates in `fields`. Absent fields are left unchanged.
-  static Toxic parseUpdate(Json.Fields fields, Toxic toxic) throws ApiException {
+  static Toxic parseUpdate(Json fields, Toxic toxic) throws ApiException {
     float toxicity = fields.real("toxicity").orElse(toxic.toxicity());
     Attributes attributes = toxic.attributes().with(fields.object("attributes"));
     toxic.type().check(attributes);

@@ -2,15 +2,13 @@ package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// A digest of the contents of an image. Images with the same fingerprint are interchangeable.
 final class Fingerprint {
@@ -18,15 +16,7 @@ final class Fingerprint {
   /// The label with the fingerprint of an image.
   static final String LABEL = "dev.labrys.fingerprint";
 
-  private final MessageDigest digest;
-
-  Fingerprint() {
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
-  }
+  private final MessageDigest digest = DigestUtils.getSha256Digest();
 
   Fingerprint add(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -49,7 +39,7 @@ final class Fingerprint {
 
   private Fingerprint addContent(Path file) throws IOException {
     digest.update(ByteBuffer.allocate(Long.BYTES).putLong(Files.size(file)).flip());
-    Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    DigestUtils.updateDigest(digest, file);
     return this;
   }
 

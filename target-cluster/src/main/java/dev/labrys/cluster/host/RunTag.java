@@ -1,12 +1,9 @@
 package dev.labrys.cluster.host;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// Identifies the owner of a resource on the host.
 ///
@@ -22,8 +19,6 @@ import java.util.regex.Pattern;
 public record RunTag(String text) {
   /// The environment variable that holds the tag of a process. Its descendants inherit it.
   public static final String VARIABLE = "LABRYS_OWNER";
-
-  private static final int DIGEST_BYTES = 8;
 
   /// The place, the PID, the start time and a counter.
   private static final Pattern FORMAT =
@@ -91,13 +86,7 @@ public record RunTag(String text) {
   }
 
   private static String digest(String value) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return DigestUtils.sha256Hex(value).substring(0, 16);
   }
 
   @Override

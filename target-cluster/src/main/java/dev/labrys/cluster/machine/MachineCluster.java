@@ -16,7 +16,6 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.HttpProbe;
 import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -66,7 +65,6 @@ public abstract class MachineCluster<N extends MachineNode>
   protected static final int FIRST_PORT = 7001;
 
   private static final long POLL_MILLIS = 5;
-  private static final HttpProbe HTTP = new HttpProbe(Duration.ofSeconds(1));
 
   protected final ClusterOptions options;
   protected final Program program;
@@ -176,8 +174,7 @@ public abstract class MachineCluster<N extends MachineNode>
   private boolean isReady(NodeId node, Readiness ready) throws IOException {
     return switch (ready) {
       case Readiness.Line _ -> node(node).log().hasReadyLine();
-      case Readiness.Http(String port, String path) ->
-          HTTP.succeeds(directAddress(node, port), path);
+
       case Readiness.Port(String port) -> isListening(node, port);
     };
   }

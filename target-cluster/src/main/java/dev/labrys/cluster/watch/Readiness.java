@@ -6,9 +6,6 @@ public sealed interface Readiness {
   /// The node logs a line that contains this text.
   record Line(String text) implements Readiness {}
 
-  /// The node responds to `GET path` on the named port with status 200.
-  record Http(String port, String path) implements Readiness {}
-
   /// The node accepts connections on the named port.
   record Port(String port) implements Readiness {}
 }

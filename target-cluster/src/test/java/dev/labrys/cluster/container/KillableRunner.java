@@ -19,9 +19,7 @@ final class KillableRunner {
             TestImage.ensure(engine),
             ClusterOptions.of(Path.of(arguments[0]), 1),
             TestProgram.of(
-                RecordingServer.class,
-                "-Xmx64m",
-                new Readiness.Http(Program.CLIENT_PORT, "/starts")));
+                RecordingServer.class, "-Xmx64m", new Readiness.Port(Program.CLIENT_PORT)));
     System.out.println("RUNNING " + cluster.run());
     System.out.flush();
     if (System.in.read() >= 0) {

@@ -208,7 +208,7 @@ final class ProcessClusterTest {
     assertThat(Processes.below(folder)).isEmpty();
   }
 
-  /// A program that never answers its HTTP readiness check.
+  /// A program that never opens its port.
   private record NeverServing() implements Program {
     @Override
     public String name() {
@@ -222,8 +222,7 @@ final class ProcessClusterTest {
 
     @Override
     public Launch launch(NodeSetup site) {
-      return new Launch(
-          List.of("sleep", "1000"), new TreeMap<>(), new Readiness.Http(CLIENT_PORT, "/"));
+      return new Launch(List.of("sleep", "1000"), new TreeMap<>(), new Readiness.Port(CLIENT_PORT));
     }
   }
 

@@ -70,11 +70,6 @@ public record RunReport(
         audit);
   }
 
-  /// Returns the story of a violation, if this run has that violation.
-  public Optional<Story> story(Violation.Id id) {
-    return stories.stream().filter(story -> story.violation().id().equals(id)).findFirst();
-  }
-
   /// Returns the latencies of the load. The reads of the audit are not paced, and would distort
   /// them.
   public Latencies latencies() {

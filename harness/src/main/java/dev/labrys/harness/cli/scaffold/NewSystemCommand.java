@@ -5,8 +5,6 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -133,21 +131,11 @@ public final class NewSystemCommand implements Callable<Integer> {
 
   private static void addSingleFileServer(Scaffold scaffold, Language language, String file)
       throws IOException {
-    scaffold.add(file, resource(file));
+    String template = "templates/server/";
+    String commands = scaffold.render(template + Choice.name(language) + ".txt", Map.of());
+    scaffold.add(file, scaffold.render(template + file, Map.of()));
     scaffold.add(
         scaffold.name() + ".yaml",
-        resource("system.yaml")
-            .replace("COMMANDS", resource(Choice.name(language) + ".txt").strip())
-            .replace("NAME", scaffold.name()));
-  }
-
-  private static String resource(String file) throws IOException {
-    String path = "server/" + file;
-    try (InputStream resource = NewSystemCommand.class.getResourceAsStream(path)) {
-      if (resource == null) {
-        throw new IOException("missing resource: " + path);
-      }
-      return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-    }
+        scaffold.render(template + "system.yaml", Map.of("COMMANDS", commands)));
   }
 }

@@ -5,13 +5,6 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.harness.systemfile.Workspace;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.JarURLConnection;
-import java.net.URI;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,26 +76,22 @@ final class Scaffold {
 
   /// Adds the files of a directory of `sdk`, such as `templates/go`. Replaces `@NAME@`, and `@KEY@`
   /// for each key of `values`.
-  void addTemplate(String template, Map<String, String> values) throws IOException {
-    String path = "/sdk/" + template + "/system.yaml";
-    URL resource = Objects.requireNonNull(Scaffold.class.getResource(path), path);
-    if (resource.openConnection() instanceof JarURLConnection entry) {
-      try (FileSystem jar = FileSystems.newFileSystem(toPath(entry.getJarFileURL()))) {
-        addSiblings(jar.getPath(path), values);
+  void addTemplate(String name, Map<String, String> values) throws IOException {
+    Path template = Workspace.sdkSources().resolve(name);
+    try (Stream<Path> paths = Files.walk(template)) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
+        String text = fill(Files.readString(file), values);
+        // The suffix hides an incomplete manifest from the tools that scan this repository.
+        String path = template.relativize(file).toString().replaceFirst("\\.in$", "");
+        add(file.endsWith("system.yaml") ? name() + ".yaml" : path, text.stripTrailing() + "\n");
       }
-    } else {
-      addSiblings(toPath(resource), values);
     }
   }
 
   /// Returns one file of `sdk`, with the replacements of [#addTemplate]. A key on a line of its own
   /// stands for any number of lines with its indentation.
   String render(String file, Map<String, String> values) throws IOException {
-    String text;
-    try (InputStream resource = Scaffold.class.getResourceAsStream("/sdk/" + file)) {
-      text =
-          new String(Objects.requireNonNull(resource, file).readAllBytes(), StandardCharsets.UTF_8);
-    }
+    String text = Files.readString(Workspace.sdkSources().resolve(file));
     return fill(
         BLOCK
             .matcher(text)
@@ -119,22 +108,6 @@ final class Scaffold {
       text = text.replace("@" + value.getKey() + "@", value.getValue());
     }
     return text;
-  }
-
-  private static Path toPath(URL file) {
-    return Path.of(URI.create(file.toString()));
-  }
-
-  private void addSiblings(Path systemFile, Map<String, String> values) throws IOException {
-    Path template = Objects.requireNonNull(systemFile.getParent());
-    try (Stream<Path> paths = Files.walk(template)) {
-      for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        String text = fill(Files.readString(file), values);
-        // The suffix hides an incomplete manifest from the tools that scan this repository.
-        String name = template.relativize(file).toString().replaceFirst("\\.in$", "");
-        add(file.equals(systemFile) ? name() + ".yaml" : name, text.stripTrailing() + "\n");
-      }
-    }
   }
 
   /// Writes the files, and prints their names and the notes.

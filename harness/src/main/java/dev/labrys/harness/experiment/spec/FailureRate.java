@@ -10,10 +10,6 @@ public record FailureRate(int failed, int runs) {
     }
   }
 
-  public FailureRate plus(FailureRate other) {
-    return new FailureRate(failed + other.failed, runs + other.runs);
-  }
-
   /// Returns the probability that at least one of `count` further runs fails.
   ///
   /// The true rate is taken to follow Beta(failed, passed + 1), the distribution behind the lower

@@ -170,11 +170,6 @@ public record RunFolder(Path path) {
     return path.resolve("source-lines.json");
   }
 
-  /// Returns the version or image of the tested system; empty if it is unknown.
-  public String readVersion() throws IOException {
-    return ExperimentFile.read(experiment()).versions().system();
-  }
-
   /// The record of the run.
   public RunFiles files() {
     return RunFiles.in(path);

@@ -26,13 +26,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +41,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.apache.commons.codec.digest.DigestUtils;
 
 /// A system file's `start` command and gateway on the simulated Linux.
 ///
@@ -179,19 +177,8 @@ record SimulatedBinaries(
         .or(launcher::installedNumber)
         .ifPresent(parts::add);
     for (Path program : programs) {
-      try {
-        parts.add(
-            "%s sha256:%s"
-                .formatted(
-                    program.getFileName(),
-                    HexFormat.of()
-                        .formatHex(
-                            MessageDigest.getInstance("SHA-256")
-                                .digest(Files.readAllBytes(program)))
-                        .substring(0, HASH_DIGITS)));
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException(e);
-      }
+      String hash = DigestUtils.sha256Hex(Files.readAllBytes(program));
+      parts.add("%s sha256:%s".formatted(program.getFileName(), hash.substring(0, HASH_DIGITS)));
     }
     return String.join(", ", parts);
   }

@@ -173,6 +173,11 @@ public final class Workspace implements AutoCloseable {
     return recipe.simulate().orElseThrow().fill(builds.get(recipe, tests.settings().defaults()));
   }
 
+  /// Returns a copy of the folder `sdk` of a checkout.
+  public static Path sdkSources() throws IOException {
+    return Builds.sources().resolve("sdk");
+  }
+
   /// Copies the SDK that a system needs into its project, as each build does. Returns the directory
   /// of the copy, or empty if it needs none.
   public static Optional<Path> vendorSdk(SystemUnderTest system) throws IOException {

@@ -56,11 +56,7 @@ final class GoCodeTest {
 
   @Test
   void checksServerTemplate() throws Exception {
-    run(
-        ROOT,
-        "go",
-        "vet",
-        "harness/src/main/resources/dev/labrys/harness/cli/scaffold/server/node.go");
+    run(ROOT, "go", "vet", "sdk/templates/server/node.go");
   }
 
   /// Needs the patched runtime, whose overlay the build of a lab writes.

@@ -47,7 +47,7 @@ public record Attributes(Map<String, Long> values, Map<String, String> strings) 
   /// Returns a copy with the values in `overrides`, ignoring unknown names.
   ///
   /// @throws ApiException if a value has the wrong type
-  public Attributes with(Json.Fields overrides) throws ApiException {
+  public Attributes with(Json overrides) throws ApiException {
     Map<String, Long> merged = new LinkedHashMap<>(values);
     for (String name : values.keySet()) {
       overrides.integer(name).ifPresent(value -> merged.put(name, value));

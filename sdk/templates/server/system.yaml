@@ -1,10 +1,10 @@
-# Describes a system for Labrys. Test it with: labrys run NAME/NAME.yaml --nodes 3
+# Describes a system for Labrys. Test it with: labrys run @NAME@/@NAME@.yaml --nodes 3
 # docs/reference/system-file.md in Labrys describes all fields.
-name: NAME
+name: @NAME@
 
 # The commands that build and start a node. Labrys replaces the placeholders in braces. Use {others}
 # or {all} for the addresses of the peers, and {peer} for the address to listen on for them.
-COMMANDS
+@COMMANDS@
 
 # The maximum election timeout of your implementation.
 election-timeout: 500ms
