@@ -9,12 +9,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that each benchmark command measures and stores its results.
 @Timeout(120)
+@Tag("night-random")
 final class BenchTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

@@ -8,6 +8,7 @@ import dev.labrys.harness.experiment.SimulatedRun;
 import dev.labrys.harness.experiment.spec.Experiment;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ final class ClientHarmTest {
   /// The run ends at the first early commit, long before any fault.
   @ParameterizedTest
   @CsvSource({"none, clients see no violation", "'isolate:target=leader', clients are harmed"})
+  @Tag("night-random")
   void tellsWhatHappensAfterTheViolation(String faults, String expected) throws IOException {
     Experiment run = Samples.small("register", faults, 1, "mutant=commit-without-majority");
     Violation violation = SimulatedRun.inMemory(run, Samples.DRIVERS).violations().getFirst();

@@ -111,6 +111,7 @@ final class ShrinkerTest {
   }
 
   @Test
+  @Tag("night-random")
   void keepsASettingThatAnotherOneRequires() throws IOException {
     Experiment base = stale(Deployment.SIMULATION);
     Experiment failing =

@@ -138,6 +138,7 @@ final class UnorderedEventsTest {
   }
 
   @Test
+  @Tag("night-random")
   void correctRaftViolatesNothingInAnyOrder() throws IOException {
     assertThat(violations(Integer.getInteger("runs", Boolean.getBoolean("test.full") ? 60 : 12)))
         .isEmpty();

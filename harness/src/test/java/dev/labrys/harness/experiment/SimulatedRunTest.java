@@ -90,6 +90,7 @@ final class SimulatedRunTest {
 
   @ParameterizedTest
   @ValueSource(longs = {71, 72})
+  @Tag("night-random")
   void toleratesMessageLoss(long seed) throws IOException {
     RunReport report =
         run(Samples.small("mixed", "unreliable,kill,unreliable:target=all,drop=40%", seed));
@@ -138,6 +139,7 @@ final class SimulatedRunTest {
   }
 
   @Test
+  @Tag("night-random")
   void nodesThatAreRemovedAtTimeZeroJoinLater() throws IOException {
     Experiment experiment = scripted("0s..2s remove:target=n1+n2+n4+n5");
     RunFolder made = make(experiment);
@@ -170,6 +172,7 @@ final class SimulatedRunTest {
   }
 
   @Test
+  @Tag("night-random")
   void storyNamesNodesThatAreNotInitialVoters() throws IOException {
     RunReport report =
         run(scripted("0s..2s remove:target=n4+n5\n4s..8s isolate:target=leader", "reads=local"));

@@ -32,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ final class VersionedWorkloadsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"revision", "watch"})
+  @Tag("night-random")
   void correctStoreIsValid(String workload) {
     assertThat(results(workload, VersionedStore.Bug.NONE))
         .hasSize(SEEDS)

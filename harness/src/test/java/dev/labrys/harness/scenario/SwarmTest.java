@@ -28,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -253,6 +254,7 @@ final class SwarmTest {
   }
 
   @Test
+  @Tag("night-random")
   void runsOnARunningClusterStayWithinTheLimitsOfItsFile() {
     Swarm swarm = running("allow-faults: staging");
 

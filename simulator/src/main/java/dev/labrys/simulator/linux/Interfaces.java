@@ -21,14 +21,13 @@ final class Interfaces {
   private Interfaces() {}
 
   static void list(Call call) throws SystemError {
-    ByteBuffer all = Call.struct(2 * IFREQ_BYTES);
+    byte[] all = new byte[2 * IFREQ_BYTES];
     put(all, 0, "lo", new byte[] {127, 0, 0, 1});
     put(all, IFREQ_BYTES, "eth0", Network.address(call.machine.number()).getAddress());
     ByteBuffer request = call.get(call.word(2), 2 * Long.BYTES);
     long buffer = request.getLong(Long.BYTES);
     int capacity = request.getInt(0) / IFREQ_BYTES * IFREQ_BYTES;
-    call.putInt(
-        call.word(2), buffer == 0 ? all.limit() : call.putBytes(buffer, capacity, all.array()));
+    call.putInt(call.word(2), buffer == 0 ? all.length : call.putBytes(buffer, capacity, all));
   }
 
   static void describe(Call call) throws SystemError {
@@ -46,9 +45,10 @@ final class Interfaces {
     return call.string(call.word(2)).equals("lo");
   }
 
-  private static void put(ByteBuffer list, int offset, String name, byte[] ip) {
-    list.put(offset, name.getBytes(StandardCharsets.US_ASCII))
-        .put(offset + NAME_BYTES, address(ip).array());
+  private static void put(byte[] list, int offset, String name, byte[] ip) {
+    ByteBuffer.wrap(list)
+        .put(offset, name.getBytes(StandardCharsets.US_ASCII))
+        .put(offset + NAME_BYTES, address(ip), 0, Long.BYTES);
   }
 
   private static ByteBuffer address(byte[] ip) {

@@ -82,40 +82,12 @@ enum RaftOption {
         return option;
       }
     }
-    String suggestions =
-        Arrays.stream(values())
-            .map(RaftOption::key)
-            .filter(known -> isSimilar(key, known))
-            .collect(Collectors.joining(" or "));
+
     throw new IllegalArgumentException(
-        "unknown option '%s'%s Valid options: %s"
+        "unknown option '%s'. Valid options: %s"
             .formatted(
                 key,
-                suggestions.isEmpty() ? "." : "; did you mean " + suggestions + "?",
                 Arrays.stream(values()).map(RaftOption::key).collect(Collectors.joining(", "))));
-  }
-
-  private static boolean isSimilar(String key, String known) {
-    String normalized = key.toLowerCase(Locale.ROOT).replace('_', '-');
-    boolean isSubstring =
-        normalized.length() > 2 && (known.contains(normalized) || normalized.contains(known));
-    return isSubstring || editDistance(normalized, known) <= 2;
-  }
-
-  /// Returns the Levenshtein distance between two strings.
-  private static int editDistance(String first, String second) {
-    int[] row = new int[second.length() + 1];
-    Arrays.setAll(row, column -> column);
-    for (int line = 1; line <= first.length(); line++) {
-      int diagonal = row[0];
-      row[0] = line;
-      for (int column = 1; column <= second.length(); column++) {
-        int substitution = diagonal + (first.charAt(line - 1) == second.charAt(column - 1) ? 0 : 1);
-        diagonal = row[column];
-        row[column] = Math.min(substitution, 1 + Math.min(row[column - 1], diagonal));
-      }
-    }
-    return row[second.length()];
   }
 
   String key() {

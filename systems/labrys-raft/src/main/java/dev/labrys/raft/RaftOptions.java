@@ -232,12 +232,6 @@ public record RaftOptions(
     return String.join(" ", keyValues());
   }
 
-  /// Returns whether a cluster with these options may lose acknowledged writes or return stale
-  /// reads.
-  public boolean isUnsafe() {
-    return reads == Reads.LOCAL || fsync == Fsync.NEVER;
-  }
-
   /// Returns warnings about risky options, each a sentence that names the option.
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();

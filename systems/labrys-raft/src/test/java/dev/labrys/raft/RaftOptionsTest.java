@@ -15,7 +15,6 @@ final class RaftOptionsTest {
 
   @Test
   void defaultsAreSane() {
-    assertThat(RaftOptions.DEFAULTS.isUnsafe()).isFalse();
     assertThat(RaftOptions.DEFAULTS.warnings()).isEmpty();
     assertThat(RaftOptions.parse(List.of())).isEqualTo(RaftOptions.DEFAULTS);
   }
@@ -108,10 +107,6 @@ final class RaftOptionsTest {
         "pre-vote=yes | invalid value pre-vote=yes; expected false or true",
         "reads=stale | invalid value reads=stale; expected index, lease, log or local",
         "fsync | 'fsync' must have the form key=value, for example heartbeat=100ms",
-        "heart-beat=1s | unknown option 'heart-beat'; did you mean heartbeat? Valid options: heart",
-        "no_op=false | unknown option 'no_op'; did you mean no-op? Valid options: heartbeat, elect",
-        "prevote=true | did you mean pre-vote?",
-        "election=1s | did you mean election-min or election-max?",
         "x=1 | unknown option 'x'. Valid options: heartbeat, election-min, election-max, pre-vote",
       })
   void invalidOptionsAreExplained(String keyValue, String message) {
@@ -145,7 +140,6 @@ final class RaftOptionsTest {
   void unsafeOptionsProduceWarnings(String keyValue) {
     RaftOptions options = RaftOptions.parse(List.of(keyValue));
 
-    assertThat(options.isUnsafe()).isTrue();
     assertThat(options.warnings()).singleElement().asString().startsWith(keyValue + " is unsafe");
   }
 
@@ -158,7 +152,6 @@ final class RaftOptionsTest {
   void riskyOptionsProduceWarnings(String keyValues, String warning) {
     RaftOptions options = RaftOptions.parse(List.of(keyValues.split(" ", -1)));
 
-    assertThat(options.isUnsafe()).isFalse();
     assertThat(options.warnings()).singleElement().asString().startsWith(warning);
   }
 }

@@ -33,22 +33,6 @@ public record Tls(
   private static final String VARIABLE = "LABRYS_TLS";
   private static final int TIMEOUT_MILLIS = 3_000;
 
-  /// Returns the settings that Labrys has passed to this process, if it is a gateway for a cluster
-  /// with TLS.
-  public static Optional<Tls> fromEnvironment() {
-    return variable("")
-        .map(_ ->
-            new Tls(
-                variable("_CA").map(Path::of),
-                variable("_CERT").map(Path::of),
-                variable("_KEY").map(Path::of),
-                variable("_SERVER_NAME")));
-  }
-
-  private static Optional<String> variable(String suffix) {
-    return Optional.ofNullable(System.getenv(VARIABLE + suffix));
-  }
-
   void export(Map<String, String> environment) {
     environment.put(VARIABLE, "true");
     ca.ifPresent(file -> environment.put(VARIABLE + "_CA", file.toString()));

@@ -32,6 +32,7 @@ public final class ProcessGuard {
   /// gives the group ten seconds to exit.
   private static final String GUARD_SCRIPT =
       """
+      trap '' HUP TERM
       read -r word
       tenths=0
       while [ "$word" = later ] && [ $((tenths += 1)) -le 100 ]; do

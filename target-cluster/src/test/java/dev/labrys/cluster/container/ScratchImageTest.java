@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests how the dependencies of a JDK native library are resolved after it is copied. Runs only on
 /// Linux.
 @Timeout(60)
+@Tag("night-clusters")
 final class ScratchImageTest {
   private static final String IMAGE = "localhost/scratch";
   private static final Path LIBRARIES = Path.of(System.getProperty("java.home"), "lib");

@@ -29,6 +29,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +159,7 @@ final class ReplayCommandTest {
   }
 
   @Test
+  @Tag("night-random")
   void shrunkRunPassesOnlyTogetherWithItsOriginal() throws IOException {
     labrys(
         "hunt --set mutant=applies-twice --nodes 3 --scenario failover --runs 4 --seed 1"
@@ -222,6 +224,7 @@ final class ReplayCommandTest {
   }
 
   @Test
+  @Tag("night-random")
   void saysWhereAReplayDiverges() throws IOException {
     labrys(RUN + "--faults none");
     String replay = "replay a/" + only("a").name() + " --trace";

@@ -26,7 +26,6 @@ import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
-import dev.labrys.simulator.jvm.JvmRuntime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -174,20 +173,13 @@ final class DescribedProgram
     values();
     Map<String, List<String>> placeholders = placeholders(setup);
     setups.put(setup.node(), setup);
-    Map<String, String> variables =
-        new HashMap<>(
-            file.addresses() == Recipe.Addresses.HTTP_PROXY
-                ? proxies.environment(setup)
-                : Map.of());
-    if (file.fallsBackToStub() && system.deployment() == Deployment.SIMULATION) {
-      variables.put("JDK_JAVA_OPTIONS", JvmRuntime.SIMULATED_OPTION);
-    }
+
     return launcher.launch(
         placeholders,
         rejoined.containsKey(setup.node())
             ? file.admin().rejoin().orElseThrow().fill(placeholders)
             : List.of(),
-        variables);
+        file.addresses() == Recipe.Addresses.HTTP_PROXY ? proxies.environment(setup) : Map.of());
   }
 
   private Map<String, List<String>> placeholders(NodeSetup setup) {

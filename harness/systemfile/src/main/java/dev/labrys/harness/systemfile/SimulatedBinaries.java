@@ -19,6 +19,7 @@ import dev.labrys.simulator.api.NotSimulatedException;
 import dev.labrys.simulator.binary.BinaryCluster;
 import dev.labrys.simulator.binary.BinaryNodes;
 import dev.labrys.simulator.binary.BinarySystem;
+import dev.labrys.simulator.jvm.JvmRuntime;
 import dev.labrys.simulator.linux.Installation;
 import dev.labrys.simulator.os.file.Durability;
 import dev.labrys.simulator.os.file.Volume;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,21 +115,17 @@ record SimulatedBinaries(
                 Stream.of("/usr/local/bin", "/usr/bin", "/bin"))
             .distinct()
             .collect(Collectors.joining(":"));
+    Map<String, String> environment =
+        new HashMap<>(Map.of("PATH", path, "HOME", temporary, "TMPDIR", temporary, "TZ", "UTC"));
+    environment.put("PYTHONDONTWRITEBYTECODE", "1");
+    if (system.fallsBackToStub()) {
+      environment.put("JDK_JAVA_OPTIONS", JvmRuntime.SIMULATED_OPTION);
+    }
     return new BinaryNodes(
         new BinaryNodes.Platform(
             traits().installation,
             Durability.valueOf(chosen.options().text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT)),
-            Map.of(
-                "PATH",
-                path,
-                "HOME",
-                temporary,
-                "TMPDIR",
-                temporary,
-                "TZ",
-                "UTC",
-                "PYTHONDONTWRITEBYTECODE",
-                "1"),
+            environment,
             system.recipe().simulatedFiles().entrySet().stream()
                 .collect(
                     Collectors.toMap(

@@ -7,7 +7,6 @@ import dev.labrys.history.record.Milestone;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
-import dev.labrys.history.record.node.Situation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -103,10 +102,6 @@ public record Coverage(
         .filter(snapshot -> snapshot.index() > 0)
         .distinct()
         .count();
-  }
-
-  public long count(Situation situation) {
-    return situations.getOrDefault(situation.toString(), 0L);
   }
 
   public Coverage plus(Coverage other) {
