@@ -7,6 +7,7 @@ import dev.labrys.history.Seed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -312,6 +313,7 @@ final class PlanTest {
   }
 
   @Test
+  @Tag("gate")
   void acceptsLongFilesAndRejectsDeepNesting() {
     String steps =
         String.join(

@@ -100,6 +100,8 @@ final class CampaignTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "duplicates-messages", "decrements-next-index"})
+  @Tag("gate")
+  @Tag("night-random")
   void reportsNoViolationForCorrectRaft(String mutant) throws Exception {
     Tally result =
         hunt(
@@ -114,6 +116,7 @@ final class CampaignTest {
   }
 
   @Test
+  @Tag("gate")
   void errorOfTheHarnessEndsAnEndlessCampaignWithoutAPass() throws IOException {
     PlannedRun broken =
         new PlannedRun(
@@ -202,6 +205,7 @@ final class CampaignTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("gate")
   void resultIsIndependentOfParallelism(boolean failFast) throws Exception {
     Swarm swarm = swarm("mutant=no-fsync");
 
@@ -264,6 +268,7 @@ final class CampaignTest {
   }
 
   @Test
+  @Tag("gate")
   void onlyTheFirstRepetitionOfAViolationIsKept() throws Exception {
     Swarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();

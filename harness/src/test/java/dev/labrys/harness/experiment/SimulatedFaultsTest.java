@@ -11,11 +11,13 @@ import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The faults that exist only in simulation.
+@Tag("gate")
 final class SimulatedFaultsTest {
   private static final String FAILOVER = "1s..1500ms kill:target=leader\n";
 

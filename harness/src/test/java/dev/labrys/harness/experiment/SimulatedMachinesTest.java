@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests complete simulated runs with clock, disk and file faults.
+@Tag("gate")
 final class SimulatedMachinesTest {
   private static final String ALL = "timer-drift,corrupt,disk,power-loss,kill";
 
@@ -91,7 +92,6 @@ final class SimulatedMachinesTest {
     "lease,-0.1%,50%,INVALID",
     "index,-50%,50%,VALID"
   })
-  @Tag("night-random")
   void leasesTolerateOnlyBoundedClockDrift(
       String reads, String leader, String followers, Status status) throws IOException {
     String plan =

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Hunts draw only what a system tolerates, and what can fire.
+@Tag("gate")
 final class SwarmTest {
   private static Swarm swarm(String system) {
     return new Swarm(
@@ -254,7 +255,6 @@ final class SwarmTest {
   }
 
   @Test
-  @Tag("night-random")
   void runsOnARunningClusterStayWithinTheLimitsOfItsFile() {
     Swarm swarm = running("allow-faults: staging");
 

@@ -21,11 +21,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests the requests to a server whose toxics temporarily cannot be updated.
 @Timeout(120)
+@Tag("gate")
 final class PermanentToxicsTest {
   private static final Optional<LinkState> HELD = Optional.of(LinkState.Blocked.HELD);
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -148,6 +149,7 @@ final class RunPageTest {
   }
 
   @Test
+  @Tag("gate")
   void downsamplesPointsAndLogsOfLargeRun() throws IOException {
     String page = page(RunReports.large(100_000, 150_000));
 

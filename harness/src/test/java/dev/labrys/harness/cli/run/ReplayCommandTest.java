@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
+@Tag("gate")
 final class ReplayCommandTest {
   private static final String RUN =
       "run --deploy simulation -s 1 -w register -t 20s -c 5 -r 50 -o a ";
@@ -159,7 +160,6 @@ final class ReplayCommandTest {
   }
 
   @Test
-  @Tag("night-random")
   void shrunkRunPassesOnlyTogetherWithItsOriginal() throws IOException {
     labrys(
         "hunt --set mutant=applies-twice --nodes 3 --scenario failover --runs 4 --seed 1"
@@ -224,7 +224,6 @@ final class ReplayCommandTest {
   }
 
   @Test
-  @Tag("night-random")
   void saysWhereAReplayDiverges() throws IOException {
     labrys(RUN + "--faults none");
     String replay = "replay a/" + only("a").name() + " --trace";

@@ -14,11 +14,13 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the toxics that Toxiproxy lacks, and the cases in which this server avoids its bugs.
+@Tag("gate")
 final class ExtraToxicsTest {
   private static final int MIB = 1 << 20;
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests message toxics deterministically, with a manual clock.
@@ -185,6 +186,7 @@ final class MessagesTest {
   }
 
   @Test
+  @Tag("gate")
   void blocksSenderIfTooManyMessagesAreDelayed() {
     Messages messages = messages("lines", "delay", 1_000);
     String line = "x".repeat(1 << 20) + "\n";
