@@ -9,8 +9,8 @@ build:
   - "{labrys-simulator}/goroutines/build.sh"
   - adapter
   - "{here}"
-driver: adapter
   # The packages whose goroutines Labrys may delay, such as example.com/raft/...@PACKAGES@
+driver: adapter
 simulate: ["{build}/tool"]
 # A panic in these functions is an error of the adapter. Any other is a bug in the library.
 adapter-functions: 'main\.(?!fatal\()'
