@@ -81,7 +81,7 @@ public record CampaignOutcome(Status status, List<String> reasons) {
     if (2 * valid >= runs) {
       return PASS;
     }
-    RunOutcome usual =
+    RunOutcome mostFrequent =
         Stream.of(RunOutcome.values())
             .filter(outcome -> outcome != RunOutcome.VALID)
             .max(Comparator.comparingLong(tally::runs))
@@ -93,12 +93,12 @@ public record CampaignOutcome(Status status, List<String> reasons) {
             "at least half of the runs must be valid, not %,d of %,d%s",
             valid,
             runs,
-            usual == RunOutcome.KNOWN ? "; a run with a known finding is not valid" : ""));
+            mostFrequent == RunOutcome.KNOWN ? "; a run with a known finding is not valid" : ""));
     tally.undecided().stream()
-        .filter(each -> each.outcome() == usual)
+        .filter(each -> each.outcome() == mostFrequent)
         .findFirst()
         .ifPresent(each -> reasons.add(each.describe()));
-    return new CampaignOutcome(usual.status(), reasons);
+    return new CampaignOutcome(mostFrequent.status(), reasons);
   }
 
   private static CampaignOutcome evidence(Tally tally) {

@@ -106,7 +106,7 @@ final class CampaignTest {
     Tally result =
         hunt(
             mutant.isEmpty() ? swarm() : swarm("mutant=" + mutant),
-            IS_STRESS_TEST ? 10_000 : Tier.cases(60),
+            IS_STRESS_TEST ? 10_000 : Math.max(20, Tier.cases(60)),
             2,
             false);
 
@@ -142,10 +142,10 @@ final class CampaignTest {
             Budget.until(Deadline.none()).limitedTo(2));
     RunId last = new RunId(3, "mixed", false);
 
-    Tally usual = finished.plus(campaign.cutShort(last, TimeUnit.SECONDS.toNanos(1)).tally());
+    Tally brief = finished.plus(campaign.cutShort(last, TimeUnit.SECONDS.toNanos(1)).tally());
     Tally stuck = finished.plus(campaign.cutShort(last, TimeUnit.HOURS.toNanos(1)).tally());
 
-    assertThat(CampaignOutcome.of(Goal.CORRECT, usual)).isEqualTo(CampaignOutcome.PASS);
+    assertThat(CampaignOutcome.of(Goal.CORRECT, brief)).isEqualTo(CampaignOutcome.PASS);
     assertThat(CampaignOutcome.of(Goal.CORRECT, stuck).status()).isEqualTo(Status.INCONCLUSIVE);
   }
 

@@ -43,7 +43,7 @@ final class ProcessLeftoversTest {
     Process orphan = start(GONE.text(), "echo; read _");
     Process used = start(RunTag.next().text(), "echo; read _");
     Process remote = start(ELSEWHERE.text(), "echo; read _");
-    Process foreign = start("somebody", "echo; read _");
+    Process foreign = start("malformed", "echo; read _");
 
     assertThat(new ProcessLeftovers().find(CleanupScope.ALL))
         .anyMatch(names(orphan))
