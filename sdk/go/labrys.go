@@ -149,6 +149,10 @@ func (e *Env) FsyncFile(file string) { e.out.Begin("fsync").Text(file) }
 // Print adds a line to the trace.
 func (e *Env) Print(text string) { e.out.Begin("print").Text(text) }
 
+// ReportInjectedError says that the adapter has made a call of its library fail on purpose. Like any
+// fault, this restarts the time within which the cluster must make progress.
+func (e *Env) ReportInjectedError() { e.out.Begin("injected-error") }
+
 // Abort ends the run without a verdict, for an error that is not a bug in the system under test, such
 // as an invalid setting. It returns, and takes effect at the end of the step.
 func (e *Env) Abort(reason string) { e.out.Begin("abort").Text(reason) }

@@ -29,6 +29,8 @@ credentials: [tls, server-name, password]
 addresses: ip
 log-patterns: {snapshot-transfer: Installed remote snapshot, compaction: compacting logs}
 election-timeout: 2s
+# Consul uses hashicorp/raft: see the bound in hashicorp-raft.yaml.
+recovery: 30s
 status: true
 settings:
   version: installed

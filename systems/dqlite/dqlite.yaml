@@ -13,7 +13,10 @@ start:
 member-format: "{dial}"
 gateway: "{build}/gateway -listen={listen} -node={node}"
 addresses: ip
-election-timeout: 2s
+# dqlite sets 3 s in server.c, and adds a random time of up to as much.
+election-timeout: 6s
+# Two elections, and the 15 s for which go-dqlite tries a node (AttemptTimeout).
+recovery: 30s
 # The demo has no compare-and-set.
 workload: register
 settings:

@@ -16,6 +16,8 @@ environment:
 coverage:
   report: [sh, "{here}/../_build/go-module/coverage.sh", go.etcd.io/raft/v3, "{report}"]
 election-timeout: 200ms
+# The default recovery bound applies: the longest timer is the adapter's maxReadTicks, or 1 s.
+
 status: true
 workload: cas-register
 settings:

@@ -50,6 +50,9 @@ addresses: http-proxy
 # etcd serves clients only once there is a leader, which can take a long time.
 ready: serving peer traffic
 election-timeout: 2 * {election-timeout}ms
+# The default recovery bound applies: a read index is retried after 500 ms (readIndexRetryTime), and a
+# silent peer connection is closed after 5 s (DefaultConnReadTimeout).
+
 gateway:
   - "{build}/gateway"
   - -listen={listen}

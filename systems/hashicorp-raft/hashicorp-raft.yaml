@@ -18,6 +18,9 @@ coverage:
   report: [sh, "{here}/../_build/go-module/coverage.sh", github.com/hashicorp/raft, "{report}"]
 # The library draws its timeouts from 0.5 to 1 s.
 election-timeout: 1s
+# A leader backs off from an unreachable follower for up to 10.24 s (failureWait and maxFailureScale in
+# replication.go), and may do so twice before they agree on the log. An election may precede that.
+recovery: 30s
 status: true
 workload: cas-register
 # Each node is a process, so large clusters are slow.

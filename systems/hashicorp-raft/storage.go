@@ -127,6 +127,7 @@ func (n *node) save(w write) error {
 	defer n.Unlock()
 	if n.fails(w) {
 		n.errorsLeft--
+		n.ReportInjectedError()
 		return errInjected
 	}
 	n.hasDeleted = w.DeleteTo > 0
@@ -196,6 +197,7 @@ func (n *node) snapshotFails() bool {
 	fails := n.snapshotErrorsLeft > 0 && n.Rand.Intn(8) == 0
 	if fails {
 		n.snapshotErrorsLeft--
+		n.ReportInjectedError()
 	}
 	return fails
 }

@@ -36,6 +36,8 @@ start:
   - "{all}"
 addresses: ip
 election-timeout: "{failover-time}ms"
+# Two rounds of a failover and a merge, for which the node's protocol stack needs up to 5 s.
+recovery: 14s
 status: true
 admin: [members, snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]

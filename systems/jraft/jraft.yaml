@@ -52,6 +52,9 @@ replaced-in-simulation: [the log storage on RocksDB]
 addresses: common
 member-format: "{dial}"
 election-timeout: "{max-election-timeout}ms"
+# Two elections, and two requests that time out after 5 s (rpcDefaultTimeout). This does not cover the
+# five minutes of rpcInstallSnapshotTimeout.
+recovery: 14s
 status: true
 admin: [members, transfer, snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]

@@ -40,6 +40,8 @@ coverage:
   report: [sh, "{here}/../_build/java-library/coverage.sh", "{java-home}", "{classpath}", "{report}"]
 # The fetch timeout, and then up to twice the election timeout.
 election-timeout: 400ms
+# The default recovery bound applies: the adapter sets the fetch and request timeouts to 200 ms.
+
 status: true
 settings:
   log-level: {default: warn, values: [warn, info, debug, trace]}

@@ -33,7 +33,7 @@ settings:
     values: [always, never]
     description: whether writes are synced; never is unsafe and may lose writes on power loss
   mutant: {type: word, description: the name of a planted bug}
-  report-events: {default: true, description: whether processes report events for Raft's invariants}
+  report-events: {default: true, description: whether real nodes report events for Raft's invariants}
 # Hunts draw again if the values conflict.
 vary:
   reads: [index, index, lease, lease, log]

@@ -7,6 +7,8 @@ driver: adapter
 simulate: "{build}/node"
 # The library draws a timeout of 150 to 300 ms, and checks it every 30 ms.
 election-timeout: 330ms
+# The default recovery bound applies: node.c limits a snapshot to 300 ms, and a catch-up round to 750 ms.
+
 status: true
 settings:
   log-level: {default: info, values: [info, debug]}

@@ -42,6 +42,8 @@ coverage:
     - org.jacoco:org.jacoco.cli:0.8.14
   report: [sh, "{here}/../_build/java-library/coverage.sh", "{java-home}", "{classpath}", "{report}"]
 election-timeout: 200ms
+# The default recovery bound applies: the heartbeat timeout is 150 ms at the adapter's speed.
+
 status: true
 settings:
   log-level: {default: warn, values: [warn, info, debug, trace]}

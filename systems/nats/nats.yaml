@@ -37,6 +37,9 @@ templates:
 rejoin: --server_name={id}-{rejoins}
 member-format: "nats://{dial}"
 election-timeout: 9s
+# Three elections, and a stalled catch-up, which is retried after 10 s
+# (defaultStreamCatchupActivityInterval).
+recovery: 40s
 start-timeout: 60s
 setup: [{request: "setup {nodes}"}]
 gateway:

@@ -17,6 +17,8 @@ coverage:
   report: [sh, "{here}/../_build/rust-crate/coverage.sh", openraft, "{report}"]
 # A follower waits for the leader's lease of 300 ms, then for 150 to 300 ms, then for its next tick.
 election-timeout: 750ms
+# The default recovery bound applies: replication backs off for at most 500 ms (network/network.rs).
+
 status: true
 workload: cas-register
 settings:

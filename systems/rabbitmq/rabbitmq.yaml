@@ -44,6 +44,8 @@ setup:
   - {run: [sync, -f, "{data}"], on: each}
 # Elections follow a failure detector, which runs every five seconds.
 election-timeout: 10s
+# Erlang gives up a silent node after up to 75 s (net_ticktime), and an election may follow.
+recovery: 90s
 gateway: "{build}/gateway -listen={listen} -node={node} -confirms={confirms} -auto-ack={auto-ack}"
 credentials: [tls, server-name, password]
 operations: [work-queue]

@@ -15,6 +15,8 @@ environment:
 coverage:
   report: [sh, "{here}/../_build/rust-crate/coverage.sh", raft, "{report}"]
 election-timeout: 200ms
+# The default recovery bound applies: the longest timer is the adapter's READ_TIMEOUT of 1 s.
+
 status: true
 workload: cas-register
 settings:

@@ -48,6 +48,9 @@ start:
   - "{all}"
 addresses: common
 election-timeout: "{max-election-timeout}ms"
+# A leader that has lost its majority starts no election for 10 s (leader.step-down.wait-time), and a
+# leader waits for up to 7.5 s before it retries a follower (appender.retry.policy).
+recovery: 20s
 status: true
 admin: [members, transfer, snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 3, 4, 5]

@@ -48,6 +48,9 @@ start:
 member-format: "server.{number}={id}:{dial-port}:{peer2-port}"
 addresses: common
 election-timeout: 1200ms
+# Three attempts to join a leader, each with a tick timeout of 1.2 s (syncLimit), a connection timeout
+# of 1 s (cnxTimeout), and 3 s to synchronize (initLimit).
+recovery: 16s
 status: true
 admin: [snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5]

@@ -32,6 +32,8 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
     LEADERLESS,
     /// All nodes have applied the whole log of their leader, and owe no reply.
     SETTLED,
+    /// The faults that have ended are healed, so that their nodes have restarted.
+    HEALED,
     /// The leader has at least `count` uncommitted entries.
     UNCOMMITTED,
     /// A node has a newer snapshot.
@@ -73,7 +75,7 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
   /// @param before the observation that changes are relative to
   boolean holds(Observation before, Observation now) {
     return switch (kind) {
-      case NOW -> true;
+      case NOW, HEALED -> true;
       case STEP -> false; // Polling does not show steps.
 
       case ELECTION -> now.leaderTerm() > before.leaderTerm();
@@ -110,7 +112,7 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
     throw new InvalidInputException(
         "\"%s\" is not a condition; expected election, leaderless, settled, uncommitted=3,"
                 .formatted(text)
-            + " snapshot, operations=1000 or, in simulation, step or a situation such as"
+            + " healed, snapshot, operations=1000 or, in simulation, step or a situation such as"
             + " split-vote");
   }
 

@@ -254,7 +254,8 @@ public final class Fault {
         nodes().stream().map(NodeId::name).toList(),
         links.stream().map(DirectedLink::toString).sorted().toList(),
         effects,
-        longestDelayNanos());
+        longestDelayNanos(),
+        find(FaultOption.TIMER_RATE).map(rate -> Math.abs(rate.millionths())).orElse(0L));
   }
 
   /// Returns the maximum delay that this fault adds to a message or a sync. Its effects can outlast

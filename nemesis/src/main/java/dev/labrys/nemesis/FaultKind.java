@@ -75,7 +75,7 @@ public enum FaultKind {
           .option(DIRECTION, Direction.values())
           .needs(Capability.CUT_LINKS)
           .needsIf(fault -> fault.get(DIRECTION) != Direction.BOTH, Capability.CUT_ONE_WAY)
-          .effects(FaultEffect.MAY_DEPOSE_LEADER)
+          .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy(TargetResolver::notAllNodes)
           .state((fault, state) -> state.cutOff(fault.nodes(), fault.get(DIRECTION)))
           .phrases(FaultPhrases::isolation)),
@@ -87,7 +87,7 @@ public enum FaultKind {
           // In a small ring, some links are cut in only one direction.
           .needsIf(
               fault -> fault.get(LAYOUT) == SplitLayout.MAJORITIES_RING, Capability.CUT_ONE_WAY)
-          .effects(FaultEffect.MAY_DEPOSE_LEADER)
+          .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy((targets, fault, _) -> targets.split(fault.get(LAYOUT)))
           .phrases(FaultPhrases::partition)),
   CUT(
@@ -96,7 +96,7 @@ public enum FaultKind {
           .needs(Capability.CUT_LINKS)
           .needsIf(
               fault -> !fault.links().stream().allMatch(Link::isMutual), Capability.CUT_ONE_WAY)
-          .effects(FaultEffect.MAY_DEPOSE_LEADER)
+          .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .state((fault, state) -> state.link(fault, LinkState.Blocked.HELD))
           .phrases(FaultPhrases::partition)),
   CUT_CLIENTS(
@@ -123,6 +123,7 @@ public enum FaultKind {
           .option(JITTER, ofMillis(10))
           .directionOrLinks()
           .needs(Capability.DELAY_LINKS)
+          .effects(FaultEffect.DELAYS_MESSAGES)
           .state((fault, state) -> state.link(fault, delayed(fault)))
           .phrases(FaultPhrases::latency)),
   UNRELIABLE(

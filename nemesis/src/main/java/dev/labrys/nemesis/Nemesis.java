@@ -56,6 +56,8 @@ public final class Nemesis {
   private final Reconciler reconciler;
   private final CommandFaults commands;
   private final Rollouts rollouts;
+  private final PlanClock clock;
+  private final FaultDurations durations;
   private final AtomicInteger entries = new AtomicInteger();
   private final SortedMap<Integer, Fault> inForce = new TreeMap<>();
 
@@ -96,6 +98,8 @@ public final class Nemesis {
     this.reconciler =
         new Reconciler(cluster, nodes, timeline, new EvidenceRecorder(cluster, recorder), adminLog);
     this.commands = new CommandFaults(this, cluster, timeline, reconciler);
+    this.clock = new PlanClock(timeline);
+    this.durations = new FaultDurations(timeline, clock);
     this.rollouts = new Rollouts(this, cluster, timeline);
   }
 
@@ -130,13 +134,14 @@ public final class Nemesis {
 
     @Override
     public long nowNanos() {
-      return timeline.nowNanos();
+      return clock.nowNanos();
     }
 
     @Override
     public void at(long timeNanos, Runnable task) {
-      timeline.at(
+      clock.at(
           timeNanos,
+          () -> false,
           () -> {
             if (!isOver) {
               task.run();
@@ -150,13 +155,14 @@ public final class Nemesis {
       if (fault.has(FaultEffect.CHANGES_VERSION)) {
         awaited.put(entry, _ -> {});
       }
+      durations.begin(entry, fault);
       start(entry, fault);
       return entry;
     }
 
     @Override
     public void end(int number) {
-      beginHealing(number);
+      durations.end(number, () -> beginHealing(number));
     }
 
     @Override
@@ -168,6 +174,10 @@ public final class Nemesis {
 
     @Override
     public Watch watch(Condition condition) {
+      if (condition.kind() == Condition.Kind.HEALED) {
+        return (_, onResult) ->
+            clock.at(nowNanos(), () -> !isOver && isHealing(), () -> onResult.accept(true));
+      }
       if (condition.kind() == Condition.Kind.STEP
           && cluster.capabilities().has(Capability.OBSERVE_STEPS)) {
         return new StepWatcher(condition, cluster, this, recorder);
@@ -176,7 +186,7 @@ public final class Nemesis {
           new ConditionWatcher(condition, cluster, nodes, timeline, operations, () -> isOver);
       return (deadlineNanos, onResult) ->
           watch.await(
-              deadlineNanos,
+              clock.toTimeline(deadlineNanos),
               isMet -> {
                 if (isMet) {
                   recorder.accept(new Entry.ConditionMet(condition.toString()));
@@ -196,6 +206,12 @@ public final class Nemesis {
     public void over() {
       onDone.run();
     }
+  }
+
+  /// A membership change may need later steps of the plan to complete.
+  private boolean isHealing() {
+    return durations.isDelaying()
+        || healing.values().stream().anyMatch(each -> !each.fault().changesMembers());
   }
 
   private void start(int entry, Fault fault) {
@@ -421,10 +437,14 @@ public final class Nemesis {
     return entries.getAndIncrement();
   }
 
-  /// Returns the time that upgrades and downgrades have taken so far, which no plan can foresee.
-  /// This method is thread-safe.
-  public long rolloutNanos() {
-    return rollouts.elapsedNanos();
+  /// Postpones the next step of the plan while `condition` holds. Call this before [#play].
+  public void holdWhile(BooleanSupplier condition) {
+    clock.holdWhile(() -> !isOver && condition.getAsBoolean());
+  }
+
+  /// Returns the time for which the plan was held, or changed versions. This method is thread-safe.
+  public long unforeseenNanos() {
+    return clock.heldNanos() + rollouts.elapsedNanos();
   }
 
   /// Injects a fault into a run that has no plan. This method is thread-safe.
@@ -468,7 +488,9 @@ public final class Nemesis {
   ///
   /// @param onDone called when all of them have completed or failed
   public void whenSettled(Runnable onDone) {
-    when(() -> !rollouts.isBusy() && !commands.isBusy(), () -> reconciler.whenSettled(onDone));
+    when(
+        () -> !durations.isDelaying() && !rollouts.isBusy() && !commands.isBusy(),
+        () -> reconciler.whenSettled(onDone));
   }
 
   private void when(BooleanSupplier condition, Runnable task) {
@@ -524,6 +546,7 @@ public final class Nemesis {
             ? phase == FaultPhase.MISSED
             : phase != FaultPhase.BEGINS && phase != FaultPhase.HEALING;
     if (isFinal) {
+      durations.injected(entry);
       complete(incident);
     }
   }

@@ -39,11 +39,7 @@ public record SleepStall(
   /// Returns the plan. It ends by reconnecting the clients, and lets the run end as soon as the
   /// cluster has recovered.
   public Plan plan() {
-    return plan(Target.Role.LEADER);
-  }
-
-  /// Returns the plan for stalling `node`, which is for a system that does not report its leader.
-  public Plan plan(Target node) {
+    Target node = Target.Role.LEADER;
     Step cutClients = inject(FaultKind.CUT_CLIENTS.on(Target.Role.ALL), Length.Until.THE_END);
     Length stalled = new Length.Drawn(exactly(length));
     Step stall =

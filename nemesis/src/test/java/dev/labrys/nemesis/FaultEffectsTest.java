@@ -84,7 +84,12 @@ final class FaultEffectsTest {
                     .anyMatch(node ->
                         link.equals(DirectedLink.toNode(node))
                             || link.equals(DirectedLink.toClients(node)));
-            effects.add(isOfClients ? FaultEffect.CUTS_OFF_CLIENTS : FaultEffect.MAY_DEPOSE_LEADER);
+            effects.addAll(
+                isOfClients
+                    ? Set.of(FaultEffect.CUTS_OFF_CLIENTS)
+                    : Set.of(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER));
+          } else if (impairment instanceof LinkState.Delayed) {
+            effects.add(FaultEffect.DELAYS_MESSAGES);
           }
         });
     for (Tactic tactic : state.tactics()) {

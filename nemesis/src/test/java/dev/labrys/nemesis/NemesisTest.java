@@ -146,10 +146,10 @@ final class NemesisTest {
             Plan.parse(
                 """
                 1s..2s kill:target=n1
-                3s..4s kill:target=n1
-                8s..9s kill:target=n1
-                8s..9s kill:target=n2
-                20s..21s kill:target=n1
+                11s..12s kill:target=n1
+                16s..17s kill:target=n1
+                16s..17s kill:target=n2
+                35s..36s kill:target=n1
                 """),
             new Seed(1),
             () -> 0,
@@ -160,7 +160,7 @@ final class NemesisTest {
     assertThat(incidents)
         .filteredOn(incident -> incident.phase() == FaultPhase.MISSED)
         .extracting(incident -> incident.fault() + " at " + incident.timeNanos() / SECOND)
-        .containsExactly("kill:target=n1 at 8");
+        .containsExactly("kill:target=n1 at 16");
   }
 
   @Test
@@ -219,7 +219,7 @@ final class NemesisTest {
                 "cut",
                 List.of("n1", "n2"),
                 List.of("n2>n1"),
-                Set.of(FaultEffect.MAY_DEPOSE_LEADER),
+                Set.of(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER),
                 0));
   }
 
@@ -599,5 +599,49 @@ final class NemesisTest {
             FaultPhase.MISSED,
             FaultPhase.IN_FORCE,
             FaultPhase.HEALED);
+  }
+
+  @Test
+  void aDurationStartsWhenTheFaultIsInForce() {
+    new Nemesis(
+            cluster,
+            cluster.nodes(),
+            new SlowTimeline(new SimTimeline(simulation)),
+            new Seed(8).stream("nemesis"),
+            recorded::add,
+            incidents::add)
+        .play(Plan.parse("1s..3s pause:target=n1"), new Seed(1), () -> 0, () -> {});
+    simulation.run(60 * SECOND);
+
+    assertThat(incidents)
+        .extracting(Incident::phase)
+        .containsExactly(
+            FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.HEALING, FaultPhase.HEALED);
+    assertThat(incidents.get(1).timeNanos())
+        .isGreaterThan(3 * SECOND)
+        .isEqualTo(incidents.get(2).timeNanos() - 2 * SECOND);
+  }
+
+  @Test
+  void holdingAPlanPostponesAllItsLaterSteps() {
+    Nemesis held =
+        new Nemesis(
+            cluster,
+            cluster.nodes(),
+            new SimTimeline(simulation),
+            new Seed(8).stream("nemesis"),
+            recorded::add,
+            incidents::add);
+    held.holdWhile(() -> simulation.nowNanos() > SECOND && simulation.nowNanos() < 5 * SECOND);
+    held.play(
+        Plan.parse("1s..2s pause:target=n1\n3s..4s pause:target=n2"),
+        new Seed(1),
+        () -> 0,
+        () -> {});
+    simulation.run(10 * SECOND);
+
+    assertThat(incidents)
+        .extracting(incident -> incident.timeNanos() / SECOND)
+        .containsExactly(1L, 1L, 5L, 5L, 6L, 6L, 7L, 7L);
   }
 }

@@ -101,7 +101,7 @@ final class RunbookFaultsTest {
                 + " 'upgrade:target=n1'}, {fault: 'pause:target=n2', for: 1s}]}]");
 
     assertThat(time(FaultKind.PAUSE, BEGINS)).isBetween(5 * SECOND, 6 * SECOND);
-    assertThat(nemesis.rolloutNanos()).isBetween(4 * SECOND, 5 * SECOND);
+    assertThat(nemesis.unforeseenNanos()).isBetween(4 * SECOND, 5 * SECOND);
     assertThat(upgraded()).isOne();
   }
 

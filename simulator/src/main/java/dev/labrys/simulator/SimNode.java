@@ -349,7 +349,9 @@ public final class SimNode {
   /// Instrumentation is not queued, so that it neither counts toward a crash point nor is lost in a
   /// crash.
   private void collect(Output output) {
-    if (output instanceof Output.Probe || output instanceof Output.Ran) {
+    if (output instanceof Output.Probe
+        || output instanceof Output.InjectedError
+        || output instanceof Output.Ran) {
       announce(output);
     } else {
       outputs.add(output);
@@ -410,6 +412,7 @@ public final class SimNode {
         return;
       }
       case Output.Probe _,
+          Output.InjectedError _,
           Output.Ran _,
           Output.Source _,
           Output.Fields _,

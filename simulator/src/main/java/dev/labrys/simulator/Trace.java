@@ -144,6 +144,7 @@ public record Trace(Consumer<Trace.Line> lines, Predicate<Output> isShown) imple
       case Output.Print(String text) -> new Content("print").with("text", text);
       case Output.Source(String location) -> new Content("source").with("text", location);
       case Output.Ran(String blocks) -> new Content("ran").with("text", blocks);
+      case Output.InjectedError _ -> new Content("injected-error");
       case Output.Probe(String bug) -> new Content("probe").with("bug", bug);
       case Output.Fields(String text) -> new Content("fields").with("text", text);
       case Output.Cause(long input) -> new Content("cause").with("input", input);

@@ -1,6 +1,7 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.watch.NodeLog;
+import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
@@ -249,5 +250,11 @@ public interface Cluster extends Extensible, AutoCloseable {
 
     /// Returns the log of `node`, which this cluster captures and trims while the node runs.
     NodeLog liveLog(NodeId node);
+
+    /// Sets the listener for each node that does not become ready, and the time that it had.
+    void onStartTimeout(BiConsumer<NodeId, Duration> listener);
+
+    /// Returns what `node` uses; empty if it has no visible process.
+    Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException;
   }
 }

@@ -1,14 +1,16 @@
 package dev.labrys.cluster;
 
 import dev.labrys.history.Outcome;
+import dev.labrys.history.record.FailureReason;
 
 /// The reply of a client to an action.
 ///
 /// @param outcome the known effect of the action
 /// @param remark the reason in a few words if the outcome is not `Ok`; else empty
 /// @param form a run with a reply that violates the client protocol is never valid
-/// @param node the node that answered, if the client may have been redirected; else empty
-public record Reply(Outcome outcome, String remark, Form form, String node) {
+/// @param node the node that served the action, or at which it last failed; empty if that is
+///   unknown
+public record Reply(Outcome outcome, String remark, Form form, String node, FailureReason reason) {
   /// Whether the node or its gateway followed the client protocol.
   public enum Form {
     VALID,
@@ -23,7 +25,7 @@ public record Reply(Outcome outcome, String remark, Form form, String node) {
 
   /// Creates a reply that follows the protocol.
   public Reply(Outcome outcome, String remark) {
-    this(outcome, remark, Form.VALID, "");
+    this(outcome, remark, Form.VALID, "", FailureReason.UNSPECIFIED);
   }
 
   /// Returns the reply for a successful action.
@@ -43,11 +45,16 @@ public record Reply(Outcome outcome, String remark, Form form, String node) {
 
   /// Returns a copy of this reply that is marked as a protocol violation.
   public Reply asMalformed(Form violation) {
-    return new Reply(outcome, remark, violation, node);
+    return new Reply(outcome, remark, violation, node, reason);
   }
 
   /// Returns a copy of this reply that names the node that answered.
   public Reply from(String answering) {
-    return new Reply(outcome, remark, form, answering);
+    return new Reply(outcome, remark, form, answering, reason);
+  }
+
+  /// Returns a copy of this reply that says why the action has failed.
+  public Reply because(FailureReason cause) {
+    return new Reply(outcome, remark, form, node, cause);
   }
 }

@@ -1,7 +1,6 @@
 package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
@@ -10,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Adapts a blocking [Client] to an [AsyncClient]. Each call blocks the invoking thread.
+/// Adapts a blocking [Client] to callbacks. Each call blocks the invoking thread.
 ///
 /// A call that overruns its timeout by one second is interrupted. After another second it is
 /// abandoned, and its outcome is unknown.
-final class BlockingClient implements AsyncClient {
+final class BlockingClient implements AdaptiveTimeout.TimedClient {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /// The number of watchdog checks before an overdue call is interrupted. Counting checks instead
@@ -24,32 +23,33 @@ final class BlockingClient implements AsyncClient {
   private static final int CHECKS_BEFORE_ABANDONING = 20;
 
   private final Client client;
-  private final Duration timeout;
+
   private final Timeline timeline;
   private @Nullable Call current;
   private boolean isCheckScheduled;
 
   private static final class Call {
     final Thread thread = Thread.currentThread();
+    final Duration timeout;
     final long deadlineNanos;
     final Consumer<Reply> callback;
     int checks;
 
-    Call(long deadlineNanos, Consumer<Reply> callback) {
+    Call(Duration timeout, long deadlineNanos, Consumer<Reply> callback) {
+      this.timeout = timeout;
       this.deadlineNanos = deadlineNanos;
       this.callback = callback;
     }
   }
 
-  BlockingClient(Client client, Duration timeout, Timeline timeline) {
+  BlockingClient(Client client, Timeline timeline) {
     this.client = client;
-    this.timeout = timeout;
     this.timeline = timeline;
   }
 
   @Override
-  public void invoke(Action action, Consumer<Reply> callback) {
-    Call call = new Call(timeline.nowNanos() + timeout.toNanos(), callback);
+  public void invoke(Action action, Duration timeout, Consumer<Reply> callback) {
+    Call call = new Call(timeout, timeline.nowNanos() + timeout.toNanos(), callback);
     begin(call);
     Reply reply;
     try {
@@ -87,7 +87,8 @@ final class BlockingClient implements AsyncClient {
     Call abandoned = findAbandoned();
     if (abandoned != null) {
       abandoned.callback.accept(
-          Reply.unknown("the client did not return within " + timeout.toMillis() + " ms"));
+          Reply.unknown(
+              "the client did not return within " + abandoned.timeout.toMillis() + " ms"));
     }
   }
 

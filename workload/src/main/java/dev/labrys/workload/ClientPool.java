@@ -5,16 +5,20 @@ import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.history.record.Request;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,11 @@ public final class ClientPool implements AutoCloseable {
   /// The idle clients, longest idle first.
   private final Queue<Slot> idle = new ArrayDeque<>();
 
+  /// The retries that wait for an idle client.
+  private final List<Retry> retries = new ArrayList<>();
+
+  private volatile Consumer<Request> observer = _ -> {};
+
   /// The current process number of each client.
   private int[] processes;
 
@@ -66,6 +75,8 @@ public final class ClientPool implements AutoCloseable {
     void completed(Action action, long timeNanos, Reply reply);
   }
 
+  private record Retry(Request failed, CompletableFuture<Void> done) {}
+
   /// A client and the state of its current action.
   private static final class Slot {
     final int number;
@@ -77,6 +88,9 @@ public final class ClientPool implements AutoCloseable {
     /// An action ends when the reply has arrived and the client call has returned. This counts how
     /// many of those two events are outstanding.
     int outstanding;
+
+    long startNanos;
+    Optional<Retry> retry = Optional.empty();
 
     Slot(int number, AsyncClient client) {
       this.number = number;
@@ -116,6 +130,23 @@ public final class ClientPool implements AutoCloseable {
       Timeline timeline,
       OperationRecorder recorder,
       Listener listener) {
+    return of(
+        clients,
+        timeout,
+        new AdaptiveTimeout(Duration.ZERO, timeline),
+        timeline,
+        recorder,
+        listener);
+  }
+
+  /// Returns a pool of real clients whose timeouts may grow.
+  public static ClientPool of(
+      List<? extends Client> clients,
+      Duration timeout,
+      AdaptiveTimeout growth,
+      Timeline timeline,
+      OperationRecorder recorder,
+      Listener listener) {
     if (!timeout.isPositive()) {
       throw new IllegalArgumentException("timeout must be positive: " + timeout.toMillis() + " ms");
     }
@@ -125,8 +156,9 @@ public final class ClientPool implements AutoCloseable {
     return new ClientPool(
         IntStream.range(0, clients.size())
             .mapToObj(number ->
-                new BlockingClient(
-                    clients.get(number), timeout(timeout, number, clients.size()), timeline))
+                growth.wrap(
+                    new BlockingClient(clients.get(number), timeline),
+                    timeout(timeout, number, clients.size())))
             .toList(),
         timeline,
         threads,
@@ -192,6 +224,22 @@ public final class ClientPool implements AutoCloseable {
     return generator.finalReads();
   }
 
+  /// Passes each later operation to `consumer` when it ends, on the thread of its client.
+  public void onRequest(Consumer<Request> consumer) {
+    observer = consumer;
+  }
+
+  /// Makes the next idle client of the same node [probe][AsyncClient#probe] with an action like one
+  /// that has failed.
+  ///
+  /// @return a future that completes when the action has ended, or the generator has none
+  public synchronized CompletableFuture<Void> retry(Request failed) {
+    Retry retry = new Retry(failed, new CompletableFuture<>());
+    retries.add(retry);
+    assign();
+    return retry.done();
+  }
+
   /// Stops starting new actions. Pending actions continue.
   public synchronized void stop() {
     isStopped = true;
@@ -215,23 +263,15 @@ public final class ClientPool implements AutoCloseable {
   /// Polls the generator for each idle client. Returns the time at which to poll again if no action
   /// completes first.
   private long pollGenerator() {
+    retries.removeIf(this::start);
     long untilNanos = Generator.NO_TIME;
     Iterator<Slot> slots = idle.iterator();
     while (slots.hasNext()) {
       Slot slot = slots.next();
-      long timeNanos = Math.max(0, timeline.nowNanos() - originNanos);
-      Context context = new Context(timeNanos, slot.number, busy);
-      switch (generator.next(context, random)) {
-        case Generator.Act(Action action, Generator rest) -> {
-          generator = rest;
+      switch (generator.next(context(slot), random)) {
+        case Generator.Act act -> {
           slots.remove();
-          busy++;
-          slot.outstanding = 2;
-          if (slot == pollingSlot) {
-            slot.action = action;
-          } else {
-            executor.execute(() -> runActions(slot, action));
-          }
+          start(slot, act, Optional.empty());
         }
         case Generator.Wait(long time, Generator rest, Generator.Scope scope) -> {
           generator = rest;
@@ -247,6 +287,44 @@ public final class ClientPool implements AutoCloseable {
       }
     }
     return untilNanos;
+  }
+
+  /// Returns false if the retry must wait for a client.
+  private boolean start(Retry retry) {
+    Request failed = retry.failed();
+    Optional<Slot> free =
+        idle.stream()
+            .filter(slot -> recorder.assignedNode(slot.number).equals(failed.assignedNode()))
+            .findFirst();
+    free.ifPresent(slot ->
+        generator
+            .retry(
+                new Action(failed.model(), failed.function(), failed.key(), failed.input()),
+                context(slot),
+                random)
+            .ifPresentOrElse(
+                act -> {
+                  idle.remove(slot);
+                  start(slot, act, Optional.of(retry));
+                },
+                () -> retry.done().complete(null)));
+    return free.isPresent();
+  }
+
+  private void start(Slot slot, Generator.Act act, Optional<Retry> retry) {
+    generator = act.rest();
+    busy++;
+    slot.outstanding = 2;
+    slot.retry = retry;
+    if (slot == pollingSlot) {
+      slot.action = act.action();
+    } else {
+      executor.execute(() -> runActions(slot, act.action()));
+    }
+  }
+
+  private Context context(Slot slot) {
+    return new Context(Math.max(0, timeline.nowNanos() - originNanos), slot.number, busy);
   }
 
   private void scheduleWakeUp(long timeNanos) {
@@ -282,13 +360,19 @@ public final class ClientPool implements AutoCloseable {
 
   private void perform(Slot slot, Action action) {
     try {
+      slot.startNanos = timeline.nowNanos();
       recorder.invoked(processes[slot.number], action);
     } catch (RuntimeException | Error e) {
       fail(e);
       return;
     }
     try {
-      slot.client.invoke(action, reply -> complete(slot, action, reply));
+      Consumer<Reply> callback = reply -> complete(slot, action, reply);
+      if (slot.retry.isPresent()) {
+        slot.client.probe(action, callback);
+      } else {
+        slot.client.invoke(action, callback);
+      }
     } catch (RuntimeException e) {
       complete(slot, action, Reply.unknown("the client threw " + e));
     }
@@ -298,6 +382,19 @@ public final class ClientPool implements AutoCloseable {
     try {
       long timeNanos = recorder.completed(processes[slot.number], reply);
       listener.completed(action, timeNanos, reply);
+      observer.accept(
+          new Request(
+              action.model(),
+              action.function(),
+              action.key(),
+              action.input(),
+              reply.outcome(),
+              new Interval(Math.min(slot.startNanos, timeNanos), timeNanos),
+              recorder.assignedNode(slot.number),
+              reply.node(),
+              reply.reason(),
+              reply.remark()));
+      slot.retry.ifPresent(retry -> retry.done().complete(null));
     } catch (RuntimeException | Error e) {
       fail(e);
     }

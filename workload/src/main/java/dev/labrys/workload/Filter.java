@@ -2,6 +2,7 @@ package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Outcome;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -24,5 +25,12 @@ record Filter(Predicate<Action> predicate, Generator source) implements Generato
   @Override
   public Generator completed(int client, Action action, Outcome outcome) {
     return new Filter(predicate, source.completed(client, action, outcome));
+  }
+
+  @Override
+  public Optional<Act> retry(Action failed, Context context, RandomGenerator random) {
+    return source
+        .retry(failed, context, random)
+        .map(act -> new Act(act.action(), new Filter(predicate, act.rest())));
   }
 }

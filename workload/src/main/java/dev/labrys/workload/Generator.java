@@ -4,6 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -28,6 +29,12 @@ public interface Generator {
   /// depend on its outcome. Only generators with a single source pass outcomes on.
   default Generator completed(int client, Action action, Outcome outcome) {
     return this;
+  }
+
+  /// Returns a new action that repeats one that has failed, on the same key if this generator can.
+  /// By default, it is just the next one.
+  default Optional<Act> retry(Action failed, Context context, RandomGenerator random) {
+    return next(context, random) instanceof Act act ? Optional.of(act) : Optional.empty();
   }
 
   /// The result of polling a generator.

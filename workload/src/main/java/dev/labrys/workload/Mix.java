@@ -3,6 +3,7 @@ package dev.labrys.workload;
 import dev.labrys.cluster.Action;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// See [Generator#mix].
@@ -63,5 +64,18 @@ record Mix(List<Weighted> parts, List<Generator> exhausted) implements Generator
     exhausted.forEach(part -> reads.add(part.finalReads()));
     parts.forEach(part -> reads.add(part.generator().finalReads()));
     return Generator.concat(reads);
+  }
+
+  @Override
+  public Optional<Act> retry(Action failed, Context context, RandomGenerator random) {
+    for (int i = 0; i < parts.size(); i++) {
+      Act act = parts.get(i).generator().retry(failed, context, random).orElse(null);
+      if (act != null) {
+        List<Weighted> rest = new ArrayList<>(parts);
+        rest.set(i, new Weighted(parts.get(i).weight(), act.rest()));
+        return Optional.of(new Act(act.action(), new Mix(List.copyOf(rest), exhausted)));
+      }
+    }
+    return Optional.empty();
   }
 }

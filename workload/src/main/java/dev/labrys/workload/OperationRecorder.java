@@ -4,6 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
+import dev.labrys.history.record.FailureReason;
 import dev.labrys.history.record.RunHistory;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
       extras.put(RunHistory.MODEL, Value.of(action.model()));
     }
     if (!nodes.isEmpty()) {
-      extras.put(RunHistory.NODE, Value.of(nodes.get(process % nodes.size())));
+      extras.put(RunHistory.NODE, Value.of(assignedNode(process)));
     }
     recorder.invoke(
         process, action.function(), action.key(), action.input(), new Value.MapOf(extras));
@@ -49,6 +50,9 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
     if (!reply.node().isEmpty()) {
       extras.put(RunHistory.NODE, Value.of(reply.node()));
     }
+    if (reply.reason() != FailureReason.UNSPECIFIED) {
+      extras.put(RunHistory.REASON, Value.of(reply.reason().name()));
+    }
     if (reply.form() == Reply.Form.MISMATCHED) {
       extras.put(RunHistory.MISMATCHED, Value.of(true));
     }
@@ -59,5 +63,10 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
       extras.put(RunHistory.MALFORMED, Value.of(true));
     }
     return recorder.complete(process, reply.outcome(), new Value.MapOf(extras));
+  }
+
+  /// Returns the node to which the client of a process is tied; empty if it seeks the leader.
+  String assignedNode(int process) {
+    return nodes.isEmpty() ? "" : nodes.get(process % nodes.size());
   }
 }

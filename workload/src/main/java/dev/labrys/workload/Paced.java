@@ -2,6 +2,7 @@ package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Outcome;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// See [Generator#paced].
@@ -37,5 +38,14 @@ record Paced(Pace pace, long dueNanos, Generator source) implements Generator {
   @Override
   public Generator completed(int client, Action action, Outcome outcome) {
     return new Paced(pace, dueNanos, source.completed(client, action, outcome));
+  }
+
+  /// A retry does not wait, but counts against the rate.
+  @Override
+  public Optional<Act> retry(Action failed, Context context, RandomGenerator random) {
+    return source
+        .retry(failed, context, random)
+        .map(act ->
+            new Act(act.action(), new Paced(pace, pace.after(dueNanos, random), act.rest())));
   }
 }

@@ -1,13 +1,20 @@
 package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.OperationEffects;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// See [Generator#keyed].
 final class Rotation implements Generator {
+
+  /// How often a retry asks the script for an action of the right kind.
+  private static final int MAX_DRAWS = 200;
 
   private final KeyPlan plan;
   private final KeyedScript script;
@@ -79,5 +86,27 @@ final class Rotation implements Generator {
   public Generator finalReads() {
     return Generator.each(
         LongStream.range(0, nextKey).mapToObj(script::finalReads).flatMap(List::stream).toList());
+  }
+
+  @Override
+  public Optional<Act> retry(Action failed, Context context, RandomGenerator random) {
+    if (!(failed.key() instanceof Value.Int(long key))) {
+      return Optional.empty();
+    }
+    KeyedScript.KeyContext keyContext =
+        new KeyedScript.KeyContext(key, plan.actionsPerKey(), uniqueValue, context);
+    boolean isWrite = OperationEffects.isWrite(failed.function(), failed.input());
+    return Stream.generate(() -> script.next(keyContext, random))
+        .limit(MAX_DRAWS)
+        .takeWhile(action -> action.model().equals(failed.model()))
+        .filter(action ->
+            action.function().equals(failed.function())
+                && OperationEffects.isWrite(action.function(), action.input()) == isWrite)
+        .findFirst()
+        .map(action ->
+            new Act(
+                action,
+                new Rotation(
+                    plan, script, keys, rounds, activatedNanos, nextKey, uniqueValue + 1)));
   }
 }

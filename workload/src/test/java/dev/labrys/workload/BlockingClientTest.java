@@ -23,7 +23,7 @@ final class BlockingClientTest {
   private boolean isInterrupted;
 
   private void invoke(Runnable call) {
-    new BlockingClient(new Busy(call), Duration.ofSeconds(2), time).invoke(READ, replies::add);
+    new BlockingClient(new Busy(call), time).invoke(READ, Duration.ofSeconds(2), replies::add);
   }
 
   private record Busy(Runnable call) implements Client {

@@ -36,7 +36,29 @@ public sealed interface CheckResult {
   /// Returns whether the result is inconclusive for a reason that no stalled host can explain, so
   /// that the system or its adapter is at fault.
   default boolean isAnomaly() {
-    return false;
+    return qualifier() == Qualifier.ANOMALY;
+  }
+
+  default Qualifier qualifier() {
+    return Qualifier.NONE;
+  }
+
+  /// Returns the word with which reports show the status.
+  default String label() {
+    return (qualifier() == Qualifier.UNCHECKED ? qualifier() : status())
+        .name()
+        .toLowerCase(Locale.ROOT);
+  }
+
+  /// What is known about a result, beyond its status.
+  enum Qualifier {
+    NONE,
+    /// It does not fail the run, but the check had nothing to examine.
+    UNCHECKED,
+    /// It is inconclusive, and a measurement shows that the host is the cause.
+    HOST,
+    /// It is inconclusive, and the system may be at fault however busy the host was.
+    ANOMALY
   }
 
   /// Returns the duration of the check, or 0 if it was not measured.
@@ -140,14 +162,22 @@ public sealed interface CheckResult {
   }
 
   /// A verdict other than invalid that has only a reason, and no certificate.
-  record StatusOnly(String checker, Status status, String cause, String reason, boolean isAnomaly)
+  record StatusOnly(String checker, Status status, String cause, String reason, Qualifier qualifier)
       implements CheckResult {
     public static StatusOnly anomaly(String checker, String cause, String reason) {
-      return new StatusOnly(checker, Status.INCONCLUSIVE, cause, reason, true);
+      return new StatusOnly(checker, Status.INCONCLUSIVE, cause, reason, Qualifier.ANOMALY);
+    }
+
+    public static StatusOnly ofHost(String checker, String cause, String reason) {
+      return new StatusOnly(checker, Status.INCONCLUSIVE, cause, reason, Qualifier.HOST);
+    }
+
+    public static StatusOnly unchecked(String checker, String reason) {
+      return new StatusOnly(checker, Status.VALID, checker, reason, Qualifier.UNCHECKED);
     }
 
     public StatusOnly(String checker, Status status, String cause, String reason) {
-      this(checker, status, cause, reason, false);
+      this(checker, status, cause, reason, Qualifier.NONE);
     }
 
     public StatusOnly(String checker, Status status, String reason) {

@@ -86,7 +86,7 @@ public record Violation(
     HANG("hang"),
     /// A node has used up its memory, files or timers, as by a leak.
     RESOURCE_EXHAUSTION("resource exhaustion"),
-    /// Clients were not served within the recovery bound after all faults were healed.
+    /// Clients were not served within the recovery bound, although a majority was healthy.
     NO_RECOVERY("no recovery"),
     /// Entries were not committed, or not applied by all nodes, within the recovery bound.
     STUCK_REPLICA("stuck replica"),

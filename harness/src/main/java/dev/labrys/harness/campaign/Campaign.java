@@ -1,5 +1,6 @@
 package dev.labrys.harness.campaign;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -138,7 +139,8 @@ public final class Campaign {
       if (!executor.has(Guarantee.VIRTUAL_TIME)
           && deadline.isOver()
           && result.findings().isEmpty()
-          && CampaignOutcome.obstacles(result).passes()) {
+          && runResult.checkResults().stream()
+              .noneMatch(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)) {
         executor.discard(experiment);
         return Result.NONE;
       }
@@ -146,10 +148,7 @@ public final class Campaign {
     } catch (CancellationException _) {
       return cutShort(run.id(), System.nanoTime() - start);
     } catch (IOException e) {
-      return failure(
-          Tally.ofFailure(
-              run.id(), executor.has(Guarantee.VIRTUAL_TIME), String.valueOf(e.getMessage())),
-          deadline);
+      return failure(Tally.ofFailure(run.id(), String.valueOf(e.getMessage())), deadline);
     } catch (RuntimeException | Error e) {
       return failure(Tally.EMPTY.withProblem(run.id() + ": " + e), deadline);
     }
@@ -182,7 +181,7 @@ public final class Campaign {
     String reason =
         "it may be stuck: it was stopped after %s, and no finished run took more than %s"
             .formatted(Seconds.format(nanos, 1), Seconds.format(slowest, 1));
-    return new Result(Tally.ofFailure(run, true, reason), Optional.empty());
+    return new Result(Tally.ofFailure(run, reason), Optional.empty());
   }
 
   /// Adds a result, and returns the new findings that no earlier run has shown.

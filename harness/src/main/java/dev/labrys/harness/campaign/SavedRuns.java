@@ -5,6 +5,7 @@ import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,7 +198,8 @@ public final class SavedRuns {
     try {
       step.perform();
     } catch (IOException | RuntimeException e) {
-      monitor.log(failure + ": " + (e instanceof IOException ? e.getMessage() : e));
+      Throwable cause = e instanceof UncheckedIOException ? e.getCause() : e;
+      monitor.log(failure + ": " + (cause instanceof IOException ? cause.getMessage() : cause));
     }
   }
 }

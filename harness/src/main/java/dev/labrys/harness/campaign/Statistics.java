@@ -4,12 +4,20 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
+import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.checker.run.liveness.Trend;
+import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RunEvents;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What some runs have exercised. It is reported, but does not affect the verdict.
@@ -18,19 +26,27 @@ import java.util.stream.Stream;
 /// @param slowestRecoveryNanos the longest recovery after a fault; 0 if none was measured
 /// @param partlyAuditedRuns the number of valid runs of real nodes in which a replica was not
 ///   audited
+/// @param loadNanos the time for which the valid runs were under load
+/// @param judgedNanos the part of it in which their liveness was judged
+/// @param trends an example for each subject
 public record Statistics(
     List<String> versions,
     long operations,
     long slowestRecoveryNanos,
     long partlyAuditedRuns,
     Coverage coverage,
-    CrashPointCoverage crashPoints) {
+    CrashPointCoverage crashPoints,
+    long loadNanos,
+    long judgedNanos,
+    List<Trend> trends) {
   public static final Statistics NONE =
-      new Statistics(List.of(), 0, 0, 0, Coverage.NONE, CrashPointCoverage.NONE);
+      new Statistics(List.of(), 0, 0, 0, Coverage.NONE, CrashPointCoverage.NONE, 0, 0, List.of());
 
   static Statistics of(RunResult result) {
+    RunEvents events = result.record().events();
+    boolean isValid = result.conclusion().status() == Status.VALID;
     boolean isPartlyAudited =
-        result.conclusion().status() == Status.VALID
+        isValid
             && !result.record().setup().has(Guarantee.VIRTUAL_TIME)
             && !AuditCheck.coversAllReplicas(result.record());
     return new Statistics(
@@ -46,7 +62,10 @@ public record Statistics(
             .orElse(0),
         isPartlyAudited ? 1 : 0,
         result.coverage(),
-        CrashPointCoverage.of(result.record().events()));
+        CrashPointCoverage.of(events),
+        isValid ? events.loadEndNanos() : 0,
+        isValid ? new Health(events).judgedWindows().stream().mapToLong(Window::nanos).sum() : 0,
+        Trend.of(result.record()));
   }
 
   Statistics plus(Statistics other) {
@@ -56,6 +75,17 @@ public record Statistics(
         Math.max(slowestRecoveryNanos, other.slowestRecoveryNanos),
         partlyAuditedRuns + other.partlyAuditedRuns,
         coverage.plus(other.coverage),
-        crashPoints.plus(other.crashPoints));
+        crashPoints.plus(other.crashPoints),
+        loadNanos + other.loadNanos,
+        judgedNanos + other.judgedNanos,
+        List.copyOf(
+            Stream.concat(trends.stream(), other.trends.stream())
+                .collect(
+                    Collectors.toMap(
+                        Trend::subject,
+                        trend -> trend,
+                        BinaryOperator.minBy(Comparator.comparing(Trend::remark)),
+                        TreeMap::new))
+                .values()));
   }
 }

@@ -4,10 +4,10 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
-import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunEvents;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -85,7 +85,7 @@ public record Tally(
         obstacle.map(check ->
             new Undecided(
                 RunOutcome.of(check.status(), List.of()),
-                !events.setup().has(Guarantee.VIRTUAL_TIME) && !check.isAnomaly(),
+                isExplainedByHost(check, result),
                 check.cause(),
                 check.reason(),
                 1,
@@ -97,6 +97,15 @@ public record Tally(
         .adapterFailure()
         .map(failure -> tally.withProblem(run + ": " + failure))
         .orElse(tally);
+  }
+
+  /// A node that the host has killed also explains why, say, a fault could not be injected.
+  private static boolean isExplainedByHost(CheckResult obstacle, RunResult result) {
+    RunEvents events = result.record().events();
+    return !obstacle.isAnomaly()
+        && (result.checkResults().stream()
+                .anyMatch(check -> check.qualifier() == CheckResult.Qualifier.HOST)
+            || new HostStalls(events).wasOverloaded(0, events.hostMonitored().untilNanos()));
   }
 
   static Tally of(
@@ -118,16 +127,10 @@ public record Tally(
 
   /// Returns the result of a run that failed to execute, typically because its cluster did not
   /// start.
-  static Tally ofFailure(RunId run, boolean hasVirtualTime, String reason) {
+  static Tally ofFailure(RunId run, String reason) {
     Undecided failure =
         new Undecided(
-            RunOutcome.INCONCLUSIVE,
-            !hasVirtualTime,
-            "run failed",
-            reason,
-            1,
-            run,
-            Optional.empty());
+            RunOutcome.INCONCLUSIVE, false, "run failed", reason, 1, run, Optional.empty());
     return of(
         run, failure.outcome(), Evidence.NONE, List.of(), Optional.of(failure), Statistics.NONE);
   }

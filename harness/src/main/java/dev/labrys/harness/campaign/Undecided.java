@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The runs that were neither valid nor invalid for one reason.
 ///
-/// @param mayBeHost whether an overloaded host can explain them
+/// @param mayBeHost whether a measurement of the host can explain them
 /// @param cause their common [cause][dev.labrys.checker.result.CheckResult#cause]
 /// @param reason the full reason of the first of them
 /// @param directory the name of a saved example

@@ -60,6 +60,11 @@ final class ClusterMonitor implements AutoCloseable {
       cluster.nodes().forEach(node -> recordVersion(node, runbook.initial()));
       cluster.as(Cluster.Operated.class).onReleaseChange(this::recordVersion);
     }
+    if (cluster instanceof Cluster.Local local) {
+      local.onStartTimeout((node, time) ->
+          recorder.record(
+              new Entry.StartTimedOut(node.name(), timeline.nowNanos() - time.toNanos())));
+    }
     if (cluster instanceof Cluster.Triggers triggers) {
       triggers.onTriggeredCrash(node -> recorder.record(new Entry.TriggerFired(node.name())));
     }
@@ -129,10 +134,7 @@ final class ClusterMonitor implements AutoCloseable {
     synchronized (watch) {
       for (UnexpectedExit exit : supervised.takeUnexpectedExits(node)) {
         String excerpt = CrashPatterns.excerpt(exit.output());
-        recorder.record(
-            new Entry.Exited(
-                node.name(),
-                new UnexpectedExit(exit.code(), exit.isMemoryKill(), excerpt, exit.start())));
+        recorder.record(new Entry.Exited(node.name(), exit.withOutput(excerpt)));
       }
       long nowNanos = timeline.nowNanos();
       takeCrashLine(supervised, node)

@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultOption;
 import dev.labrys.nemesis.Feasible;
@@ -23,11 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The plan of a run, fitted to its length and to the faults that its cluster supports.
 ///
 /// @param omitted a message for each kind of fault that is left out
-record FaultPlan(Plan plan, List<String> omitted) {
+/// @param losesMinority whether it is meant to take a minority away for a recovery bound
+record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
 
   /// The reason reported for a run that is too short for its plan.
   static final String PLAN_UNFINISHED = "the fault plan did not finish in time: increase --time";
@@ -40,7 +43,7 @@ record FaultPlan(Plan plan, List<String> omitted) {
   /// @throws UnsupportedOperationException if the cluster does not support a requested fault
   static FaultPlan of(RunContext context, Cluster cluster) {
     return context.manual().isPresent()
-        ? new FaultPlan(Plan.NONE, List.of())
+        ? new FaultPlan(Plan.NONE, List.of(), false)
         : of(context.experiment(), cluster.capabilities());
   }
 
@@ -48,7 +51,10 @@ record FaultPlan(Plan plan, List<String> omitted) {
   ///
   /// @throws UnsupportedOperationException if the cluster does not support a requested fault
   static FaultPlan of(Experiment experiment, Capabilities capabilities) {
-    TimeRange wholeRun = new TimeRange(experiment.quietNanos(), experiment.quietNanos());
+    List<Plan.Step> steps =
+        new ArrayList<>(minorityLoss(experiment, capabilities).stream().toList());
+    long restNanos = experiment.quietNanos() - (steps.isEmpty() ? 0 : lossEndNanos(experiment));
+    TimeRange wholeRun = new TimeRange(restNanos, restNanos);
     List<String> omitted = new ArrayList<>();
     Plan requested = experiment.nemesis().plan();
     Plan plan =
@@ -59,7 +65,49 @@ record FaultPlan(Plan plan, List<String> omitted) {
               feasible.faults(), false, Optional.of(random.length().orElse(wholeRun)));
         });
     Feasible.requireNone(Feasible.unsupported(plan.faults(), capabilities));
-    return new FaultPlan(plan, List.copyOf(omitted));
+    boolean losesMinority =
+        plan.ending().isOpen()
+            ? !steps.isEmpty()
+            : experiment.nemesis().demands().contains(Experiment.Demand.MINORITY_LOSS);
+    steps.addAll(plan.steps());
+    return new FaultPlan(new Plan(steps, plan.ending()), List.copyOf(omitted), losesMinority);
+  }
+
+  /// Uses only a kind of fault that the plan has anyway, and at most two thirds of its time.
+  private static Optional<Plan.Step> minorityLoss(
+      Experiment experiment, Capabilities capabilities) {
+    Experiment.NemesisPlan nemesis = experiment.nemesis();
+    if (!nemesis.demands().contains(Experiment.Demand.MINORITY_LOSS)
+        || !nemesis.plan().ending().isOpen()
+        || lossEndNanos(experiment) > experiment.quietNanos() / 3 * 2) {
+      return Optional.empty();
+    }
+    return experiment
+        .cluster()
+        .availabilityPlan(
+            nemesis.recovery(),
+            loss ->
+                loss.needs().stream().allMatch(capabilities::has)
+                    && nemesis.plan().faults().stream()
+                        .anyMatch(fault -> fault.kind() == loss.kind()))
+        .minorityLoss();
+  }
+
+  private static long lossEndNanos(Experiment experiment) {
+    AvailabilityPlan times =
+        experiment.cluster().availabilityPlan(experiment.nemesis().recovery(), _ -> true);
+    return times.startNanos() + times.windowNanos();
+  }
+
+  /// Returns the selections of `--faults`; none if the user has written a plan.
+  List<RandomFaults> selections() {
+    return plan.steps().stream()
+        .filter(_ -> plan.ending().isOpen())
+        .flatMap(step ->
+            step.task() instanceof Plan.Task.Random random
+                ? random.faults().stream()
+                : Stream.empty())
+        .toList();
   }
 
   private static Feasible feasible(

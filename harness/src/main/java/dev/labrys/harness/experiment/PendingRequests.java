@@ -1,5 +1,7 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;
@@ -31,7 +33,11 @@ final class PendingRequests implements Observer {
 
   /// Precedes the audit, whose elections would free a node that is stuck.
   void awaitAfterLoad() {
-    if (toleratesIdleness && recorder.events().permanentFaults().isEmpty()) {
+    if (toleratesIdleness
+        && new Health(recorder.events())
+            .windowUntil(recorder.events().loadEndNanos())
+            .filter(Window::isWhole)
+            .isPresent()) {
       await();
     }
   }

@@ -1,7 +1,7 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.cluster.Address;
-import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -9,8 +9,10 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.harness.experiment.audit.Connector;
+import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.ReplicaHash;
 import dev.labrys.simulator.binary.Fibers;
+import dev.labrys.workload.AdaptiveTimeout;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
 import java.io.IOException;
@@ -21,8 +23,18 @@ import java.util.Optional;
 /// Connects the blocking clients of a program to its cluster.
 ///
 /// @param timeout the timeout of a request
-record ProgramConnector(Program program, Cluster cluster, Duration timeout, Timeline timeline)
+/// @param maxTimeout the limit up to which that grows if replies are slow
+record ProgramConnector(
+    Program program, Cluster cluster, Duration timeout, Duration maxTimeout, Timeline timeline)
     implements Connector {
+  ProgramConnector(Program program, Cluster cluster, Experiment experiment, Timeline timeline) {
+    this(
+        program,
+        cluster,
+        experiment.load().timeout(),
+        Duration.ofNanos(Liveness.patienceNanos(experiment.nemesis().recovery().toNanos())),
+        timeline);
+  }
 
   @Override
   public ClientPool connect(
@@ -41,7 +53,7 @@ record ProgramConnector(Program program, Cluster cluster, Duration timeout, Time
   @Override
   public Connector allowing(Duration minimum) {
     return minimum.compareTo(timeout) > 0
-        ? new ProgramConnector(program, cluster, minimum, timeline)
+        ? new ProgramConnector(program, cluster, minimum, maxTimeout, timeline)
         : this;
   }
 
@@ -69,18 +81,22 @@ record ProgramConnector(Program program, Cluster cluster, Duration timeout, Time
 
   private ClientPool pool(
       List<Client> clients, OperationRecorder recorder, ClientPool.Listener listener) {
+    AdaptiveTimeout growth = new AdaptiveTimeout(maxTimeout, timeline);
     if (timeline instanceof Fibers fibers) {
       return ClientPool.simulated(
           clients.stream()
-              .<AsyncClient>map(client ->
-                  (action, then) -> fibers.start(() -> client.invoke(action, timeout), then))
+              .map(client ->
+                  growth.wrap(
+                      (action, limit, then) ->
+                          fibers.start(() -> client.invoke(action, limit), then),
+                      timeout))
               .toList(),
           fibers,
           recorder,
           listener,
           clients);
     }
-    return ClientPool.of(clients, timeout, timeline, recorder, listener);
+    return ClientPool.of(clients, timeout, growth, timeline, recorder, listener);
   }
 
   private Address address(NodeId node) {

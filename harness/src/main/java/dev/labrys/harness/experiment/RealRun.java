@@ -1,12 +1,15 @@
 package dev.labrys.harness.experiment;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.crash.CrashPatterns;
+import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.RealTimeline;
+import dev.labrys.cluster.watch.StartupExitException;
 import dev.labrys.harness.experiment.audit.Connector;
 import dev.labrys.harness.experiment.host.HostMonitor;
 import dev.labrys.harness.experiment.host.StallCause;
@@ -72,8 +75,7 @@ final class RealRun {
             ? "connecting to " + experiment.cluster().deploymentText()
             : "starting %s as %s"
                 .formatted(experiment.cluster().nodesText(), experiment.cluster().deployment()));
-    StartedCluster started =
-        driver.start(folder, new Seed(experiment.seed()), FaultPlan.needs(experiment));
+    StartedCluster started = start();
     openCluster.set(started);
     try (Closeable _ = this::cleanUp) {
       FaultPlan plan = FaultPlan.of(context, started.cluster());
@@ -89,6 +91,27 @@ final class RealRun {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the run was interrupted");
+    }
+  }
+
+  /// Records a node that crashes at its first start, so that the run has a finding. Any other exit
+  /// is more likely a mistake in the system file.
+  private StartedCluster start() throws IOException {
+    try {
+      return driver.start(folder, new Seed(experiment.seed()), FaultPlan.needs(experiment));
+    } catch (StartupExitException e) {
+      if (Crashes.isUnmistakable(e.exit())) {
+        try (RunRecorder recorder =
+            RunRecorder.toFiles(folder.files(), context.setup(), () -> 0, listener)) {
+          recorder.record(new Entry.Origin(System.nanoTime(), System.currentTimeMillis()));
+          recordConfiguration(recorder, Optional.empty());
+          HostMonitor.recordExhaustion(recorder, folder.path());
+          recorder.record(
+              new Entry.Exited(
+                  e.node(), e.exit().withOutput(CrashPatterns.excerpt(e.exit().output()))));
+        }
+      }
+      throw e;
     }
   }
 
@@ -220,6 +243,10 @@ final class RealRun {
 
   private void recordConfiguration(RunRecorder recorder, Optional<String> version) {
     String system = experiment.cluster().tested().name();
+    if (experiment.cluster().tested().hasGateway()
+        || experiment.cluster().tested().hasJavaClient()) {
+      recorder.record(new Entry.GatewaysUsed());
+    }
     context.recordConfiguration(recorder, version.or(driver::version));
     version.ifPresent(
         text -> recorder.record(new Entry.Remark("tested %s %s".formatted(system, text))));
@@ -256,8 +283,7 @@ final class RealRun {
           drive(
               phases,
               plan,
-              new ProgramConnector(
-                  started.program(), started.cluster(), experiment.load().timeout(), timeline),
+              new ProgramConnector(started.program(), started.cluster(), experiment, timeline),
               started);
         } catch (IOException | RuntimeException e) {
           phases.heal();

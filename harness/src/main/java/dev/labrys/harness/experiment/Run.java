@@ -1,6 +1,6 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.checker.run.liveness.QuietPeriod;
+import dev.labrys.checker.run.coverage.FaultCoverage;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -23,8 +23,10 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
+import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.Trace;
 import dev.labrys.workload.ClientPool;
@@ -32,16 +34,17 @@ import dev.labrys.workload.OperationRecorder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// One run of an experiment, from the start of its cluster to its verdict. [#perform] takes these
@@ -139,8 +142,8 @@ public final class Run {
     return context.progress();
   }
 
-  /// Returns whether the cluster has not recovered, and the run is waiting for the host to stop
-  /// stalling. Thread-safe.
+  /// Returns whether the cluster has not recovered, and the run is waiting for the evidence.
+  /// Thread-safe.
   public boolean isConfirmingOutage() {
     return context.isConfirmingOutage();
   }
@@ -255,10 +258,8 @@ public final class Run {
 
     private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
-    /// The longest extension of the load by [#confirmOutage].
-    private static final long MAX_CONFIRMATION_NANOS = Duration.ofMinutes(1).toNanos();
-
-    private static final long CONFIRMATION_STEP_NANOS = Duration.ofMillis(250).toNanos();
+    /// How often [#injectMissing] tries each kind of fault.
+    private static final int MAX_INJECTIONS = 3;
 
     /// The minimum quiet period of a run whose faults are injected manually.
     private static final long MANUAL_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -273,10 +274,11 @@ public final class Run {
     private final RunRecorder recorder;
     private final Audit.Clock clock;
     private final Nemesis nemesis;
-    private final QuietPeriod quiet;
+    private final LivenessProbe probe;
     private final ClusterMonitor monitor;
     private final AtomicLong completions = new AtomicLong();
     private volatile boolean isPlanFinished;
+    private volatile long quietStartNanos = Plan.NEVER;
 
     Phases(
         RunContext context,
@@ -301,23 +303,15 @@ public final class Run {
               seed.stream("nemesis"),
               recorder::record,
               progress::onIncident);
-      this.quiet =
-          context.manual().isPresent()
-              ? new QuietPeriod(recorder.events(), 0, MANUAL_QUIET_NANOS)
-              : new QuietPeriod(
-                  recorder.events(),
-                  experiment.load().time().toNanos(),
-                  FaultPlan.quietNanos(experiment));
+      this.probe = new LivenessProbe(recorder, timeline, experiment.load().rate());
       this.monitor = new ClusterMonitor(cluster, timeline, recorder);
-      recorder.listen(quiet::accept);
+      nemesis.holdWhile(probe::holdsPlan);
     }
 
     @Override
     public void completed(Action action, long timeNanos, Reply reply) {
       progress.count(reply.outcome());
       completions.incrementAndGet();
-      quiet.completed(
-          timeNanos, action.model(), action.function(), action.input(), reply.outcome());
     }
 
     /// Performs all phases.
@@ -342,7 +336,7 @@ public final class Run {
         try (clients) {
           recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
           monitor.start();
-          load(plan.plan(), clients);
+          load(plan, clients);
         }
         afterLoad.run();
         progress.step("auditing the data");
@@ -384,29 +378,40 @@ public final class Run {
       }
     }
 
-    private void load(Plan plan, ClientPool clients) throws IOException, InterruptedException {
+    private void load(FaultPlan faults, ClientPool clients)
+        throws IOException, InterruptedException {
+      Plan plan = faults.plan();
+      if (experiment.nemesis().demands().contains(Experiment.Demand.EVERY_FAULT)) {
+        recorder.record(new Entry.FaultsRequired(List.copyOf(plan.faultsByName().keySet())));
+      }
+      if (faults.losesMinority()) {
+        recorder.record(new Entry.MinorityLossPlanned());
+      }
+      probe.attachTo(clients);
       timeline.at(0, () -> startFaults(plan));
       CompletableFuture<Void> load =
           clients.run(experiment.paced(context.workload().load()), seed.stream("workload"));
       BooleanSupplier shouldStop = () -> context.isStopped() || load.isDone();
+      // On a busy host, the last step of a plan may run late.
+      long graceNanos = plan.ending().isOpen() ? 0 : recorder.events().setup().recoveryNanos();
       BooleanSupplier isFinished = () -> context.manual().filter(ManualRun::isOver).isPresent();
       await(() ->
           shouldStop.getAsBoolean()
               || isFinished.getAsBoolean()
-              || (quiet.hasStarted() && mayEndEarly())
-              || timeline.nowNanos() >= experiment.quietNanos() + nemesis.rolloutNanos());
+              || isPlanFinished
+              || timeline.nowNanos()
+                  >= experiment.quietNanos() + graceNanos + nemesis.unforeseenNanos());
       if (!isPlanFinished) {
         if (context.manual().isPresent() ? !isFinished.getAsBoolean() : !plan.ending().isOpen()) {
           recorder.record(
               new Entry.Deviation(
                   context.isStopped() ? FaultPlan.ENDED_EARLY : FaultPlan.PLAN_UNFINISHED));
         }
+        await(() -> shouldStop.getAsBoolean() || !probe.holdsPlan());
+        injectMissing(faults.selections(), shouldStop);
         heal();
       }
-      await(() -> shouldStop.getAsBoolean() || quiet.hasStarted());
-      await(() ->
-          shouldStop.getAsBoolean() || timeline.nowNanos() >= quiet.endNanos() || mayEndEarly());
-      confirmOutage(shouldStop);
+      awaitRecovery(shouldStop);
       if (context.isStopped()) {
         progress.step("stopping early");
         if (context.isViolated()) {
@@ -415,7 +420,7 @@ public final class Run {
           recorder.record(new Entry.Deviation(FaultPlan.ENDED_EARLY));
         }
       }
-      // Heal the permanent faults too.
+      recorder.record(new Entry.PhaseStarted(Entry.Phase.DRAINING));
       heal();
       clients.stop();
       finish(load);
@@ -433,23 +438,59 @@ public final class Run {
       }
     }
 
-    /// Continues the load while host stalls leave its liveness undecided.
-    private void confirmOutage(BooleanSupplier shouldStop) throws InterruptedException {
-      long limitNanos = timeline.nowNanos() + MAX_CONFIRMATION_NANOS;
-      while (!shouldStop.getAsBoolean()
-          && timeline.nowNanos() < limitNanos
-          && quiet.isUndecided(timeline.nowNanos())) {
-        context.setConfirmingOutage(true);
-        progress.step("extending the run: host stalls leave it unclear whether all nodes recover");
-        clock.advance(CONFIRMATION_STEP_NANOS);
+    /// Injects each kind of fault that random times have left out, or that has not had an effect.
+    private void injectMissing(List<RandomFaults> selections, BooleanSupplier shouldStop)
+        throws InterruptedException {
+      RandomGenerator random = seed.stream("missing faults");
+      for (RandomFaults selection : selections) {
+        for (int attempt = 0;
+            attempt < MAX_INJECTIONS
+                && !shouldStop.getAsBoolean()
+                && FaultCoverage.missing(recorder.events()).contains(selection.name());
+            attempt++) {
+          int entry = nemesis.newEntry();
+          Future<Incident> injection =
+              nemesis.inject(
+                  entry, selection.faults().get(random.nextInt(selection.faults().size())));
+          await(() -> shouldStop.getAsBoolean() || injection.isDone());
+          pause(Math.min(selection.duration().minNanos(), experiment.quietNanos()), shouldStop);
+          Future<Incident> _ = nemesis.heal(entry);
+          pause(recorder.events().setup().electionNanos(), shouldStop);
+        }
       }
+    }
+
+    private void pause(long nanos, BooleanSupplier shouldStop) throws InterruptedException {
+      long endNanos = timeline.nowNanos() + nanos;
+      await(() -> shouldStop.getAsBoolean() || timeline.nowNanos() >= endNanos);
+    }
+
+    /// Continues the load through the quiet period, and then until its liveness is decided.
+    private void awaitRecovery(BooleanSupplier shouldStop) throws InterruptedException {
+      await(() -> shouldStop.getAsBoolean() || quietStartNanos != Plan.NEVER);
+      if (shouldStop.getAsBoolean()) {
+        return;
+      }
+      long endNanos =
+          context.manual().isPresent()
+              ? quietStartNanos + MANUAL_QUIET_NANOS
+              : Math.max(
+                  experiment.load().time().toNanos(),
+                  quietStartNanos + FaultPlan.quietNanos(experiment));
+      await(() -> shouldStop.getAsBoolean() || timeline.nowNanos() >= endNanos || mayEndEarly());
+      await(() -> {
+        context.setConfirmingOutage(probe.holdsPlan());
+        if (probe.holdsPlan()) {
+          progress.step("extending the run until it is clear whether the cluster recovers");
+        }
+        return shouldStop.getAsBoolean() || !probe.needsLoad();
+      });
       context.setConfirmingOutage(false);
     }
 
     private boolean mayEndEarly() {
       return experiment.nemesis().plan().ending().quietNanos() == Plan.Ending.UNTIL_RECOVERED
-          && quiet.hasRecovered(
-              timeline.nowNanos() - 2 * cluster.constraints().pollInterval().toNanos());
+          && probe.hasRecovered();
     }
 
     private void onPlanFinished() {
@@ -468,8 +509,9 @@ public final class Run {
     }
 
     private void startQuietPeriod() {
-      if (!quiet.hasStarted()) {
+      if (quietStartNanos == Plan.NEVER) {
         recorder.record(new Entry.PhaseStarted(Entry.Phase.QUIET));
+        quietStartNanos = timeline.nowNanos();
       }
     }
 
@@ -509,6 +551,7 @@ public final class Run {
     private void await(BooleanSupplier condition) throws InterruptedException {
       while (!condition.getAsBoolean()) {
         clock.advance(STEP_NANOS);
+        probe.advance();
       }
     }
   }

@@ -3,13 +3,13 @@ package dev.labrys.harness.experiment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
@@ -72,7 +72,7 @@ public final class RunContext {
         faultSource(),
         requestedFaults(),
         !cluster.notTolerated().contains(Hazard.POWER_LOSS),
-        toleratedDamage(),
+        promises(),
         cluster.isOnKubernetes());
   }
 
@@ -92,15 +92,12 @@ public final class RunContext {
         : Setup.FaultSource.NEMESIS;
   }
 
-  private List<FaultEffect> toleratedDamage() {
-    List<FaultEffect> effects = new ArrayList<>();
-    if (experiment.cluster().tolerances().contains(Tolerance.CORRUPT_FILES)) {
-      effects.add(FaultEffect.CORRUPTS_DATA);
+  private List<Tolerance> promises() {
+    List<Tolerance> promises = new ArrayList<>(experiment.cluster().tolerances());
+    if (experiment.nemesis().demands().contains(Experiment.Demand.IDLE_PERIODS)) {
+      promises.add(Tolerance.IDLE_PERIODS);
     }
-    if (experiment.cluster().tolerances().contains(Tolerance.TRUNCATED_FILES)) {
-      effects.add(FaultEffect.LOSES_DURABLE_DATA);
-    }
-    return effects;
+    return promises;
   }
 
   /// Records what this run tests.

@@ -5,6 +5,8 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.liveness.Availability;
+import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -28,16 +30,23 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.Resource;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// Writes the report of a run from only the contents of its folder, whether it has just finished,
 /// was killed, or was copied from another machine.
@@ -95,7 +104,15 @@ public final class RunReporter {
           folder.history() + " is missing: the runner was killed before the clients started");
     }
     RunRecord record = RunRecord.read(folder.files());
-    return report(folder, record, RunCheck.of(record, budget), isOwnRun);
+    try {
+      return report(folder, record, RunCheck.of(record, budget), isOwnRun);
+    } catch (IllegalArgumentException e) {
+      if (isOwnRun) {
+        throw e;
+      }
+      throw new MalformedRunException(
+          "%s can't be checked: %s".formatted(folder.history(), e.getMessage()), e);
+    }
   }
 
   /// Returns the report of a run without modifying its folder.
@@ -132,7 +149,11 @@ public final class RunReporter {
                 losses(record, check)));
     List<Story> stories = new ArrayList<>();
     for (Violation violation : judged.violations()) {
-      stories.add(Stories.of(judged, record, violation));
+      try {
+        stories.add(Stories.of(judged, record, violation));
+      } catch (IOException | RuntimeException | StackOverflowError e) {
+        stories.add(Story.of(violation).withNotes(List.of("The story could not be told: " + e)));
+      }
     }
     // A report leads with the first story, which should not be that of a known finding.
     stories.sort(
@@ -143,8 +164,20 @@ public final class RunReporter {
 
   private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
       throws IOException {
+    RunReport report = explain(folder, record, check, isOwnRun);
+    try {
+      JsonFiles.write(folder.results(), ResultsFile.of(report));
+      report = writePage(folder, report, isOwnRun);
+    } catch (IOException | RuntimeException e) {
+      // The verdict stands, whatever becomes of its presentation.
+      report = report.withRemark("the report could not be saved: " + e);
+    }
+    return new Result(report, RunResult.of(record, check));
+  }
+
+  private static RunReport writePage(RunFolder folder, RunReport judged, boolean isOwnRun)
+      throws IOException {
     Experiment experiment = folder.readExperiment();
-    RunReport judged = explain(folder, record, check, isOwnRun);
     List<Story> stories = new ArrayList<>(judged.stories());
     // Patches shift the lines of a working tree.
     boolean isPatched = experiment.cluster().settings().has(Fixes.SETTING);
@@ -160,9 +193,8 @@ public final class RunReporter {
       stories.replaceAll(JsonFiles.read(folder.sourceLines(), SourceLines.class)::annotate);
     }
     RunReport report = judged.withStories(stories);
-    JsonFiles.write(folder.results(), ResultsFile.of(report));
     AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
-    return new Result(report, RunResult.of(record, check));
+    return report;
   }
 
   private static List<RunReport.Loss> losses(RunRecord record, RunCheck check) {
@@ -210,9 +242,31 @@ public final class RunReporter {
               events.all(Entry.VersionStarted.class).stream()
                   .filter(start -> start.entry().node().equals(name))
                   .map(start -> new RunReport.Version(start.entry().version(), start.nanos()))
-                  .toList()));
+                  .toList(),
+              series(events, name)));
     }
     return nodes;
+  }
+
+  private static List<RunReport.Series> series(RunEvents events, String node) {
+    Map<Resource, List<RunReport.Point>> points = new EnumMap<>(Resource.class);
+    for (Timed<Entry.ResourcesUsed> used : events.all(Entry.ResourcesUsed.class)) {
+      if (used.entry().node().equals(node)) {
+        used.entry()
+            .amounts()
+            .forEach((resource, amount) ->
+                points
+                    .computeIfAbsent(resource, _ -> new ArrayList<>())
+                    .add(new RunReport.Point(used.nanos(), amount)));
+      }
+    }
+    return points.entrySet().stream()
+        .map(each ->
+            new RunReport.Series(
+                each.getKey().name().toLowerCase(Locale.ROOT),
+                each.getKey() != Resource.DESCRIPTORS,
+                each.getValue()))
+        .toList();
   }
 
   private static RunReport.NodeHealth health(NodePeriod period) {
@@ -252,29 +306,54 @@ public final class RunReporter {
             .toList());
   }
 
-  /// Returns the outages, and the time to recover from each fault that no other fault followed
-  /// within the recovery bound.
+  /// Returns the outages, the windows, and the time to recover from each fault that a window
+  /// follows.
   public static RunReport.Availability availability(RunRecord record) {
     RunEvents events = record.events();
     Availability service = Availability.of(record.history().whole());
-    long to = events.start(Entry.Phase.FINAL_READS).orElse(events.endNanos());
+    long from = events.start(Entry.Phase.LOAD).orElse(0);
     long bound = record.setup().recoveryNanos();
+    List<Window> all =
+        new Health(events).windows(from, events.loadEndNanos(), events.setup().electionNanos());
+    List<RunReport.Window> windows = new ArrayList<>();
+    Map<Integer, Long> recoveries = new TreeMap<>();
+    NavigableMap<Long, Integer> changes = new TreeMap<>();
     List<RecordedFault> faults = events.faults();
-    List<RunReport.Recovery> recoveries = new ArrayList<>();
     for (int number = 0; number < faults.size(); number++) {
-      long healed = faults.get(number).healedNanos();
-      if (faults.get(number).outcome() == RecordedFault.Outcome.HEALED
-          && faults.stream()
-              .noneMatch(
-                  other -> !other.isMissed() && other.overlaps(healed + 1, healed + bound))) {
-        long nanos = service.recovery(healed);
-        // A run that ends early, as at a violation, leaves no time to recover.
-        if (nanos != RunReport.NEVER || to - healed > bound) {
-          recoveries.add(new RunReport.Recovery(number, nanos));
+      RecordedFault fault = faults.get(number);
+      if (fault.wasInjected()) {
+        for (long nanos :
+            List.of(
+                fault.startNanos(),
+                fault.activeNanos(),
+                fault.healingNanos(),
+                fault.healedNanos())) {
+          changes.put(nanos, number);
         }
       }
     }
+    for (Window window : all) {
+      Optional<Map.Entry<Long, Integer>> change =
+          Optional.ofNullable(changes.floorEntry(window.fromNanos()));
+      long nanos = service.recovery(window.fromNanos());
+      boolean isJudged = window.nanos() >= bound;
+      // A short window may end before the cluster has had time to recover.
+      boolean isMeasured = window.hasClients() && (isJudged || nanos <= window.nanos());
+      change
+          .filter(_ -> isMeasured)
+          .ifPresent(last -> recoveries.merge(last.getValue(), nanos, Math::max));
+      windows.add(
+          new RunReport.Window(
+              new Interval(window.fromNanos(), window.toNanos()),
+              isJudged,
+              isMeasured ? nanos : RunReport.NEVER));
+    }
     return new RunReport.Availability(
-        service.outages(events.start(Entry.Phase.LOAD).orElse(0), to), recoveries, bound);
+        service.outages(from, events.loadEndNanos()),
+        recoveries.entrySet().stream()
+            .map(each -> new RunReport.Recovery(each.getKey(), each.getValue()))
+            .toList(),
+        bound,
+        windows);
   }
 }

@@ -90,7 +90,11 @@ public record RunResult(
   public Evidence evidence(Experiment experiment) {
     List<String> drawn = experiment.huntContext().drawnSettings();
     Settings settings = experiment.cluster().settings().filter((key, _) -> drawn.contains(key));
-    return Evidence.of(record, settings.assignments(), invariants);
+    return Evidence.of(record, settings.assignments(), invariants)
+        .plus(
+            conclusion.status() == Status.INVALID
+                ? Evidence.NONE
+                : Evidence.ofAvailability(record.events()));
   }
 
   /// Returns how the adapter of a simulated system failed, if it did.

@@ -12,7 +12,6 @@ import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.audit.Connector;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
@@ -23,6 +22,7 @@ import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.LimitException;
 import dev.labrys.history.record.node.Observer;
@@ -71,11 +71,13 @@ public final class SimulatedRun {
   /// The closed recorder of a run, and the check that has consumed the events of its nodes.
   record Result(RunRecorder recorder, RaftCheck raft) {}
 
-  /// Records the states that start or end a leader's term.
-  private record RoleObserver(RunRecorder recorder) implements Observer {
+  /// Records the states that start or end a leader's term, and the errors that adapters inject.
+  private record EntryObserver(RunRecorder recorder) implements Observer {
     @Override
     public void output(long nanos, int number, Output output) {
-      if (output instanceof Event.State state) {
+      if (output instanceof Output.InjectedError) {
+        recorder.record(new Entry.ErrorInjected(NodeId.numbered(number).name()));
+      } else if (output instanceof Event.State state) {
         String node = recorder.events().setup().nodes().get(number - 1);
         boolean isLeader = state.role() == Event.Role.LEADER;
         Optional<NodePeriod> leadership =
@@ -214,7 +216,7 @@ public final class SimulatedRun {
       setup.accept(simulation);
       // The check comes last, so that the event that violates an invariant is recorded.
       simulation.observe(recorder.nodeEvents(simulation.features()));
-      simulation.observe(new RoleObserver(recorder));
+      simulation.observe(new EntryObserver(recorder));
       simulation.observe(new SnapshotObserver(recorder));
       simulation.observe(new FeatureObserver(recorder, simulation.features()));
       simulation.observe(raft);
@@ -308,9 +310,7 @@ public final class SimulatedRun {
     FaultPlan plan = FaultPlan.of(context, cluster);
     PendingRequests requests =
         new PendingRequests(
-            simulation,
-            recorder,
-            experiment.cluster().tolerances().contains(Tolerance.IDLE_PERIODS));
+            simulation, recorder, recorder.events().setup().promises(Tolerance.IDLE_PERIODS));
     if (simulation.features().contains(Feature.ALWAYS_REPLIES)) {
       simulation.observe(requests);
     }
@@ -346,9 +346,7 @@ public final class SimulatedRun {
       }
       phases(simulation, cluster, cluster.fibers(), recorder)
           .run(
-              plan,
-              new ProgramConnector(
-                  cluster.program(), cluster, experiment.load().timeout(), cluster.fibers()));
+              plan, new ProgramConnector(cluster.program(), cluster, experiment, cluster.fibers()));
       cluster
           .program()
           .as(Program.Diagnostics.class)
@@ -386,11 +384,8 @@ public final class SimulatedRun {
     if (recorder.events().start(Entry.Phase.REPLICA_AUDIT).isPresent()) {
       client.pinReads();
     }
-    client.onLateSuccess(sender -> {
-      if (recorder.events().start(Entry.Phase.QUIET).isPresent()) {
-        recorder.record(new Entry.SucceededLate(NodeId.numbered(sender).name()));
-      }
-    });
+    client.onLateSuccess(
+        sender -> recorder.record(new Entry.SucceededLate(NodeId.numbered(sender).name())));
     return client;
   }
 }

@@ -43,9 +43,9 @@ public final class Watchdog {
       return new Limits(
           Duration.ofMinutes(15),
           time.plusNanos(FaultPlan.quietNanos(experiment))
-              .plus(totalTimeouts.multipliedBy(3))
+              .plus(totalTimeouts.multipliedBy(10))
               .plus(Audit.timeout(experiment))
-              .plusMinutes(3),
+              .plusMinutes(5),
           Duration.ofSeconds(20),
           Duration.ofMinutes(1),
           time.plusMinutes(15));

@@ -138,7 +138,7 @@ final class WipeCheck {
   private List<Action> write(Workload workload) {
     try (RealTimeline timeline = new RealTimeline(System.nanoTime(), _ -> {});
         ClientPool pool =
-            new ProgramConnector(started.program(), started.cluster(), TIMEOUT, timeline)
+            new ProgramConnector(started.program(), started.cluster(), TIMEOUT, TIMEOUT, timeline)
                 .connect(
                     cluster.nodes(),
                     Client.Routing.LEADER,

@@ -3,7 +3,6 @@ package dev.labrys.harness.repro;
 import static dev.labrys.harness.repro.StallTimeline.committed;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.Timed;
 import java.util.Collection;
@@ -35,9 +34,7 @@ public sealed interface StallOutcome {
 
   /// Determines the outcome of a run of [dev.labrys.nemesis.SleepStall].
   static StallOutcome of(StallTimeline timeline) {
-    if (timeline.faults().isEmpty()
-        || timeline.faults().stream()
-            .anyMatch(fault -> fault.outcome() != RunReport.FaultOutcome.HEALED)) {
+    if (!timeline.isComplete()) {
       return new Untested("not all faults were injected and healed");
     }
     long end = timeline.idleEndNanos();

@@ -2,18 +2,17 @@ package dev.labrys.harness.repro;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.report.StallPage;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.Entry;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.SleepStall;
-import dev.labrys.nemesis.Target;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,14 +26,10 @@ public record StallRun(
 
   /// Returns the experiment that runs `stall` on `cluster`.
   ///
-  /// @param attempt the number of earlier runs, which selects the seed, and the node to stall if
-  ///   the system does not report its leader
+  /// @param attempt the number of earlier runs, which selects the seed
   public static Experiment experiment(ClusterPlan cluster, SleepStall stall, int attempt) {
     SystemUnderTest tested = cluster.tested();
-    Plan plan =
-        tested.reportsStatus()
-            ? stall.plan()
-            : stall.plan(Target.of(List.of(cluster.nodeNames().get(attempt % cluster.nodes()))));
+
     return Experiment.builder(cluster)
         .name("sleep-stall")
         .seed(attempt + 1L)
@@ -44,7 +39,7 @@ public record StallRun(
         .routing(Client.Routing.LEADER)
         .lightLoad()
         .time(stall.runTime())
-        .nemesis(new NemesisPlan(plan, stall.recovery()))
+        .nemesis(new NemesisPlan(stall.plan(), stall.recovery(), Experiment.Demand.IDLE_PERIODS))
         .build();
   }
 
@@ -64,6 +59,17 @@ public record StallRun(
     return StallOutcome.of(timeline);
   }
 
+  /// Returns this run as a part of a page in a sibling of its folder.
+  public StallPage.Case toCase(String title, String remark) {
+    String outcome = StallText.describe(outcome());
+    return new StallPage.Case(
+        title,
+        Character.toUpperCase(outcome.charAt(0)) + outcome.substring(1) + "." + remark,
+        outcome() instanceof StallOutcome.Stalled,
+        "../" + folder.name() + "/" + folder.report().getFileName(),
+        timeline.chart());
+  }
+
   /// Returns the violations, except for the stall itself if the system does not claim to tolerate
   /// idle periods and recovered when the clients returned.
   public List<Violation> bugs() {
@@ -79,7 +85,7 @@ public record StallRun(
   /// Returns whether another attempt is unnecessary. If the stall outlasts the election timeout,
   /// the stalled node keeps the leadership only by chance.
   public boolean isConclusive() {
-    return !bugs().isEmpty()
+    return timeline.lacksIndexes()
         || switch (outcome()) {
           case StallOutcome.Stalled _, StallOutcome.Committed _ -> true;
           case StallOutcome.SameLeader _ -> stall.length().compareTo(stall.electionTimeout()) <= 0;

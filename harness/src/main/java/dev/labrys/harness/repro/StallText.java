@@ -29,48 +29,33 @@ public final class StallText {
 
       """;
 
-  /// The conclusion for a system that stalled.
-  public static final String AFFECTED =
-      """
-      AFFECTED  A leader commits entries of earlier terms only together with one of its own
-        (Raft §5.4.2), so the command waited for the next one. This is safe. To avoid it, append
-        a no-op entry at the start of each term (§8), which the MIT labs do not allow.
-      """;
-
-  /// The conclusion for a system whose new leader committed the pending entries.
-  public static final String NOT_AFFECTED =
-      """
-      NOT AFFECTED  The new leader committed without a request from a client, probably because it
-        starts its term with a no-op entry (Raft §8).
-      """;
-
   /// The header of the table of fixes.
   public static final String FIX_HEADER = row("fix", "stall", "command", "drawback");
 
   private StallText() {}
 
-  /// Returns the timeline and the outcome of a run.
-  public static String of(StallRun run) {
+  /// Returns what a run does to the leader.
+  public static String title(StallRun run) {
     String cause =
         switch (run.stall().cause()) {
           case LATE_TIMERS -> "its timers don't fire";
           case FROZEN_PROCESS -> "its process is frozen";
         };
+    return "The leader stalls for %s: %s"
+        .formatted(Seconds.format(run.stall().length().toNanos(), 1), cause);
+  }
+
+  /// Returns the timeline and the outcome of a run.
+  public static String of(StallRun run) {
     String timeline =
         run.outcome() instanceof StallOutcome.Untested
             ? ""
             : run.timeline().lines().stream()
                 .collect(Collectors.joining("\n  ", "  ", "\n  (*: leader; t2: in term 2)\n"));
-    return "%s stalls for %s: %s\n%s%s\n"
-        .formatted(
-            run.cluster().tested().reportsStatus() ? "The leader" : "A node",
-            Seconds.format(run.stall().length().toNanos(), 1),
-            cause,
-            timeline,
-            describe(run.outcome()));
+    return "%s\n%s%s\n".formatted(title(run), timeline, describe(run.outcome()));
   }
 
-  private static String describe(StallOutcome outcome) {
+  static String describe(StallOutcome outcome) {
     return switch (outcome) {
       case StallOutcome.Stalled it ->
           "stalled: %s after the stall, all nodes are healthy, but %s, the leader of term %d, has not committed entry %d"
@@ -79,7 +64,7 @@ public final class StallText {
           "committed: %s was elected in term %d, and all nodes had committed its log %s after the stall"
               .formatted(it.leader(), it.term(), Seconds.format(it.nanos(), 1));
       case StallOutcome.SameLeader it ->
-          "not tested: %s was still the leader after the stall".formatted(it.leader());
+          "same leader: %s was still the leader after the stall".formatted(it.leader());
       case StallOutcome.Untested it -> "not tested: " + it.reason();
     };
   }

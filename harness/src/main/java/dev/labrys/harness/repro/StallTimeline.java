@@ -3,17 +3,22 @@ package dev.labrys.harness.repro;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.report.StallPage;
+import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /// The faults of a run, and the statuses that its nodes reported.
@@ -71,6 +76,67 @@ public record StallTimeline(
   /// Returns the highest index that a node knows to be committed, or -1 if it reports none.
   static long committed(NodeStatus status) {
     return Math.max(status.log().committed(), status.log().applied());
+  }
+
+  /// Returns the indexes of the nodes until the clients return; empty unless a leader was stalled.
+  Optional<StallPage.Chart> chart() {
+    if (!isComplete()) {
+      return Optional.empty();
+    }
+    Interval time = new Interval(startNanos() - 5 * STEP_NANOS, idleEndNanos());
+    return leaderAt(startNanos())
+        .map(stalled ->
+            new StallPage.Chart(
+                time,
+                new Interval(startNanos(), stallEndNanos()),
+                stalled.getKey().name(),
+                nodes.stream()
+                    .map(node -> {
+                      Set<Long> terms = new HashSet<>(Set.of(stalled.getValue().term()));
+                      return new StallPage.Node(
+                          node.name(),
+                          points(node, time, status -> status.log().last()),
+                          points(node, time, StallTimeline::committed),
+                          points(
+                              node,
+                              time,
+                              status ->
+                                  status.isLeader() && terms.add(status.term())
+                                      ? status.term()
+                                      : -1));
+                    })
+                    .toList()));
+  }
+
+  /// Returns whether all faults were injected and healed.
+  boolean isComplete() {
+    return !faults.isEmpty()
+        && faults.stream().allMatch(fault -> fault.outcome() == RunReport.FaultOutcome.HEALED);
+  }
+
+  /// Omits negative values.
+  private List<RunReport.Point> points(
+      NodeId node, Interval time, ToLongFunction<NodeStatus> value) {
+    return Timed.since(polls, Timed::nanos, time.fromNanos()).stream()
+        .filter(poll -> poll.nanos() <= time.toNanos() && poll.entry().node().equals(node.name()))
+        .flatMap(poll ->
+            poll
+                .entry()
+                .status()
+                .map(status -> new RunReport.Point(poll.nanos(), value.applyAsLong(status)))
+                .stream())
+        .filter(point -> point.value() >= 0)
+        .toList();
+  }
+
+  /// Returns whether nodes have answered, but none with a commit index or an applied index.
+  public boolean lacksIndexes() {
+    return polls.stream()
+            .flatMap(poll -> poll.entry().status().stream())
+            .mapToLong(StallTimeline::committed)
+            .max()
+            .orElse(0)
+        < 0;
   }
 
   /// Returns a line for each fault and each change of a status, until the clients return.

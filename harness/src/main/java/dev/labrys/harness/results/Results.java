@@ -35,7 +35,7 @@ public record Results(
     List<Part> parts) {
   public static final String FILE = "summary.json";
 
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
 
   public Results {
     if (parts.isEmpty() || night.isPresent() != (origin.kind() == Origin.Kind.SUITE)) {

@@ -14,6 +14,7 @@ import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.systemfile.Systems;
@@ -116,6 +117,11 @@ public record Summarizer(
           .mapToLong(part -> part.tally().runs(RunOutcome.VALID))
           .min()
           .ifPresent(valid -> notes.add(limits(valid)));
+      notes.add(
+          "liveness was judged for %s of the %s of valid runs"
+              .formatted(
+                  Seconds.format(total.statistics().judgedNanos(), 0),
+                  Seconds.format(total.statistics().loadNanos(), 0)));
     }
     if (total.findings().stream()
         .anyMatch(each -> !each.isNew() && each.labels().cause().isEmpty())) {
@@ -128,20 +134,26 @@ public record Summarizer(
           .filter(text -> !text.isEmpty())
           .ifPresent(text -> notes.add("tested " + text));
     }
-    for (Part part : results.tests()) {
-      String prefix = results.night().isPresent() ? part.label() + ": " : "";
-      MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
-          .forEach(note -> notes.add(prefix + note));
-      crashPoints(part).ifPresent(note -> notes.add(prefix + note));
-      long partlyAudited = part.tally().statistics().partlyAuditedRuns();
-      if (partlyAudited > 0) {
-        notes.add(
-            "%s%s did not audit every replica, so data that only one node has lost may be missed"
-                .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
-      }
-      notes.addAll(part.scope().caveats());
-    }
+    results.tests().forEach(part -> addNotes(part, notes));
     return notes.stream().distinct().toList();
+  }
+
+  private void addNotes(Part part, List<String> notes) {
+    String prefix = results.night().isPresent() ? part.label() + ": " : "";
+    MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
+        .forEach(note -> notes.add(prefix + note));
+    crashPoints(part).ifPresent(note -> notes.add(prefix + note));
+    part.tally()
+        .statistics()
+        .trends()
+        .forEach(trend -> notes.addFirst(prefix + "in at least one run, " + trend.remark()));
+    long partlyAudited = part.tally().statistics().partlyAuditedRuns();
+    if (partlyAudited > 0) {
+      notes.add(
+          "%s%s did not audit every replica, so data that only one node has lost may be missed"
+              .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
+    }
+    notes.addAll(part.scope().caveats());
   }
 
   /// Says how likely this many runs are to miss a rare bug.

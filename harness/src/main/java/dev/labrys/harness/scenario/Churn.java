@@ -15,8 +15,8 @@ import static dev.labrys.nemesis.Target.Role.MINORITY;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
 import dev.labrys.cluster.Tactic;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.node.Situation;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;

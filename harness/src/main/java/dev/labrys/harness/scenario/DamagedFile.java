@@ -11,8 +11,8 @@ import static dev.labrys.nemesis.FaultOption.FILE;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
 import dev.labrys.cluster.NodeFiles;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;

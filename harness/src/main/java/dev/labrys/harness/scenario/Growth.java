@@ -8,8 +8,8 @@ import static dev.labrys.nemesis.Target.Role.ONE;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Tactic;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
 import java.util.ArrayList;

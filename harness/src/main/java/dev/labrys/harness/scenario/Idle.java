@@ -16,8 +16,8 @@ import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
 
 import dev.labrys.cluster.Tactic;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Percentage;

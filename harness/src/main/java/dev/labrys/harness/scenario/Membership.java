@@ -6,8 +6,8 @@ import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;

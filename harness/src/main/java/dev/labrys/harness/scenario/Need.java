@@ -1,7 +1,7 @@
 package dev.labrys.harness.scenario;
 
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Tolerance;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.labrys.harness.scenario;
 
-import dev.labrys.cluster.Tolerance;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.List;
 

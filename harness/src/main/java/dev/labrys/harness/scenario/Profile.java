@@ -2,8 +2,11 @@ package dev.labrys.harness.scenario;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// How runs differ between kinds of clusters.
@@ -62,10 +65,33 @@ enum Profile {
   /// @param timeoutNanos the client timeout
   /// @param recoveryNanos the recovery bound, including the time that clients may spend waiting for
   ///   a lost response
+  /// @param isBoundChosen whether the user has chosen the bound, so that nothing may be added to it
   /// @param phaseLength the length of each phase, in election timeouts
   /// @param maxLength the limit on the length of all phases, in election timeouts
   record Timing(
-      long timeoutNanos, long recoveryNanos, double phaseLength, int phases, double maxLength) {}
+      long timeoutNanos,
+      long recoveryNanos,
+      boolean isBoundChosen,
+      double phaseLength,
+      int phases,
+      double maxLength) {
+    Timing with(Tuning chosen) {
+      Optional<Long> bound = chosen.recovery().map(Duration::toNanos);
+      // A client may time out on several failed nodes in turn.
+      long timeout =
+          chosen
+              .clientTimeout()
+              .map(Duration::toNanos)
+              .orElse(Math.min(timeoutNanos, bound.orElse(Long.MAX_VALUE) / 5));
+      return new Timing(
+          timeout,
+          bound.orElse(recoveryNanos + 2 * Math.max(0, timeout - timeoutNanos)),
+          bound.isPresent(),
+          phaseLength,
+          phases,
+          maxLength);
+    }
+  }
 
   /// @throws InvalidInputException if the settings of `cluster` conflict
   static Profile of(ClusterPlan cluster) {
@@ -111,14 +137,14 @@ enum Profile {
       if (simulatesServers()) {
         recovery = Math.max(recovery, MIN_RECOVERY);
       }
-      return new Timing(timeout, recovery + timeout, length, 1, Double.POSITIVE_INFINITY);
+      return new Timing(timeout, recovery + timeout, false, length, 1, Double.POSITIVE_INFINITY);
     }
     long timeout = shortTimeout(draw);
     recovery = Math.max(draw.nanos(4), Math.clamp(recovery, MIN_RECOVERY, MAX_RECOVERY));
     double maxLength = (double) MAX_FAULT_TIME / draw.nanos(1);
     double length = Math.min(draw.any(8, 15, 25), maxLength);
     int phases = 2 * length <= maxLength ? 2 : 1;
-    return new Timing(timeout, recovery + timeout, length, phases, maxLength);
+    return new Timing(timeout, recovery + timeout, false, length, phases, maxLength);
   }
 
   /// Draws a client timeout that is usually shorter than a failover. Otherwise, the clients of a

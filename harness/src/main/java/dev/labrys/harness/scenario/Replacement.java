@@ -4,8 +4,8 @@ import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.FaultKind.RETIRE;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Target;
 import java.util.ArrayList;

@@ -14,9 +14,10 @@ import static dev.labrys.nemesis.Target.Role.ONE;
 import static dev.labrys.nemesis.Target.Role.PEER;
 
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.node.Situation;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
@@ -159,7 +160,34 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   private Experiment build(Plan plan, Client.Routing routing) {
     long faults = plan.ending().atNanos();
     long quiet = Math.max(recoveryNanos(plan) * 13 / 10, faults * 3 / 10 + Profile.SECOND);
-    return build(plan, faults + quiet, routing);
+    if (cluster.hasVirtualTime()) {
+      return build(plan, faults + quiet, routing);
+    }
+    // Real runs are too few for only some of them to show whether the cluster stays available.
+    Plan.Ending ending = plan.ending();
+    return build(
+        new Plan(
+            plan.steps(),
+            new Plan.Ending(
+                faults, ending.permanent(), 0, ending.conditions(), ending.fromNanos())),
+        faults + Math.max(quiet, faults * 6 / 10),
+        routing);
+  }
+
+  /// Returns a run of an [AvailabilityPlan], in which each node has clients.
+  Experiment availability() {
+    Duration recovery = Duration.ofNanos(recoveryNanos(lost(List.of(), 1, MINORITY_WITH_LEADER)));
+    Plan plan = cluster.plan().availabilityPlan(recovery, cluster::allows).plan();
+    // A simulated hunt has many such windows, and its adapter may interrupt this one with errors.
+    List<Experiment.Demand> demands =
+        cluster.hasVirtualTime() ? List.of() : List.of(Experiment.Demand.MINORITY_LOSS);
+    Experiment run =
+        build(plan, plan.lengthNanos(new Seed(seed)), Client.Routing.OWN_NODE).toBuilder()
+            .nemesis(new Experiment.NemesisPlan(plan, recovery, demands))
+            .build();
+    int clients =
+        Math.max(run.load().clients(), cluster.plan().running().isPresent() ? 1 : cluster.nodes());
+    return run.toBuilder().clients(clients).time(run.timeForPlan().plusSeconds(1)).build();
   }
 
   /// Returns a run of `plan` whose load lasts for the given time.
@@ -175,6 +203,10 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
   }
 
   private long recoveryNanos(Plan plan) {
+    if (timing.isBoundChosen()) {
+      return timing.recoveryNanos();
+    }
+
     // A client may time out on each permanently failed node in turn.
     int failedNodes = plan.ending().permanent().isEmpty() ? 0 : (cluster.nodes() - 1) / 2;
     // A bare majority may have only one eligible candidate, which must happen to time out first. In

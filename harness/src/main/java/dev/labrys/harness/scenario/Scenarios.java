@@ -2,16 +2,27 @@ package dev.labrys.harness.scenario;
 
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.record.Milestone;
+import dev.labrys.nemesis.AvailabilityPlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// The table of scenarios, for simulated and real clusters.
 public final class Scenarios {
+  /// The scenario with the windows that the rule of liveness needs most.
+  private static final Scenario AVAILABILITY =
+      new Scenario(
+          "availability",
+          "A minority with the leader is away for longer than the recovery bound",
+          new Scenario.Weight(8, 4, 4),
+          List.of(Need.SPARE_NODE, Need.anyFault(AvailabilityPlan.LOSSES)),
+          RunBuilder::availability);
+
   /// All scenarios, in the order of a real hunt's first runs. The five after the upgrades have
   /// exposed the most bugs in other testers.
   public static final List<Scenario> ALL =
       List.of(
+          AVAILABILITY,
           Upgrade.ROLLING,
           Upgrade.MIXED_VERSIONS,
           LeaderInMinority.SCENARIO,

@@ -4,8 +4,8 @@ import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.Target.Role.ALL;
 
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.SleepStall;
 import java.time.Duration;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
@@ -66,8 +67,8 @@ public final class Swarm {
   /// What the user has chosen for all runs, besides their cluster.
   ///
   /// @param restricted the varied settings that are limited to some values
-  record Choices(List<VariedSetting> restricted, KnownFindings known) {
-    static final Choices NONE = new Choices(List.of(), KnownFindings.NONE);
+  record Choices(List<VariedSetting> restricted, KnownFindings known, Tuning tuning) {
+    static final Choices NONE = new Choices(List.of(), KnownFindings.NONE, Tuning.NONE);
   }
 
   /// Creates a swarm on this machine. A varied setting of `cluster` may list several values,
@@ -91,7 +92,7 @@ public final class Swarm {
         nodes,
         drivers.of(base).capabilities(),
         Scenarios.ALL,
-        new Choices(restricted, known));
+        new Choices(restricted, known, Tuning.NONE));
   }
 
   /// Creates a swarm of all scenarios that apply.
@@ -157,6 +158,22 @@ public final class Swarm {
       }
     }
     return new Swarm(cluster, nodes, capabilities, selected, choices);
+  }
+
+  /// Returns a swarm of all scenarios whose runs have the values of `tuning`.
+  ///
+  /// @throws InvalidInputException if one is out of range
+  public Swarm tuned(Tuning tuning) {
+    if (tuning.equals(choices.tuning())) {
+      return this;
+    }
+    Experiment _ = Experiment.builder(cluster).tuned(tuning).build();
+    return new Swarm(
+        cluster,
+        nodes,
+        capabilities,
+        Scenarios.ALL,
+        new Choices(choices.restricted(), choices.known(), tuning));
   }
 
   public ClusterPlan cluster() {
@@ -244,7 +261,8 @@ public final class Swarm {
             .findFirst()
             .orElseGet(() -> choice.anyOf(examples(scenario)));
     Draw draw = new Draw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
-    Profile.Timing timing = drawn.profile().timing(draw, drawn);
+    Tuning tuning = choices.tuning().or(cluster.tuning());
+    Profile.Timing timing = drawn.profile().timing(draw, drawn).with(tuning);
     List<String> drawnKeys =
         drawn.plan().settings().names().stream()
             .filter(key -> !cluster.settings().has(key))
@@ -253,6 +271,7 @@ public final class Swarm {
         .draw()
         .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
         .toBuilder()
+        .tuned(tuning)
         .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()))
         .build();
   }

@@ -7,8 +7,8 @@ import static dev.labrys.nemesis.Target.Role.MAJORITY;
 import static dev.labrys.nemesis.Target.Role.ONE;
 
 import dev.labrys.cluster.Release;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Step;

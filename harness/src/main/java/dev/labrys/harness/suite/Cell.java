@@ -1,25 +1,38 @@
 package dev.labrys.harness.suite;
 
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
+import dev.labrys.nemesis.FaultKind;
 import java.util.List;
+import java.util.Set;
 
 /// One cell of a suite's matrix: a campaign on one cluster.
 ///
 /// @param mixes what its runs do, in turns. There are several only if a violation is expected,
 ///   which any of them may find.
 /// @param caveats what the suite leaves out for this system
+/// @param allowedFaults those with which it may test availability
 public record Cell(
-    Part.Label label, ClusterPlan cluster, Goal goal, List<Mix> mixes, List<String> caveats) {
+    Part.Label label,
+    ClusterPlan cluster,
+    Goal goal,
+    List<Mix> mixes,
+    List<String> caveats,
+    Tuning tuning,
+    Set<FaultKind> allowedFaults) {
 
   /// A workload, and faults in the syntax of `labrys run --faults`.
   public record Mix(String workload, String faults) {
     /// Stands for the runs of a hunt, which draws both.
     static final Mix HUNT = new Mix("any", "hunt");
+
+    /// Stands for the faults of an [AvailabilityPlan].
+    static final String AVAILABILITY = "availability";
 
     /// Returns the mix of a control experiment.
     public static Mix of(Control control, ClusterPlan cluster) {
@@ -30,11 +43,16 @@ public record Cell(
 
     /// Returns a builder of runs with a light load, and those faults that the cluster supports.
     public ExperimentBuilder on(ClusterPlan cluster) {
+      return on(cluster, Tuning.NONE).faults("auto:" + faults);
+    }
+
+    /// Returns a builder without any faults.
+    ExperimentBuilder on(ClusterPlan cluster, Tuning tuning) {
       return Experiment.builder(cluster)
           .name(workload + "-" + faults.replaceAll("[:=,].*", ""))
           .workload(workload)
-          .lightLoad()
-          .faults("auto:" + faults);
+          .tuned(tuning)
+          .lightLoad();
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.labrys.harness.suite;
 
+import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.campaign.Budget;
 import dev.labrys.harness.campaign.Campaign;
@@ -14,6 +15,7 @@ import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.results.Part;
@@ -21,6 +23,7 @@ import dev.labrys.harness.results.Scope;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,12 +92,12 @@ final class CellRun {
     for (Cell.Mix mix : cell.mixes()) {
       if (mix.equals(Cell.Mix.HUNT)) {
         Swarm swarm =
-            Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers());
+            Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers())
+                .tuned(cell.tuning());
         streams.add(PlannedRun.drawnFrom(swarm, seed).iterator());
         scope = Scope.of(swarm, executor.drivers());
       } else {
-        Experiment plan =
-            mix.on(cell.cluster()).time(time).huntContext(HuntContext.pinned(known)).build();
+        Experiment plan = experiment(mix);
         Stream<String> skipped =
             Run.check(plan, executor.drivers()).stream()
                 .map(text -> cell.label().system() + ": " + text);
@@ -108,8 +111,34 @@ final class CellRun {
     return scope;
   }
 
+  private Experiment experiment(Cell.Mix mix) throws IOException {
+    ExperimentBuilder builder =
+        mix.on(cell.cluster(), cell.tuning()).huntContext(HuntContext.pinned(known));
+    if (!mix.faults().equals(Cell.Mix.AVAILABILITY)) {
+      return builder.faults("auto:" + mix.faults()).time(time).build();
+    }
+    Capabilities possible = executor.drivers().of(cluster).capabilities();
+    Duration recovery = cluster.recovery(cell.tuning());
+    Plan plan =
+        cluster
+            .availabilityPlan(
+                recovery,
+                fault ->
+                    cell.allowedFaults().contains(fault.kind())
+                        && fault.needs().stream().allMatch(possible::has))
+            .plan();
+    builder.nemesis(
+        new Experiment.NemesisPlan(
+            plan, recovery, Experiment.Demand.EVERY_FAULT, Experiment.Demand.MINORITY_LOSS));
+    return builder.time(builder.build().timeForPlan().plusSeconds(1)).build();
+  }
+
   private PlannedRun withTurnTime(PlannedRun run) {
-    Experiment experiment = run.experiment().get().toBuilder().time(turnTime()).build();
+    Experiment planned = run.experiment().get();
+    Experiment experiment =
+        planned.nemesis().plan().ending().isOpen()
+            ? planned.toBuilder().time(turnTime()).build()
+            : planned;
     return new PlannedRun(run.id(), () -> experiment);
   }
 

@@ -4,6 +4,7 @@ import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
@@ -16,6 +17,10 @@ import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
+import dev.labrys.nemesis.AvailabilityPlan;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
@@ -65,14 +70,21 @@ public record Suite(
   ///
   /// @param shape what else tells its cluster from those of other entries
   private record Target(
-      ClusterPlan cluster, String name, String shape, Goal goal, YamlFields entry) {
+      ClusterPlan cluster, String name, String shape, Goal goal, Tuning tuning, YamlFields entry) {
     /// Returns this target's entry if that has the field `name`, and otherwise `suite`.
     YamlFields sourceOf(String name, YamlFields suite) {
       return entry.fields().containsKey(name) ? entry : suite;
     }
 
     Cell cell(String workload, String faults, List<Cell.Mix> mixes, List<String> caveats) {
-      return new Cell(new Part.Label(name, shape, workload, faults), cluster, goal, mixes, caveats);
+      return new Cell(
+          new Part.Label(name, shape, workload, faults),
+          cluster,
+          goal,
+          mixes,
+          caveats,
+          tuning,
+          Set.of());
     }
   }
 
@@ -100,28 +112,19 @@ public record Suite(
   }
 
   private static Suite parseFields(Path file, String text, Optional<Deployment> override) {
-    YamlFields fields =
-        YamlFields.of(
-            YamlReader.read(text),
-            Set.of(
-                "suite",
-                "budget",
-                "time",
-                "disk",
-                "deploy",
-                "systems",
-                "workloads",
-                "faults",
-                "nodes",
-                "canaries",
-                "known"));
+    Set<String> names = new HashSet<>(Tuning.FIELDS);
+    names.addAll(Set.of("suite", "budget", "time", "disk", "deploy", "systems", "workloads"));
+    names.addAll(Set.of("faults", "nodes", "canaries", Cell.Mix.AVAILABILITY, "known"));
+    YamlFields fields = YamlFields.of(YamlReader.read(text), names);
     Optional<Deployment> deployment =
         override.or(
             () -> fields.optional("deploy", yaml -> YamlFields.parse(yaml, Deployment::parse)));
     List<Integer> nodes = fields.items("nodes", Suite::nodeCount);
     List<Target> targets = new ArrayList<>();
     for (int count : nodes.isEmpty() ? List.of(DEFAULT_NODES) : nodes) {
-      targets.addAll(fields.items("systems", yaml -> target(file, yaml, deployment, count)));
+      targets.addAll(
+          fields.items(
+              "systems", yaml -> target(file, yaml, deployment, count, Tuning.parse(fields))));
     }
     List<Cell> cells = matrix(fields, targets);
     if (cells.stream().allMatch(cell -> cell.goal().kind() == Goal.Kind.CANARY)) {
@@ -143,12 +146,18 @@ public record Suite(
   private static List<Cell> matrix(YamlFields fields, List<Target> targets) {
     Set<Cell> cells = new LinkedHashSet<>();
     if (fields.optional("canaries", YamlFields::isTrue).orElse(true)) {
+      Set<Part.Label> labeled = new HashSet<>();
       targets.stream()
           .filter(
               target -> !target.goal().expectsViolation() && target.cluster().running().isEmpty())
-          .forEach(target -> cells.addAll(canaries(target)));
+          .flatMap(target -> canaries(target).stream())
+          .filter(canary -> labeled.add(canary.label()))
+          .forEach(cells::add);
     }
     targets.forEach(target -> cells.addAll(combinations(fields, target, targets)));
+    if (fields.optional(Cell.Mix.AVAILABILITY, YamlFields::isTrue).orElse(true)) {
+      cells.addAll(availability(cells));
+    }
     Set<Part.Label> labels = new HashSet<>();
     for (Cell cell : cells) {
       if (!labels.add(cell.label())) {
@@ -158,6 +167,52 @@ public record Suite(
       }
     }
     return List.copyOf(cells);
+  }
+
+  /// Returns a cell for each cluster that has a minority to lose, unless it has a hunt, which
+  /// begins with such a run.
+  private static List<Cell> availability(Set<Cell> cells) {
+    Set<ClusterPlan> covered =
+        cells.stream()
+            .filter(cell -> cell.mixes().contains(Cell.Mix.HUNT))
+            .map(Cell::cluster)
+            .collect(Collectors.toCollection(HashSet::new));
+    List<Cell> added = new ArrayList<>();
+    for (Cell cell : cells) {
+      if (cell.goal().expectsViolation()
+          || cell.cluster().nodes() <= 2
+          || !covered.add(cell.cluster())) {
+        continue;
+      }
+      Set<FaultKind> allowed = allowedFaults(cell.cluster(), cells);
+      if (AvailabilityPlan.LOSSES.stream().map(Fault::kind).anyMatch(allowed::contains)) {
+        Cell.Mix mix = new Cell.Mix(cell.mixes().getFirst().workload(), Cell.Mix.AVAILABILITY);
+        added.add(
+            new Cell(
+                new Part.Label(
+                    cell.label().system(), cell.label().cluster(), mix.workload(), mix.faults()),
+                cell.cluster(),
+                cell.goal(),
+                List.of(mix),
+                List.of(),
+                cell.tuning(),
+                allowed));
+      }
+    }
+    return added;
+  }
+
+  /// An existing cluster gets only the kinds of fault that the suite lists for it.
+  private static Set<FaultKind> allowedFaults(ClusterPlan cluster, Set<Cell> cells) {
+    if (cluster.running().isEmpty()) {
+      return Set.of(FaultKind.values());
+    }
+    return cells.stream()
+        .filter(cell -> cell.cluster().equals(cluster))
+        .flatMap(cell -> cell.mixes().stream())
+        .flatMap(mix -> Plan.select(mix.faults(), cluster.electionTimeout()).faults().stream())
+        .map(Fault::kind)
+        .collect(Collectors.toSet());
   }
 
   /// Returns the cells of one target, without the workloads that only other targets support.
@@ -213,9 +268,11 @@ public record Suite(
     }
   }
 
-  private static Target target(Path file, Yaml yaml, Optional<Deployment> deployment, int nodes) {
+  private static Target target(
+      Path file, Yaml yaml, Optional<Deployment> deployment, int nodes, Tuning defaults) {
     Set<String> names = new HashSet<>(ClusterSelection.FIELDS);
     names.addAll(Set.of("expect", "workloads", "faults"));
+    names.addAll(Tuning.FIELDS);
     YamlFields fields =
         yaml instanceof Yaml.Scalar
             ? new YamlFields(yaml, Map.of("system", yaml))
@@ -230,7 +287,12 @@ public record Suite(
       Stream.of("deploy", "links", "image")
           .forEach(name -> fields.optional(name, YamlFields::text).ifPresent(shape::add));
       return new Target(
-          cluster, cluster.label(selection.settings()), shape.toString(), goal, fields);
+          cluster,
+          cluster.label(selection.settings()),
+          shape.toString(),
+          goal,
+          Tuning.parse(fields).or(defaults),
+          fields);
     } catch (IllegalArgumentException e) {
       throw yaml.error(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -284,6 +346,7 @@ public record Suite(
                 canary.label(canary.settings()),
                 target.shape(),
                 Goal.of(control),
+                target.tuning(),
                 target.entry());
         String faults = control.faults().isEmpty() ? "" : " with " + control.faults();
         cells.add(

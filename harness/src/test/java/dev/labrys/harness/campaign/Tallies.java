@@ -63,7 +63,16 @@ public final class Tallies {
           evidence,
           findings,
           undecided,
-          new Statistics(List.of(version), 100, 0, 0, Coverage.NONE, CrashPointCoverage.NONE));
+          new Statistics(
+              List.of(version),
+              100,
+              0,
+              0,
+              Coverage.NONE,
+              CrashPointCoverage.NONE,
+              0,
+              0,
+              List.of()));
     }
   }
 

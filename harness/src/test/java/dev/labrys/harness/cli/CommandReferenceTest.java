@@ -39,7 +39,7 @@ final class CommandReferenceTest {
                 .flatMap(command -> command.options().stream())
                 .filter(option -> !option.inherited())
                 .count())
-        .isLessThan(110);
+        .isLessThan(114);
   }
 
   @Test

@@ -42,7 +42,7 @@ final class FalsePassTest {
     CommandLineResult result = run("200ms..1500ms isolate:target=n1\n");
 
     assertThat(result.out()).as(result.err()).doesNotStartWith("VALID");
-    assertThat(result.out()).containsPattern("vacuous +faults .*no effect: 1 isolate");
+    assertThat(result.out()).containsPattern("inconclusive +faults +n1 kept committing");
   }
 
   @Test

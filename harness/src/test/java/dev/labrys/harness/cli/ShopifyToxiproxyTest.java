@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -129,7 +130,14 @@ final class ShopifyToxiproxyTest {
             .get();
     String cluster = "--nodes 3 --deploy %s --links toxiproxy:%s ".formatted(deployment, image);
 
-    assertVerdict(variant, run(direction, cluster + variant.options));
+    CommandLineResult result = run(direction, cluster + variant.options);
+    assertVerdict(variant, result);
+    assertThat(result.out()).containsPattern("faults +verified: \\d isolate");
+    try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {
+      assertThat(runs.findFirst().orElseThrow().resolve("report.html"))
+          .content()
+          .contains("invariants checked: Election Safety");
+    }
 
     assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL))
         .noneMatch(name -> name.contains("toxiproxy"));

@@ -4,11 +4,11 @@ import static dev.labrys.harness.cli.GeneratedPage.row;
 import static dev.labrys.harness.cli.GeneratedPage.tableHead;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.systemfile.Field;
 import dev.labrys.harness.systemfile.FieldType;
 import dev.labrys.harness.systemfile.Placeholder;
+import dev.labrys.history.record.Tolerance;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -264,6 +264,9 @@ final class SystemFileRunTest {
   @EnabledOnOs(OS.LINUX)
   void storeThatHangsAfterStallIsInvalid() throws IOException {
     replace(FILE, "start: ", "start: env --block-signal=CONT ");
+    assertThat(CommandLineResult.in(folder, "repro", "sleep-stall", FILE).err())
+        .contains("does not declare 'status: true'");
+    replace(FILE, "status: false", "status: true");
     replace(
         "mystore/node.py",
         "def reply(request, key=\"\", *arguments):\n",
@@ -272,12 +275,14 @@ final class SystemFileRunTest {
             pending = open("/proc/self/status").read().split("ShdPnd:")[1].split()[0]
             if int(pending, 16) >> 17 & 1:
                 threading.Event().wait()
+            if request == "status":
+                return "ok leader 1 0" if node == "n1" else "ok follower 1 0"
         """);
 
     CommandLineResult result = CommandLineResult.in(folder, "repro", "sleep-stall", FILE);
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
-    assertThat(result.out()).contains("A node stalls for ", "\nINVALID  no recovery");
+    assertThat(result.out()).contains("The leader stalls for ", "\nINVALID  no recovery");
   }
 
   @Test

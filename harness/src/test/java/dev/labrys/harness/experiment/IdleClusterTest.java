@@ -38,8 +38,8 @@ final class IdleClusterTest {
   }
 
   @Test
-  void secondCutChangesNothing() throws IOException {
-    String second = "{fault: 'cut-clients:target=n1', at: 5s, for: 1500ms}";
+  void secondCutOnlyRestartsTheClock() throws IOException {
+    String second = "{fault: 'cut-clients:target=n1', at: 3s, for: 1500ms}";
 
     assertThat(violations("no-op=false", RESTART, CUT_OFF, second)).containsExactly("replicas");
   }
@@ -54,7 +54,8 @@ final class IdleClusterTest {
   private static List<String> violations(String option, String... faults) throws IOException {
     String plan = "plan:\n  - together: [%s]\n".formatted(String.join(", ", faults));
     Experiment.NemesisPlan nemesis =
-        new Experiment.NemesisPlan(Plan.parse(plan), Duration.ofSeconds(5));
+        new Experiment.NemesisPlan(
+            Plan.parse(plan), Duration.ofSeconds(5), Experiment.Demand.IDLE_PERIODS);
     Experiment experiment = Samples.simulated("register", nemesis, 1, option, "reads=log");
     return SimulatedRun.inMemory(experiment).violations().stream()
         .map(Violation::property)

@@ -54,7 +54,7 @@ final class OutageConfirmationTest {
 
   @Test
   void extensionIsLimited() throws IOException {
-    assertThat(length(false, 1_000) - length(false, 0)).isBetween(55L, 65L);
+    assertThat(length(false, 1_000) - length(false, 0)).isBetween(70L, 80L);
   }
 
   @Test

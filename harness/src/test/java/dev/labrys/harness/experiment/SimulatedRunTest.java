@@ -232,7 +232,7 @@ final class SimulatedRunTest {
 
   private static Status recovery(RunReport report) {
     return report.checkResults().stream()
-        .filter(each -> each.checker().equals("recovery"))
+        .filter(each -> each.checker().equals("liveness"))
         .findFirst()
         .orElseThrow()
         .status();

@@ -6,6 +6,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
@@ -48,7 +49,7 @@ final class SleepStallTest {
       throws IOException {
     ClusterPlan cluster =
         new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of(settings));
-    Duration recovery = cluster.defaultRecovery();
+    Duration recovery = cluster.recovery(Tuning.NONE);
     SleepStall stall =
         new SleepStall(cause, SleepStall.ORIGINAL_LENGTH, cluster.electionTimeout(), recovery);
     return SimulatedRun.inMemory(
@@ -57,7 +58,7 @@ final class SleepStallTest {
             .workload("register")
             .lightLoad()
             .time(stall.runTime())
-            .nemesis(new NemesisPlan(stall.plan(), recovery))
+            .nemesis(new NemesisPlan(stall.plan(), recovery, Experiment.Demand.IDLE_PERIODS))
             .build());
   }
 }

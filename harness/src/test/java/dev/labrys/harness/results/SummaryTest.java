@@ -148,7 +148,7 @@ final class SummaryTest {
 
     List<String> screen =
         new SummaryText(summarize(tally))
-            .terminal(Path.of("index.html"))
+            .terminal("index.html")
             .lines()
             .dropWhile(line -> !line.startsWith("FAILS"))
             .toList();
@@ -208,7 +208,8 @@ final class SummaryTest {
             List.of(),
             List.of(),
             List.of(),
-            new Statistics(List.of(), 0, 0, 1, Coverage.NONE, CrashPointCoverage.NONE));
+            new Statistics(
+                List.of(), 0, 0, 1, Coverage.NONE, CrashPointCoverage.NONE, 0, 0, List.of()));
 
     assertThat(summarize(Tallies.of(Status.VALID, "1").plus(partly)).notes())
         .anyMatch(note -> note.contains("1 valid run did not audit every replica"));

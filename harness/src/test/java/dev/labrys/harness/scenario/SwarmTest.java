@@ -146,7 +146,7 @@ final class SwarmTest {
             .map(run -> run.nemesis().plan())
             .toList();
 
-    assertThat(plans.getFirst().faultsByName()).containsKey("upgrade");
+    assertThat(plans.get(1).faultsByName()).containsKey("upgrade");
     assertThat(plans)
         .flatMap(plan -> plan.faultsByName().keySet())
         .contains("downgrade", "command");
@@ -173,13 +173,15 @@ final class SwarmTest {
 
   @Test
   void huntOnARealClusterBeginsWithTheClassicScenarios() {
-    List<Experiment> runs = runs(swarm("ratis"), 5).toList();
+    List<Experiment> runs = runs(swarm("ratis"), 6).skip(1).toList();
+
+    assertThat(runs(swarm("ratis"), 1).map(Experiment::name)).containsExactly("hunt-availability");
 
     assertThat(runs.getFirst().cluster().nodes()).isEqualTo(5);
     assertThat(runs).allMatch(run -> run.load().routing() == Client.Routing.OWN_NODE);
     assertThat(runs)
         .extracting(run -> run.nemesis().plan().text())
-        .allMatch(plan -> plan.contains("quiet: until-recovered"))
+        .noneMatch(plan -> plan.contains("quiet: until-recovered"))
         .satisfiesExactly(
             plan -> assertThat(plan).contains("target=minority-with-leader", "when: election"),
             plan -> assertThat(plan).contains("isolate:target=leader", "when: election"),

@@ -68,13 +68,13 @@ final class SuiteRunTest {
 
   @Test
   void runsAfterAVacuousOneAreLonger() throws IOException {
-    // Only a longer run has time for the kill.
+    // Only a longer run has time for the long pause.
     String text =
         TEXT.replace("time: 5s", "time: 20s")
             .replaceAll(
                 "faults: .*",
                 "faults:"
-                    + " ['pause:target=one,interval=1s,duration=1ms,kill:target=leader,interval=20s,duration=1s']");
+                    + " ['pause:target=one,interval=1s,duration=1ms,pause:target=leader,interval=20s,duration=3s']");
 
     Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
 

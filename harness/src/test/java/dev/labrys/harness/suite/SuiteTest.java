@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Shard;
+import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.TimeRange;
@@ -32,6 +33,7 @@ final class SuiteTest {
         - {system: labrys-raft, set: {reads: local}, expect: violation}
       workloads: [register]
       faults: [kill, partition]
+      availability: no
       """;
 
   private static Suite suite(String text) {
@@ -177,6 +179,7 @@ final class SuiteTest {
         """
         suite: s
         canaries: no
+        availability: no
         systems: [etcd, {system: etcd, workloads: [lease], faults: [kill]}]
         workloads: [register]
         """;
@@ -189,7 +192,13 @@ final class SuiteTest {
 
   @Test
   void saysWhichWorkloadsASystemLacks() {
-    String text = "suite: s\ncanaries: no\nfaults: [kill]\nsystems: [%s]\nworkloads: [%s]\n";
+    String text =
+        "suite: s\n"
+            + "canaries: no\n"
+            + "availability: no\n"
+            + "faults: [kill]\n"
+            + "systems: [%s]\n"
+            + "workloads: [%s]\n";
 
     List<Cell> cells = suite(text.formatted("labrys-raft, etcd", "register, queue")).cells();
 
@@ -206,12 +215,36 @@ final class SuiteTest {
     Suite suite =
         suite(
             "suite: s\n"
-                + "canaries: no\n"
+                + "canaries: no\navailability: no\n"
                 + "faults: [kill]\n"
                 + "systems: [etcd, {system: etcd, links: kernel}]");
 
     assertThat(suite.cells())
         .map(cell -> cell.label().cluster())
         .containsExactly("3 nodes", "3 nodes, kernel");
+  }
+
+  @Test
+  void eachSystemWithoutAHuntGetsATestOfItsAvailability() {
+    String text = TEXT.replace("availability: no", "");
+
+    assertThat(suite(text).cells())
+        .extracting(cell -> cell.label().faults())
+        .containsOnlyOnce("availability");
+    assertThat(suite(text.replace("kill,", "hunt,")).cells())
+        .extracting(cell -> cell.label().faults())
+        .doesNotContain("availability");
+  }
+
+  @Test
+  void aSystemsEntryOverridesTheBoundAndLoadOfTheSuite() {
+    Cell cell =
+        suite(TEXT.replace("expect: violation", "recovery: 9s") + "recovery: 7s\nrate: 40\n")
+            .cells()
+            .getLast();
+    Experiment run = cell.mixes().getFirst().on(cell.cluster(), cell.tuning()).build();
+
+    assertThat(run.nemesis().recovery()).hasSeconds(9);
+    assertThat(run.load().rate()).isEqualTo(40);
   }
 }

@@ -87,15 +87,15 @@ final class JournalFile implements AutoCloseable {
 
   private void requireUsable() {
     if (failure != null) {
-      throw new UncheckedIOException("recording to " + file + " failed", asIoException(failure));
+      throw new UncheckedIOException(writeError(failure));
     }
     if (isClosing) {
       throw new IllegalStateException("the recording to " + file + " is closed");
     }
   }
 
-  private static IOException asIoException(Exception failure) {
-    return failure instanceof IOException io ? io : new IOException(failure);
+  private IOException writeError(Exception cause) {
+    return new IOException("cannot write %s: %s".formatted(file, cause.getMessage()), cause);
   }
 
   /// Waits on the monitor, which the caller must hold. Preserves the thread's interrupt status.
@@ -168,7 +168,7 @@ final class JournalFile implements AutoCloseable {
       join();
     }
     if (failure != null) {
-      throw new IOException("recording to " + file + " failed", failure);
+      throw writeError(failure);
     }
   }
 

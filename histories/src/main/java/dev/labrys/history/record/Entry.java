@@ -50,6 +50,15 @@ public sealed interface Entry {
   record FaultChanged(long id, FaultPhase phase, Optional<FaultDescription> fault, String detail)
       implements Entry {}
 
+  /// The run must inject each of these [requested faults][Setup#requestedFaults] to pass.
+  record FaultsRequired(List<String> names) implements Entry {}
+
+  /// The run must take a minority away for a recovery bound to pass.
+  record MinorityLossPlanned() implements Entry {}
+
+  /// The adapter of a simulated node has made a call of its library fail on purpose.
+  record ErrorInjected(String node) implements Entry {}
+
   /// The nemesis has changed the state of a process. It is recorded as stopped or paused after that
   /// was observed, and as running before it is started or resumed, so it can't have run in between.
   record ProcessChanged(String node, NodeState state) implements Entry {}
@@ -85,8 +94,14 @@ public sealed interface Entry {
   /// A node runs this version from now on. Only a run with two versions has such entries.
   record VersionStarted(String node, String version) implements Entry {}
 
+  /// Clients reach the nodes through gateways or a Java client, which may choose another node.
+  record GatewaysUsed() implements Entry {}
+
   /// The system file allows a node this much time to start.
   record StartTimeout(long nanos) implements Entry {}
+
+  /// A node that was restarted at `fromNanos` is running, but has not become ready in time.
+  record StartTimedOut(String node, long fromNanos) implements Entry {}
 
   /// A fault has changed the files of a node. A real power loss is not recorded, because what it
   /// loses can't be observed.
@@ -139,8 +154,7 @@ public sealed interface Entry {
   /// @param fromNanos the time at which it arrived
   record Unanswered(String node, String request, long fromNanos) implements Entry {}
 
-  /// After the faults, a simulated client has received a successful reply from `node` that it no
-  /// longer awaited.
+  /// A simulated client has received a successful reply from `node` that it no longer awaited.
   record SucceededLate(String node) implements Entry {}
 
   /// A real node has exited without being asked to.
@@ -166,6 +180,15 @@ public sealed interface Entry {
       }
     }
   }
+
+  /// The host has almost run out of a resource, such as `memory`.
+  record HostExhausted(String resource) implements Entry {}
+
+  /// The processes and files of a real node have been measured.
+  ///
+  /// @param process the ID of its first process, which changes with each restart
+  record ResourcesUsed(String node, long process, SortedMap<Resource, Long> amounts)
+      implements Entry {}
 
   /// All host stalls until `untilNanos` have been recorded.
   ///
@@ -214,6 +237,9 @@ public sealed interface Entry {
       Value expected)
       implements Entry {}
 
+  /// A node has told the audit that it has no state machine to read, as a witness does.
+  record ReplicaAbsent(String node) implements Entry {}
+
   /// The audit has attempted all its steps.
   record AuditEnded() implements Entry {}
 
@@ -229,6 +255,8 @@ public sealed interface Entry {
     LOAD,
     /// Clients send requests after all faults have been healed, except permanent ones.
     QUIET,
+    /// The permanent faults are healed, and clients finish their last requests.
+    DRAINING,
     /// The audit reads all data back from the cluster.
     FINAL_READS,
     /// The audit reads and compares the replicas, for which it may transfer the leadership.

@@ -93,6 +93,7 @@ final class EventFile implements Observer, Closeable {
           case Output.CancelTimer timer -> null;
           case Output.Print print -> null;
           case Output.Probe probe -> null;
+          case Output.InjectedError error -> null;
           case Output.Sync sync when hasPackets -> null;
           case Output.Estimate estimate when hasPackets -> null;
           case Output.Send send ->

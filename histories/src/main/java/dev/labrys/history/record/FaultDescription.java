@@ -13,13 +13,26 @@ import java.util.TreeSet;
 /// @param links the links that it impairs, such as `n1>n2`
 /// @param delayNanos the longest delay that it adds to a message or a sync, by which its effect can
 ///   outlast its healing
+/// @param driftMillionths by how much it speeds up or slows down timers
 public record FaultDescription(
     String text,
     String kind,
     List<String> nodes,
     List<String> links,
     Set<FaultEffect> effects,
-    long delayNanos) {
+    long delayNanos,
+    long driftMillionths) {
+  /// Describes a fault that leaves the speed of timers alone.
+  public FaultDescription(
+      String text,
+      String kind,
+      List<String> nodes,
+      List<String> links,
+      Set<FaultEffect> effects,
+      long delayNanos) {
+    this(text, kind, nodes, links, effects, delayNanos, 0);
+  }
+
   public FaultDescription {
     nodes = List.copyOf(nodes);
     links = List.copyOf(links);

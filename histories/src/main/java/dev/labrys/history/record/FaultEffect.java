@@ -26,6 +26,10 @@ public enum FaultEffect {
   FAILS_WRITES,
   /// Syncs are slow, but complete.
   DELAYS_WRITES,
+  /// The links carry nothing.
+  CUTS_LINKS,
+  /// The links deliver every message in order, but late.
+  DELAYS_MESSAGES,
   /// Clients can't reach the node, but other nodes can.
   CUTS_OFF_CLIENTS,
   /// The node is added to the membership or removed from it. It may then shut down, and may rejoin

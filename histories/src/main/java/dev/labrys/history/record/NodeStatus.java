@@ -28,6 +28,11 @@ public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash
   /// @param lastTerm the term of the last entry
   public record Log(long committed, long last, long snapshot, long applied, long lastTerm) {
 
+    /// Returns the applied index or, if that is unknown, the commit index.
+    public long progress() {
+      return applied >= 0 ? applied : committed;
+    }
+
     /// Returns whether the end of the log and the commit index are known.
     public boolean isKnown() {
       return last >= 0 && committed >= 0;

@@ -45,8 +45,13 @@ public final class OperationEffects {
     return READS.contains(function);
   }
 
-  public static boolean isLocking(Operation operation) {
-    return LOCKING.contains(operation.function());
+  /// Returns whether a function is neither a read nor a write.
+  public static boolean isConsuming(String function) {
+    return CONSUMING.contains(function);
+  }
+
+  public static boolean isLocking(String function) {
+    return LOCKING.contains(function);
   }
 
   /// Returns whether a write with this result changed the state. A compare-and-set that does not
@@ -84,7 +89,7 @@ public final class OperationEffects {
   }
 
   private static boolean revealsState(Operation operation) {
-    return isLocking(operation) || hasData(operation.function(), operation.output());
+    return isLocking(operation.function()) || hasData(operation.function(), operation.output());
   }
 
   /// Returns whether the result of a read shows a state that is not empty.

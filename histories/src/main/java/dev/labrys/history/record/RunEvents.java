@@ -135,6 +135,11 @@ public final class RunEvents {
         .findFirst();
   }
 
+  /// Returns the time at which clients stopped starting requests, or else the end of the record.
+  public long loadEndNanos() {
+    return start(Entry.Phase.DRAINING).orElse(start(Entry.Phase.FINAL_READS).orElse(endNanos()));
+  }
+
   /// Returns whether the run finished, as opposed to its process being killed.
   public synchronized boolean isComplete() {
     return entriesByType.containsKey(Entry.Finished.class);
@@ -150,30 +155,11 @@ public final class RunEvents {
     return List.copyOf(faults.values());
   }
 
-  /// Returns whether a permanent fault explains why `node` does not catch up. Another node that
-  /// stays down, or stays a learner, does not.
-  public boolean hasPermanentFault(String node) {
-    return isRetired(node)
-        || permanentFaults().stream()
-            .anyMatch(fault ->
-                fault.targets(node)
-                    || fault.isFailed()
-                    || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.MAKES_LEARNER));
-  }
-
   /// Returns whether `node` has been asked to leave the cluster for good.
   public boolean isRetired(String node) {
     return faults().stream()
         .anyMatch(fault ->
             fault.targets(node) && fault.wasStarted() && fault.has(FaultEffect.RETIRES_NODE));
-  }
-
-  /// Returns the faults that outlast the start of the quiet period.
-  public List<RecordedFault> permanentFaults() {
-    long quietNanos = start(Entry.Phase.QUIET).orElse(RecordedFault.NEVER);
-    return faults().stream()
-        .filter(fault -> !fault.isMissed() && fault.healedNanos() > quietNanos)
-        .toList();
   }
 
   /// Returns the nodes whose files `fault` has changed.

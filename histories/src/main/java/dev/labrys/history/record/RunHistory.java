@@ -3,9 +3,11 @@ package dev.labrys.history.record;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
+import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +17,13 @@ import java.util.TreeMap;
 /// The operations of a run, both complete and partitioned by model.
 ///
 /// @param parts the history of each model, by model name; operations keep their indices
-/// @param contactedNodes the node that received each operation, by operation index; empty if
-///   unknown
+/// @param routes the way that each operation took, by operation index
 /// @param errors the error messages of unsuccessful operations, by operation index
 /// @param malformed the replies that violated the client protocol, in order
 public record RunHistory(
     History whole,
     Map<String, History> parts,
-    List<String> contactedNodes,
+    List<Route> routes,
     Map<Integer, String> errors,
     List<MalformedReply> malformed) {
   /// The key of the invocation metadata field that names the model.
@@ -30,6 +31,9 @@ public record RunHistory(
 
   /// The key of the metadata field that names the node that is contacted first, or that answered.
   public static final Value NODE = Value.keyword("node");
+
+  /// The key of the completion metadata field that names a [FailureReason].
+  public static final Value REASON = Value.keyword("reason");
 
   /// The key of the completion metadata field that gives the reason for a failed or unknown
   /// outcome.
@@ -51,6 +55,39 @@ public record RunHistory(
   public record MalformedReply(
       long nanos, String reason, boolean isMismatched, boolean isCorrupt) {}
 
+  /// The nodes of a [Request], and why it failed.
+  public record Route(String assignedNode, String lastNode, FailureReason reason) {}
+
+  /// Returns the node that received the operation with this index; empty if that is unknown.
+  public String contactedNode(int index) {
+    Route route = routes.get(index);
+    return route.lastNode().isEmpty() ? route.assignedNode() : route.lastNode();
+  }
+
+  /// Returns the operations in the order in which they ended.
+  public List<Request> requests() {
+    List<Request> requests = new ArrayList<>();
+    parts.forEach(
+        (model, part) -> part.operations().forEach(each -> requests.add(request(model, each))));
+    requests.sort(Comparator.comparingLong(request -> request.interval().toNanos()));
+    return requests;
+  }
+
+  private Request request(String model, Operation operation) {
+    Route route = routes.get(operation.index());
+    return new Request(
+        model,
+        operation.function(),
+        operation.key(),
+        operation.input(),
+        operation.outcome(),
+        new Interval(operation.callTime(), operation.returnTime()),
+        route.assignedNode(),
+        route.lastNode(),
+        route.reason(),
+        errors.getOrDefault(operation.index(), ""));
+  }
+
   /// Returns the operations of one model.
   public History of(String model) {
     return parts.getOrDefault(model, new History(List.of()));
@@ -62,7 +99,7 @@ public record RunHistory(
     private final String defaultModel;
     private final HistoryBuilder builder;
     private final List<String> models = new ArrayList<>();
-    private final List<String> contactedNodes = new ArrayList<>();
+    private final List<Route> routes = new ArrayList<>();
 
     /// The last operation of each process.
     private final Map<Integer, Integer> lastOperationByProcess = new HashMap<>();
@@ -80,13 +117,22 @@ public record RunHistory(
       builder.add(event, line);
       if (event instanceof Event.Invoked invoked) {
         lastOperationByProcess.put(invoked.process(), models.size());
-        models.add(text(invoked, MODEL).orElse(defaultModel));
-        contactedNodes.add(text(invoked, NODE).orElse("").intern());
+        models.add(text(invoked.extras(), MODEL).orElse(defaultModel));
+        routes.add(
+            new Route(
+                text(invoked.extras(), NODE).orElse("").intern(), "", FailureReason.UNSPECIFIED));
       } else if (event instanceof Event.Completed completed) {
         Map<Value, Value> extras = completed.extras().entries();
         int index = lastOperationByProcess.getOrDefault(completed.process(), -1);
-        if (index >= 0 && extras.get(NODE) instanceof Value.Text(String node)) {
-          contactedNodes.set(index, node.intern());
+        if (index >= 0) {
+          routes.set(
+              index,
+              new Route(
+                  routes.get(index).assignedNode(),
+                  text(completed.extras(), NODE).orElse("").intern(),
+                  text(completed.extras(), REASON)
+                      .map(FailureReason::valueOf)
+                      .orElse(FailureReason.UNSPECIFIED)));
         }
         if (extras.get(ERROR) instanceof Value.Text(String reason)) {
           errors.put(index, reason);
@@ -112,12 +158,12 @@ public record RunHistory(
       Map<String, History> parts = new TreeMap<>();
       byModel.forEach(
           (model, operations) -> parts.put(model, new History(operations, whole.annotations())));
-      return new RunHistory(whole, parts, contactedNodes, errors, malformed);
+      return new RunHistory(whole, parts, routes, errors, malformed);
     }
   }
 
-  private static Optional<String> text(Event.Invoked invoked, Value extra) {
-    return invoked.extras().entries().get(extra) instanceof Value.Text(String text)
+  private static Optional<String> text(Value.MapOf extras, Value extra) {
+    return extras.entries().get(extra) instanceof Value.Text(String text)
         ? Optional.of(text)
         : Optional.empty();
   }

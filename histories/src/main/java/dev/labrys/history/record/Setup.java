@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// @param requestedFaults each requested fault or group of faults, with the kinds that it may be
 ///   recorded as
 /// @param toleratesPowerLoss whether the system claims to survive the loss of unsynced writes
-/// @param toleratedDamage the effects on its files that it claims to detect or repair
+/// @param promises what the system tolerates beyond what every Raft must
 /// @param hasExternalRestarts whether an orchestrator decides when a halted node runs again
 public record Setup(
     List<String> nodes,
@@ -25,13 +25,13 @@ public record Setup(
     FaultSource faultSource,
     Map<String, List<String>> requestedFaults,
     boolean toleratesPowerLoss,
-    List<FaultEffect> toleratedDamage,
+    List<Tolerance> promises,
     boolean hasExternalRestarts) {
   public Setup {
     nodes = List.copyOf(nodes);
     checks = List.copyOf(checks);
     guarantees = List.copyOf(guarantees);
-    toleratedDamage = List.copyOf(toleratedDamage);
+    promises = promises.stream().distinct().sorted().toList();
     requestedFaults = Collections.unmodifiableMap(new TreeMap<>(requestedFaults));
     if (nodes.isEmpty() || checks.isEmpty() || recoveryNanos <= 0 || electionNanos <= 0) {
       throw new IllegalArgumentException("a run needs nodes, checks and positive timeouts");
@@ -40,6 +40,10 @@ public record Setup(
 
   public boolean has(Guarantee guarantee) {
     return guarantees.contains(guarantee);
+  }
+
+  public boolean promises(Tolerance tolerance) {
+    return promises.contains(tolerance);
   }
 
   /// The name of a model, and of the checker for its operations.

@@ -9,7 +9,10 @@ import java.util.OptionalInt;
 /// @param isMemoryKill whether the OOM killer terminated the node
 /// @param output the last output of the node, which is untrusted
 /// @param start the 1-based incarnation of the node that exited; 0 if unknown
-public record UnexpectedExit(OptionalInt code, boolean isMemoryKill, String output, long start) {
+/// @param wasStopping whether it had been asked to shut down, so that only its exit code is
+///   unexpected
+public record UnexpectedExit(
+    OptionalInt code, boolean isMemoryKill, String output, long start, boolean wasStopping) {
 
   /// The exit code of a process terminated by `SIGKILL`, which the OOM killer also sends.
   public static final int KILLED = 128 + 9;
@@ -17,6 +20,14 @@ public record UnexpectedExit(OptionalInt code, boolean isMemoryKill, String outp
   /// Creates an exit whose incarnation is unknown.
   public UnexpectedExit(OptionalInt code, boolean isMemoryKill, String output) {
     this(code, isMemoryKill, output, 0);
+  }
+
+  public UnexpectedExit(OptionalInt code, boolean isMemoryKill, String output, long start) {
+    this(code, isMemoryKill, output, start, false);
+  }
+
+  public UnexpectedExit withOutput(String excerpt) {
+    return new UnexpectedExit(code, isMemoryKill, excerpt, start, wasStopping);
   }
 
   /// Returns whether this exit and `earlier` belong to consecutive incarnations of the same node.

@@ -139,7 +139,7 @@ final class RecorderTest {
 
     assertThatExceptionOfType(UncheckedIOException.class)
         .isThrownBy(journal::flush)
-        .withMessageContaining("recording to");
+        .withMessageContaining("cannot write");
     assertThatExceptionOfType(UncheckedIOException.class)
         .isThrownBy(
             () -> journal.append(new Event.Note("s", "l", Value.nil(), 1, Value.MapOf.empty())));

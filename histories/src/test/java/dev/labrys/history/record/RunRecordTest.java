@@ -114,6 +114,14 @@ final class RunRecordTest {
               Value.sequence(Value.keyword("r"), Value.of("a")),
               Value.set(List.of(Value.of(2)))),
           new Entry.AuditEnded(),
+          new Entry.StartTimedOut("n1", 0),
+          new Entry.MinorityLossPlanned(),
+          new Entry.FaultsRequired(List.of("kill")),
+          new Entry.ErrorInjected("n1"),
+          new Entry.GatewaysUsed(),
+          new Entry.HostExhausted("memory"),
+          new Entry.ResourcesUsed("n1", 7, new TreeMap<>(Map.of(Resource.MEMORY, 1L << 33))),
+          new Entry.ReplicaAbsent("n1"),
           new Entry.InvariantWaived("commitment"),
           new Entry.Remark("note"));
   private static final int NODE_EVENTS = 5_000;

@@ -11,6 +11,8 @@ import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.nemesis.toxiproxy.Toxiproxy;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Routes links through Toxiproxy, with one proxy for each node port and each party that connects
 /// to it. The Toxiproxy can be embedded or external, and an external one can be Shopify's server or
@@ -41,9 +44,17 @@ public final class LinkProxies implements Links {
   private static final int MAX_ATTEMPTS = 10;
   private static final Pattern NAME = Pattern.compile("labrys\\.([^.]+)\\.[^.]+\\.[^.]+");
 
+  /// Matches a socket that is not listening (state 0A) in `/proc/net/tcp`, and captures its local
+  /// port.
+  private static final Pattern CONNECTION =
+      Pattern.compile("(?m)^ *\\d+: \\w+:(\\w{4}) \\S+ (?!0A)");
+
   private final ProxyServer server;
   private final String run;
   private final Map<Link, LinkProxy> proxies = new LinkedHashMap<>();
+
+  /// The ports of an external server that were seen to have a connection.
+  private final Set<Integer> connectedPorts = new HashSet<>();
 
   /// The framing of peer messages; empty if it is unknown.
   private final Optional<String> framing;
@@ -223,6 +234,8 @@ public final class LinkProxies implements Links {
   /// Applies the states to all links, continuing after failures.
   @Override
   public synchronized void set(Map<DirectedLink, LinkState> linkStates) throws IOException {
+    // A cut may close the connections.
+    boolean _ = findConnections();
     BestEffort.forEach(
         proxies.entrySet(),
         entry -> {
@@ -239,18 +252,40 @@ public final class LinkProxies implements Links {
   @Override
   public synchronized Optional<Set<DirectedLink>> used() throws IOException {
     Set<DirectedLink> used = new HashSet<>();
+    boolean seesConnections = findConnections();
     for (Map.Entry<Link, LinkProxy> entry : proxies.entrySet()) {
       Optional<Set<String>> streams = entry.getValue().usedStreams();
-      if (streams.isEmpty()) {
+      if (streams.isEmpty() && !seesConnections) {
         return Optional.empty();
       }
       for (LinkProxy.Stream stream : LinkProxy.Stream.values()) {
-        if (streams.get().contains(stream.apiName())) {
+        if (streams
+            .map(names -> names.contains(stream.apiName()))
+            .orElse(connectedPorts.contains(entry.getValue().port()))) {
           used.add(entry.getKey().direction(stream));
         }
       }
     }
     return Optional.of(used);
+  }
+
+  /// An external server does not report its traffic, but it runs on this machine, whose kernel
+  /// lists its connections.
+  ///
+  /// @return whether that list is available
+  private boolean findConnections() throws IOException {
+    List<Path> tables =
+        Stream.of("/proc/net/tcp", "/proc/net/tcp6")
+            .map(Path::of)
+            .filter(table -> server instanceof ExternalServer && Files.isReadable(table))
+            .toList();
+    for (Path table : tables) {
+      CONNECTION
+          .matcher(Files.readString(table))
+          .results()
+          .forEach(row -> connectedPorts.add(Integer.parseInt(row.group(1), 16)));
+    }
+    return !tables.isEmpty();
   }
 
   /// Removes the proxies from the server.

@@ -36,8 +36,11 @@ final class LinkProxy {
 
   /// Returns the address of the proxy.
   Address address(String host) {
-    String listen = config.listen();
-    return new Address(host, Integer.parseInt(listen.substring(listen.lastIndexOf(':') + 1)));
+    return new Address(host, port());
+  }
+
+  int port() {
+    return Integer.parseInt(config.listen().substring(config.listen().lastIndexOf(':') + 1));
   }
 
   /// Sets the state of each direction. An empty state means no impairment.

@@ -3,6 +3,7 @@ package dev.labrys.simulator.binary;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.history.record.FailureReason;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.SimNode;
 import dev.labrys.simulator.Simulation;
@@ -35,7 +36,7 @@ record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implem
   private void requireUp(SimNode node) throws NotDoneException {
     if (!node.isUp()) {
       ticker.sleep(REFUSAL_TIME);
-      throw new NotDoneException("not-connected");
+      throw new NotDoneException("not-connected", FailureReason.UNREACHABLE);
     }
   }
 
@@ -82,7 +83,8 @@ record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implem
       }
       return switch (reply.join().result()) {
         case OK -> reply.join().text();
-        case FAIL, REDIRECT -> throw new NotDoneException("not-connected");
+        case FAIL, REDIRECT ->
+            throw new NotDoneException("not-connected", FailureReason.UNREACHABLE);
         case UNKNOWN -> throw new IOException("connection-lost");
       };
     }

@@ -178,8 +178,19 @@ final class Child {
   /// @param maxOutputs the number of outputs from which the step counts as an endless loop
   /// @throws AdapterException if the program violates the protocol
   Ending step(int node, long nowNanos, Input input, long maxOutputs, Consumer<Output> outputs) {
+    return step(node, nowNanos, input, maxOutputs, outputs, stepTimeout);
+  }
+
+  /// Passes an input to a node, with another timeout than the usual one.
+  Ending step(
+      int node,
+      long nowNanos,
+      Input input,
+      long maxOutputs,
+      Consumer<Output> outputs,
+      Duration timeout) {
     InputCodec.write(input, out.number(node).number(nowNanos)).endLine();
-    watchdog.beginOperation(isDebugged ? NO_TIMEOUT : stepTimeout);
+    watchdog.beginOperation(isDebugged ? NO_TIMEOUT : timeout);
     try {
       out.flush();
       return readOutputs(node, maxOutputs, outputs);

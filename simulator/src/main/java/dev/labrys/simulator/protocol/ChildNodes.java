@@ -8,6 +8,7 @@ import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.Debuggee;
 import dev.labrys.simulator.api.Nodes;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -34,6 +35,9 @@ final class ChildNodes implements Nodes {
 
   private static final int BYTES_PER_STEP = 128;
 
+  /// The timeout of a step that has hung before. A failed run is repeated to save and explain it.
+  private static final Duration REPEATED_HANG_TIMEOUT = Duration.ofSeconds(1);
+
   private final ChildPool pool;
 
   /// The steps of the running nodes since they started, in order.
@@ -45,6 +49,9 @@ final class ChildNodes implements Nodes {
   private Child child;
   private long journalBytes;
   private long steps;
+
+  /// A hash of the nodes, times and outputs of the steps so far.
+  private long fingerprint;
 
   /// Whether the child has hosted only this run.
   private boolean isChildNew;
@@ -94,7 +101,7 @@ final class ChildNodes implements Nodes {
     }
     Optional.ofNullable(breakpoints.remove(node))
         .ifPresent(pause -> pause.accept(child.debug(node, nowNanos, input)));
-    Child.Ending ending = child.step(node, nowNanos, input, maxOutputs(), outputs::add);
+    Child.Ending ending = firstAttempt(node, nowNanos, input);
     if (ending instanceof Child.Exhausted first) {
       if (isFirstStart && first.limit() == Limit.STEP_TIME) {
         throw child.fail("hung or did not flush: it sent no 'done'");
@@ -109,7 +116,12 @@ final class ChildNodes implements Nodes {
     }
     switch (ending) {
       case Child.Done done -> remember(new Step(node, nowNanos, input, done));
-      case Child.Exhausted again -> throw new LimitException(again.limit(), node, again.evidence());
+      case Child.Exhausted again -> {
+        if (again.limit() == Limit.STEP_TIME) {
+          pool.rememberHang(fingerprint, again);
+        }
+        throw new LimitException(again.limit(), node, again.evidence());
+      }
       case Child.Exited exit when isFirstStart && !exit.isBySignal() ->
           throw child.fail(
               "refused to start, perhaps because of a setting: it exited with code " + exit.code());
@@ -121,6 +133,21 @@ final class ChildNodes implements Nodes {
         outputs.add(exit.crash());
       }
     }
+  }
+
+  /// @throws LimitException if the step hangs where it did in an earlier execution of this run
+  private Child.Ending firstAttempt(int node, long nowNanos, Input input) {
+    fingerprint = 31 * (31 * fingerprint + node) + nowNanos;
+    Optional<Child.Exhausted> hang = pool.hangAt(fingerprint);
+    if (hang.isEmpty()) {
+      return child.step(node, nowNanos, input, maxOutputs(), outputs::add);
+    }
+    Child.Ending ending =
+        child.step(node, nowNanos, input, maxOutputs(), outputs::add, REPEATED_HANG_TIMEOUT);
+    if (ending instanceof Child.Exhausted again && again.limit() == Limit.STEP_TIME) {
+      throw new LimitException(again.limit(), node, hang.get().evidence());
+    }
+    return ending;
   }
 
   private long maxOutputs() {
@@ -135,6 +162,7 @@ final class ChildNodes implements Nodes {
   }
 
   private void remember(Step step) {
+    fingerprint = 31 * fingerprint + step.ending().checksum();
     journalBytes +=
         BYTES_PER_STEP
             + switch (step.input()) {

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,7 @@ public final class ChildPool implements Adapter {
   private final Executor afterIdleTimeout;
   private final AtomicLong releases = new AtomicLong();
   private final Deque<Child> idle = new ConcurrentLinkedDeque<>();
+  private final Map<Long, Child.Exhausted> hangs = new ConcurrentHashMap<>();
   private @Nullable Set<Feature> features;
 
   /// @param environment variables to add to those of this process
@@ -74,6 +77,15 @@ public final class ChildPool implements Adapter {
   @Override
   public Nodes open() throws IOException {
     return new ChildNodes(this, acquire());
+  }
+
+  /// Remembers a confirmed hang by the fingerprint of the steps that have led to it.
+  void rememberHang(long fingerprint, Child.Exhausted hang) {
+    hangs.put(fingerprint, hang);
+  }
+
+  Optional<Child.Exhausted> hangAt(long fingerprint) {
+    return Optional.ofNullable(hangs.get(fingerprint));
   }
 
   void release(Child child) {

@@ -304,4 +304,18 @@ final class ChildPoolTest {
       child.step(1, 0, TIMER, 1, output -> System.out.println(((Output.Print) output).text()));
     }
   }
+
+  @Test
+  void hangIsNotConfirmedAgainWhenItsRunIsRepeated(@TempDir Path folder) throws IOException {
+    Path attempts = folder.resolve("attempts");
+    try (ChildPool pool =
+        impatientPool("open('%s', 'ab', 0).write(b'x'); time.sleep(999)".formatted(attempts))) {
+      for (String expected : List.of("xx", "xxx")) {
+        try (Nodes nodes = pool.open()) {
+          assertThatThrownBy(() -> step(nodes, TIMER)).isInstanceOf(LimitException.class);
+        }
+        assertThat(attempts).hasContent(expected);
+      }
+    }
+  }
 }

@@ -19,6 +19,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -158,6 +159,13 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
       }
     }
     machine.mountPaths(node).forEach(path -> mounts.put(NewContainer.containerPath(path), path));
+    if (program.writesEvents() && engine.isLocal()) {
+      // The image may run as any user.
+      Path events = Files.write(options.folder().resolve(node + ".events"), new byte[0]);
+      mounts.put(
+          NewContainer.EVENTS,
+          Files.setPosixFilePermissions(events, PosixFilePermissions.fromString("rw-rw-rw-")));
+    }
     return mounts;
   }
 

@@ -27,6 +27,9 @@ import org.testcontainers.utility.DockerImageName;
 /// Testcontainers only supports starting a container once, so the cluster handles restarts and
 /// readiness checks itself.
 final class NewContainer extends GenericContainer<NewContainer> {
+  /// The file to which a node writes its events, and its only writable path on the host besides its
+  /// data.
+  static final Path EVENTS = Path.of("/labrys-events");
 
   /// The node log captures all output, so the engine's own copy is kept small.
   private static final LogConfig SHORT_LOG =
@@ -111,7 +114,11 @@ final class NewContainer extends GenericContainer<NewContainer> {
     binds.add(new Bind(slot.volume(), new Volume(slot.image().data().toString())));
     slot.mounts()
         .forEach((target, source) ->
-            binds.add(new Bind(source.toString(), new Volume(target.toString()), AccessMode.ro)));
+            binds.add(
+                new Bind(
+                    source.toString(),
+                    new Volume(target.toString()),
+                    target.equals(EVENTS) ? AccessMode.rw : AccessMode.ro)));
     return binds;
   }
 

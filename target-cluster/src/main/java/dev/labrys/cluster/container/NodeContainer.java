@@ -112,7 +112,9 @@ final class NodeContainer implements MachineNode {
 
   @Override
   public Path events() {
-    return Path.of("/dev/null");
+    return slot != null && slot.mounts().containsKey(NewContainer.EVENTS)
+        ? NewContainer.EVENTS
+        : Path.of("/dev/null");
   }
 
   @Override
@@ -170,7 +172,8 @@ final class NodeContainer implements MachineNode {
   }
 
   /// Returns the running processes; none if the engine does not respond.
-  Stream<ProcessHandle> visibleProcesses() {
+  @Override
+  public Stream<ProcessHandle> visibleProcesses() {
     try {
       return processes().stream();
     } catch (IOException e) {
@@ -297,7 +300,8 @@ final class NodeContainer implements MachineNode {
   }
 
   /// Returns the exit of the node, if any. An external restart also counts as an exit.
-  private Optional<UnexpectedExit> exit() {
+  @Override
+  public Optional<UnexpectedExit> exit() {
     if (output == null || !output.awaitEnd(0)) {
       return Optional.empty();
     }
@@ -421,7 +425,9 @@ final class NodeContainer implements MachineNode {
   public void stop() throws IOException {
     resume();
     terminate(
-        "stop", container -> client().stopContainerCmd(container).withTimeout(STOP_SECONDS).exec());
+        "stop",
+        exits::expectShutdown,
+        container -> client().stopContainerCmd(container).withTimeout(STOP_SECONDS).exec());
   }
 
   @Override
@@ -431,16 +437,17 @@ final class NodeContainer implements MachineNode {
 
   @Override
   public void kill() throws IOException {
-    terminate("kill", container -> client().killContainerCmd(container).exec());
+    terminate("kill", exits::expectExit, container -> client().killContainerCmd(container).exec());
   }
 
-  private void terminate(String verb, Consumer<String> request) throws IOException {
+  private void terminate(String verb, Runnable expect, Consumer<String> request)
+      throws IOException {
     if (state() == NodeState.STOPPED) {
       awaitLog();
       exits.expectExit();
       return;
     }
-    exits.expectExit();
+    expect.run();
     String container = requireId();
     call(
         verb,

@@ -70,4 +70,13 @@ public final class ProcessGuard {
       // The process has already exited and the JVM closed the pipe, or the guard was killed.
     }
   }
+
+  /// Returns whether a process is a guard, which a fault must not stop.
+  public static boolean isGuard(ProcessHandle process) {
+    return process
+        .info()
+        .arguments()
+        .filter(arguments -> arguments.length > 1 && arguments[1].equals(GUARD_SCRIPT))
+        .isPresent();
+  }
 }

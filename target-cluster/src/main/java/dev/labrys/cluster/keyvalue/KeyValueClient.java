@@ -52,7 +52,7 @@ public final class KeyValueClient implements Client {
         }
       }
     } catch (IOException e) {
-      return replyTo(e);
+      return replyTo(e).from(store.currentNode());
     }
   }
 
@@ -67,7 +67,7 @@ public final class KeyValueClient implements Client {
     return switch (failure) {
       case NotDoneException e when e.getCause() instanceof MalformedReplyException cause ->
           Reply.failed(reason).asMalformed(cause.form());
-      case NotDoneException _ -> Reply.failed(reason);
+      case NotDoneException e -> Reply.failed(reason).because(e.reason());
       case MalformedReplyException e -> Reply.unknown(reason).asMalformed(e.form());
       default -> Reply.unknown(reason);
     };

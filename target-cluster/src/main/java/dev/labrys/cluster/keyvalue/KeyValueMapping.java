@@ -24,6 +24,9 @@ final class KeyValueMapping {
   /// The prefix that distinguishes a string from a number.
   private static final String TEXT_PREFIX = "=";
 
+  /// No client writes a longer value to a register.
+  private static final int MAX_VALUE_LENGTH = 4_096;
+
   private KeyValueMapping() {}
 
   static KeyValueStep first(Action action, String keyPrefix) {
@@ -119,6 +122,11 @@ final class KeyValueMapping {
   /// Decodes `text`. Malformed text is returned as is, so that the checker reports it as a value
   /// that was never written.
   private static Datum datum(String text) {
+    if (text.length() > MAX_VALUE_LENGTH) {
+      return Datum.of(
+          "%.40s... (%d characters, hash %08x)".formatted(text, text.length(), text.hashCode()));
+    }
+
     try {
       return text.startsWith(TEXT_PREFIX)
           ? new Datum.Text(

@@ -31,7 +31,7 @@ public interface KeyValueStore extends AutoCloseable {
   boolean compareAndPut(String key, Optional<String> expected, String value, Duration timeout)
       throws IOException;
 
-  /// Returns the node that served the last request; empty if this store never switches nodes.
+  /// Returns the node that received the last request; empty if this store never switches nodes.
   default String currentNode() {
     return "";
   }

@@ -19,6 +19,8 @@ import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.cluster.watch.StartupExitException;
+import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
@@ -82,6 +84,8 @@ public abstract class MachineCluster<N extends MachineNode>
   private final Map<NodeId, Release> started = new ConcurrentHashMap<>();
 
   private volatile BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
+
+  private volatile BiConsumer<NodeId, Duration> onStartTimeout = (_, _) -> {};
 
   protected MachineCluster(ClusterOptions options, Program program) {
     this.options = options;
@@ -159,13 +163,19 @@ public abstract class MachineCluster<N extends MachineNode>
         return;
       }
       boolean timedOut = System.nanoTime() - start > timeoutNanos;
+      if (timedOut) {
+        onStartTimeout.accept(id, Duration.ofNanos(timeoutNanos));
+      }
       if (timedOut || node.awaitExit(POLL_MILLIS)) {
         String problem =
             timedOut
                 ? "did not start within " + Durations.format(timeoutNanos)
                 : node.describeExit() + " during startup";
-        throw new IOException(
-            "%s %s. Its last output:%n%s".formatted(id, problem, node.log().briefTail()));
+        String message =
+            "%s %s. Its last output:%n%s".formatted(id, problem, node.log().briefTail());
+        throw node.exit()
+            .<IOException>map(exit -> new StartupExitException(message, id.name(), exit))
+            .orElseGet(() -> new IOException(message));
       }
     }
     throw new InterruptedIOException("interrupted while %s was starting".formatted(id));
@@ -364,6 +374,22 @@ public abstract class MachineCluster<N extends MachineNode>
   @Override
   public Optional<Path> log(NodeId node) {
     return Optional.of(liveLog(node).file());
+  }
+
+  @Override
+  public Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException {
+    // An open folder would keep a fault from unmounting the disk.
+    return ResourceMeter.measure(
+        node,
+        node(node).visibleProcesses().toList(),
+        options.provisions().contains(NodeProvision.OWN_DISKS)
+            ? Optional.empty()
+            : node(node).localData());
+  }
+
+  @Override
+  public void onStartTimeout(BiConsumer<NodeId, Duration> listener) {
+    onStartTimeout = listener;
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A node that runs as a process group or in a container. Actions that do not apply to its state
 /// have no effect.
@@ -32,6 +33,12 @@ public interface MachineNode {
 
   /// Returns the unexpected exits since the last call.
   List<UnexpectedExit> takeUnexpectedExits();
+
+  /// Returns how the node has exited, if it has, whether or not that was expected.
+  Optional<UnexpectedExit> exit();
+
+  /// Returns its processes that are visible on this machine, the first one first.
+  Stream<ProcessHandle> visibleProcesses();
 
   /// Keeps the next exit from being reported as unexpected.
   void expectExit();

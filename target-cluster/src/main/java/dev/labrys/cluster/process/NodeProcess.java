@@ -39,7 +39,7 @@ final class NodeProcess implements MachineNode {
   private final Path folder;
   private final NodeLog log;
   private final RunTag owner;
-  private @Nullable Process process;
+  private volatile @Nullable Process process;
   private boolean isPaused;
   private volatile Map<String, String> environment = Map.of();
   private @Nullable ScheduledExecutorService trimmer;
@@ -173,7 +173,15 @@ final class NodeProcess implements MachineNode {
     return exits.take();
   }
 
-  private Optional<UnexpectedExit> exit() {
+  @Override
+  public Stream<ProcessHandle> visibleProcesses() {
+    return Optional.ofNullable(process).stream()
+        .flatMap(first -> Stream.concat(Stream.of(first.toHandle()), first.descendants()))
+        .filter(each -> each.isAlive() && !ProcessGuard.isGuard(each));
+  }
+
+  @Override
+  public Optional<UnexpectedExit> exit() {
     if (process == null || process.isAlive()) {
       return Optional.empty();
     }
@@ -202,7 +210,7 @@ final class NodeProcess implements MachineNode {
     if (process == null) {
       return;
     }
-    exits.expectExit();
+    exits.expectShutdown();
     resume();
     ProcessGuard.delay(process);
     long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();

@@ -3,6 +3,7 @@ package dev.labrys.cluster.process;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.host.ProcessGuard;
 import dev.labrys.cluster.host.ProcessStat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A process and its descendants, as one process group. Faults must also reach a program that was
-/// started by a launcher script.
+/// A process, its session and its descendants. Faults must also reach a program that a launcher has
+/// started, even in another process group.
 ///
 /// A group ID is not reused while the group has members. A process that is not a group leader, as
 /// on machines without `setsid`, is treated as a group of one.
@@ -35,7 +38,10 @@ record ProcessGroup(ProcessHandle leader) {
   /// Uses the shell builtin because not every machine has a `kill` executable.
   private static final String KILL_SCRIPT =
       """
-      kill -s "$1" -- "-$2" 2>/dev/null || kill -s "$1" "$2"
+      signal=$1 leader=$2
+      shift 2
+      [ $# -eq 0 ] || kill -s "$signal" "$@" 2>/dev/null
+      kill -s "$signal" -- "-$leader" 2>/dev/null || [ $# -gt 0 ] || kill -s "$signal" "$leader"
       """;
 
   ProcessGroup {
@@ -53,10 +59,21 @@ record ProcessGroup(ProcessHandle leader) {
   ///
   /// @throws IOException if there is no member, or the signal cannot be sent
   void send(Signal signal) throws IOException {
-    if (!hasMember()) {
+    List<ProcessHandle> members = members();
+    if (members.isEmpty()) {
       throw new IOException("process %d and its children have exited".formatted(pid()));
     }
-    ExternalCommand.run("/bin/sh", "-c", KILL_SCRIPT, "kill", signal.name(), "" + leader.pid());
+    List<String> command =
+        new ArrayList<>(List.of("/bin/sh", "-c", KILL_SCRIPT, "kill", signal.name(), "" + pid()));
+    // A second SIGTERM often means that a server should skip its shutdown.
+    members.stream()
+        .map(member -> Long.toString(member.pid()))
+        .filter(name ->
+            ProcessStat.read(PROC_DIR.resolve(name))
+                .filter(stat -> !stat.group().equals("" + pid()))
+                .isPresent())
+        .forEach(command::add);
+    ExternalCommand.run(command.toArray(String[]::new));
   }
 
   /// Waits until all threads of all members have stopped after [Signal#STOP].
@@ -145,18 +162,28 @@ record ProcessGroup(ProcessHandle leader) {
       // The PID has been reused, so the group is empty.
       return List.of();
     }
+    Set<String> descendants =
+        leader
+            .descendants()
+            .filter(each -> !ProcessGuard.isGuard(each))
+            .map(each -> Long.toString(each.pid()))
+            .collect(Collectors.toSet());
     return FileTrees.names(PROC_DIR).stream()
-        .filter(this::isMember)
+        .filter(name -> isMember(name, descendants))
         .flatMap(name -> ProcessHandle.of(Long.parseLong(name)).stream())
         .toList();
   }
 
-  private boolean isMember(String name) {
+  private boolean isMember(String name, Set<String> descendants) {
     String groupId = Long.toString(pid());
     return Character.isDigit(name.charAt(0))
         && ProcessStat.read(PROC_DIR.resolve(name))
-            .filter(
-                stat -> !stat.isDead() && (name.equals(groupId) || stat.group().equals(groupId)))
+            .filter(stat ->
+                !stat.isDead()
+                    && (name.equals(groupId)
+                        || stat.group().equals(groupId)
+                        || stat.session().equals(groupId)
+                        || descendants.contains(name)))
             .isPresent();
   }
 

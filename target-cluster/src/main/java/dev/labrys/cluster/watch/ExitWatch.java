@@ -4,11 +4,15 @@ import dev.labrys.history.record.UnexpectedExit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// Distinguishes unexpected exits of a node from those caused by a [dev.labrys.cluster.NodeAction].
 /// Thread-safe.
 public final class ExitWatch {
+  /// Success, `SIGTERM`, and the `SIGKILL` that ends a slow shutdown.
+  private static final Set<Integer> SHUTDOWN_CODES = Set.of(0, 128 + 15, UnexpectedExit.KILLED);
+
   private final Supplier<Optional<UnexpectedExit>> exit;
   private final List<UnexpectedExit> unexpected = new ArrayList<>();
 
@@ -16,6 +20,7 @@ public final class ExitWatch {
   /// action, or already had its exit recorded.
   private boolean isExitHandled = true;
 
+  private boolean isStopping;
   private long incarnation;
 
   /// @param exit supplies the exit of the node if it was started and is no longer running
@@ -26,6 +31,7 @@ public final class ExitWatch {
   /// Records that the node has been started.
   public synchronized void markStarted() {
     isExitHandled = false;
+    isStopping = false;
     incarnation++;
   }
 
@@ -33,6 +39,13 @@ public final class ExitWatch {
   public synchronized void expectExit() {
     poll();
     isExitHandled = true;
+  }
+
+  /// Marks the next exit as expected, unless its code shows a failure. Call this before a graceful
+  /// stop.
+  public synchronized void expectShutdown() {
+    poll();
+    isStopping = true;
   }
 
   /// Returns the unexpected exits since the last call.
@@ -46,8 +59,11 @@ public final class ExitWatch {
   private void poll() {
     UnexpectedExit found = isExitHandled ? null : exit.get().orElse(null);
     if (found != null) {
-      unexpected.add(
-          new UnexpectedExit(found.code(), found.isMemoryKill(), found.output(), incarnation));
+      if (!isStopping || !SHUTDOWN_CODES.contains(found.code().orElse(0))) {
+        unexpected.add(
+            new UnexpectedExit(
+                found.code(), found.isMemoryKill(), found.output(), incarnation, isStopping));
+      }
       isExitHandled = true;
     }
   }

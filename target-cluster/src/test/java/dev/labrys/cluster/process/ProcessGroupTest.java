@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.host.ProcessStat;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that actions on a node apply to all of its descendants.
 @Timeout(60)
@@ -170,5 +173,22 @@ final class ProcessGroupTest {
   @Test
   void neverSignalsAllProcesses() {
     assertThatIllegalArgumentException().isThrownBy(() -> new ProcessGroup(new ExitedProcess(1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"timeout 1000", "setsid"})
+  void faultsReachAChildInAnotherProcessGroup(String wrapper) throws IOException {
+    try (ProcessCluster cluster =
+        start(
+            new Sleeper(
+                wrapper + " sh -c 'echo $$ >program; echo READY; exec sleep 1000'; echo over"))) {
+      ProcessHandle program = program();
+
+      cluster.act(NodeAction.PAUSE, N1);
+      assertThat(ProcessStat.read(Path.of("/proc/" + program.pid())).map(ProcessStat::state))
+          .contains("T");
+      cluster.act(NodeAction.KILL, N1);
+      program.onExit().join();
+    }
   }
 }

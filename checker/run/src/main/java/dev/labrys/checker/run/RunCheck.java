@@ -17,6 +17,7 @@ import dev.labrys.checker.run.coverage.VersionCoverage;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.liveness.Liveness;
+import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.checker.run.raft.StatusCheck;
@@ -34,7 +35,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -80,6 +80,7 @@ public record RunCheck(
   /// Checks a run whose node events `raft` has already consumed; empty if there are none.
   public static RunCheck of(RunRecord record, Optional<RaftCheck> raft, SearchBudget budget) {
     List<String> remarks = remarks(record.events());
+    Trend.of(record).forEach(trend -> remarks.add(trend.remark()));
     raft.ifPresent(check -> remarks.addAll(check.describeCoverage()));
     List<CheckResult> checkResults = new ArrayList<>();
     List<RunHistory.MalformedReply> malformed = record.history().malformed();
@@ -138,7 +139,9 @@ public record RunCheck(
       for (Setup.ModelCheck spec : record.setup().checks()) {
         if (!spec.isLinearizability()) {
           results.addAll(
-              Objects.requireNonNull(GUARANTEES.get(spec.model()), spec.model()).apply(record));
+              Optional.ofNullable(GUARANTEES.get(spec.model()))
+                  .orElseThrow(() -> new IllegalArgumentException("unknown model " + spec.model()))
+                  .apply(record));
         }
       }
     } catch (Value.TypeMismatchException | MalformedCallException e) {

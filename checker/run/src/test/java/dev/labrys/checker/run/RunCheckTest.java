@@ -80,7 +80,7 @@ final class RunCheckTest {
     run.serveUntil(5);
 
     reason("harness", Status.INCONCLUSIVE);
-    reason("recovery", Status.INCONCLUSIVE);
+    reason("liveness", Status.INCONCLUSIVE);
     reason("host", Status.INCONCLUSIVE);
     run.record(new Entry.HostMonitored(4 * RunScript.SECOND, 3_000_000));
     assertThat(reason("host", Status.VALID))
@@ -156,7 +156,7 @@ final class RunCheckTest {
     run.finish();
 
     reason("coverage", Status.VACUOUS);
-    reason("recovery", Status.VACUOUS);
+    reason("liveness", Status.VACUOUS);
   }
 
   @ParameterizedTest

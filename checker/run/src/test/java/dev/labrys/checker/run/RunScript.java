@@ -17,6 +17,7 @@ import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.UnexpectedExit;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +78,7 @@ public final class RunScript {
             false));
   }
 
-  public static RunScript toleratingCorruption() {
+  public static RunScript promising(Tolerance... promises) {
     Setup plain = setup(NODES, "register", true, Map.of());
     return new RunScript(
         new Setup(
@@ -89,7 +90,7 @@ public final class RunScript {
             plain.faultSource(),
             Map.of(),
             true,
-            List.of(FaultEffect.CORRUPTS_DATA),
+            List.of(promises),
             false));
   }
 

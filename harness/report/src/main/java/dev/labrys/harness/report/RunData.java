@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Writes the chart and log data of a run's page, which `run-model.js` reads.
@@ -54,6 +55,7 @@ final class RunData {
     data.arrays.objects("nodes", report.nodes(), data::node);
     data.arrays.objects("leaderTerms", limit(report.leaderTerms()), data::leaderTerm);
     data.intervals("outages", report.availability().outages());
+    data.arrays.objects("windows", limit(report.availability().windows()), data::window);
     data.intervals("stalls", report.stalls().intervals());
     data.time("audit", report.audit().fromNanos());
     data.arrays.objects("losses", report.audit().losses(), data::loss);
@@ -133,7 +135,27 @@ final class RunData {
           text("name", version.name());
           time("from", version.fromNanos());
         });
+    arrays.objects("resources", node.resources(), this::series);
     log(LogExcerpt.of(node.log(), LogExcerpt.Budget.of(report.nodes().size())));
+  }
+
+  private void window(RunReport.Window window) throws IOException {
+    time("from", window.interval().fromNanos());
+    time("to", window.interval().toNanos());
+    time("recovery", window.recoveryNanos());
+    json.writeBooleanField("isJudged", window.isJudged());
+  }
+
+  private void series(RunReport.Series series) throws IOException {
+    text("name", series.name());
+    json.writeBooleanField("isBytes", series.isBytes());
+    int stride = 1 + series.points().size() / MAX_MARKS;
+    arrays.values(
+        "points",
+        IntStream.iterate(0, i -> i < series.points().size(), i -> i + stride)
+            .mapToObj(series.points()::get)
+            .toList(),
+        point -> tuple(clock.clamp(point.nanos()), point.value()));
   }
 
   private void state(StateInterval state) throws IOException {

@@ -33,6 +33,7 @@ public final class RunPage {
                       "latency-panel.js",
                       "rate-panel.js",
                       "loss-panel.js",
+                      "resource-panel.js",
                       "strip-panels.js",
                       "board.js",
                       "board-gestures.js",

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Everything that a run's report shows: its parameters, events and verdicts.
 ///
@@ -67,6 +68,27 @@ public record RunReport(
         stalls,
         setup,
         all,
+        audit);
+  }
+
+  public RunReport withRemark(String remark) {
+    Setup more =
+        new Setup(
+            setup.configuration(),
+            setup.versions(),
+            Stream.concat(setup.remarks().stream(), Stream.of(remark)).toList());
+    return new RunReport(
+        run,
+        conclusion,
+        checkResults,
+        history,
+        faults,
+        nodes,
+        leaderTerms,
+        availability,
+        stalls,
+        more,
+        stories,
         audit);
   }
 
@@ -160,7 +182,11 @@ public record RunReport(
   /// @param log the log lines in time order
   /// @param versions the versions that it ran, in time order; empty if the run had only one
   public record Node(
-      String name, List<StateInterval> states, List<LogLine> log, List<Version> versions) {
+      String name,
+      List<StateInterval> states,
+      List<LogLine> log,
+      List<Version> versions,
+      List<Series> resources) {
     public Node {
       versions = List.copyOf(versions);
       states = List.copyOf(states);
@@ -168,9 +194,21 @@ public record RunReport(
     }
 
     public Node(String name, List<StateInterval> states, List<LogLine> log) {
-      this(name, states, log, List.of());
+      this(name, states, log, List.of(), List.of());
     }
   }
+
+  /// The measurements of a resource, such as `memory`, in time order.
+  public record Series(String name, boolean isBytes, List<Point> points) {}
+
+  /// A measurement.
+  public record Point(long nanos, long value) {}
+
+  /// A period with a healthy and undisturbed majority.
+  ///
+  /// @param isJudged whether it lasted for the bound
+  /// @param recoveryNanos the time until a write succeeded, or [#NEVER] if that is not known
+  public record Window(Interval interval, boolean isJudged, long recoveryNanos) {}
 
   /// A version that a node ran from the given time.
   public record Version(String name, long fromNanos) {}
@@ -233,7 +271,8 @@ public record RunReport(
   /// @param outages the long intervals without a successful operation, in time order
   /// @param recoveries the recovery times after faults
   /// @param boundNanos the maximum acceptable recovery time, or [#NEVER] if there is no bound
-  public record Availability(List<Interval> outages, List<Recovery> recoveries, long boundNanos) {
+  public record Availability(
+      List<Interval> outages, List<Recovery> recoveries, long boundNanos, List<Window> windows) {
 
     public Availability {
       outages = List.copyOf(outages);
@@ -244,17 +283,13 @@ public record RunReport(
     public Optional<Interval> longestOutage() {
       return outages.stream().max(Comparator.comparingLong(Interval::nanos));
     }
-
-    /// Returns whether every recovery was within the bound.
-    public boolean holds() {
-      return recoveries.stream().allMatch(recovery -> recovery.nanos() <= boundNanos);
-    }
   }
 
   /// The time that the system took to recover from a fault.
   ///
   /// @param fault the index of the fault in [RunReport#faults]
-  /// @param nanos the time from healing to the first successful operation, or [#NEVER]
+  /// @param nanos the longer of the times from its injection and from its healing to the first
+  ///   successful write, or [#NEVER]
   public record Recovery(int fault, long nanos) {}
 
   /// The stalls of the host machine.

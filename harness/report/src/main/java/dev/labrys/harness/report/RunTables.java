@@ -6,7 +6,6 @@ import static dev.labrys.harness.report.Html.fact;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.Verdict.Effort;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.report.Latencies.FunctionStats;
 import dev.labrys.harness.report.RunReport.Availability;
 import dev.labrys.harness.report.RunReport.Fault;
@@ -34,7 +33,7 @@ record RunTables(RunReport report) {
   String checkResults() {
     StringBuilder rows = new StringBuilder();
     for (CheckResult result : limit(report.checkResults())) {
-      String word = RunPage.word(result.status());
+      String word = result.label();
       rows.append(
           """
           <tr><th scope="row">%s</th><td><span class="pill %s">%s</span></td><td>%s</td>\
@@ -178,16 +177,17 @@ record RunTables(RunReport report) {
     if (measured.boundNanos() == RunReport.NEVER) {
       return "none set";
     }
-    // An outage under a permanent fault follows no healing, so it is not among the recoveries.
+    long judgedNanos =
+        measured.windows().stream()
+            .filter(RunReport.Window::isJudged)
+            .mapToLong(window -> window.interval().nanos())
+            .sum();
     boolean isViolated =
-        report.violations().stream()
-            .anyMatch(violation -> violation.kind() == Violation.Kind.NO_RECOVERY);
-    if (measured.recoveries().isEmpty()) {
-      return duration(measured.boundNanos());
-    }
-    return measured.holds() && !isViolated
-        ? duration(measured.boundNanos()) + " <span class=\"pill valid\">met</span>"
-        : duration(measured.boundNanos()) + " <span class=\"pill invalid\">exceeded</span>";
+        report.violations().stream().anyMatch(violation -> violation.kind().isLiveness());
+    return duration(measured.boundNanos())
+        + (isViolated
+            ? " <span class=\"pill invalid\">exceeded</span>"
+            : ", applied to " + Seconds.format(judgedNanos, 1) + " of the run");
   }
 
   private String stalls() {

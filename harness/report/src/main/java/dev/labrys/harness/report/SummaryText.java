@@ -1,7 +1,6 @@
 package dev.labrys.harness.report;
 
 import dev.labrys.checker.result.CheckResult;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,7 @@ public record SummaryText(Summary summary) {
   /// screen with the verdict, the findings and the next commands.
   ///
   /// @param page the page with everything else
-  public String terminal(Path page) {
+  public String terminal(String page) {
     List<String> lines = new ArrayList<>();
     Optional<Summary.Item> first = summary.failures().stream().findFirst();
     first

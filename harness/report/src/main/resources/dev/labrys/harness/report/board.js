@@ -16,7 +16,10 @@ class Board {
     this.latency = new LatencyPanel(model);
     this.rate = new RatePanel(model);
     const losses = model.losses.map((loss) => new LossPanel(model, loss));
-    this.panels = [this.faults, ...losses, this.latency, this.rate, new LeaderPanel(model)];
+    this.panels = [this.faults, new WindowPanel(model), ...losses, this.latency, this.rate];
+    const resources = new Set(model.nodes.flatMap((node) => node.resources.map((series) => series.name)));
+    for (const name of resources) this.panels.push(new ResourcePanel(model, name));
+    this.panels.push(new LeaderPanel(model));
     for (const node of model.nodes) this.panels.push(new NodePanel(model, node));
     this.panels.push(new IntervalPanel("service", model.outages, "outage"));
     if (model.audit !== NONE) this.panels.push(new IntervalPanel("audit", [{ from: model.audit, to: model.end }], "servesEdge"));

@@ -1,6 +1,7 @@
 /* The data model of a run's charts and logs, decoded from the page's data block. */
 
 const SERVING = 0;
+const DOWN = 3;
 const CONDITIONS = ["serving", "unresponsive", "paused", "down", "unknown"];
 const LEVELS = ["error", "warning", "info", "debug"];
 const OUTCOMES = ["ok", "unknown", "failed"];
@@ -19,6 +20,7 @@ class RunModel {
       name: node.name,
       intervals: node.intervals.map(([condition, from, to]) => ({ condition, from, to })),
       versions: node.versions.map((version, index) => ({ ...version, to: node.versions[index + 1]?.from ?? data.end })),
+      resources: node.resources,
       log: node,
     }));
     this.leaderTerms = data.leaderTerms.map((leaderTerm) => ({
@@ -28,6 +30,7 @@ class RunModel {
     }));
     this.outages = data.outages.map(([from, to]) => ({ from, to }));
     this.stalls = data.stalls.map(([from, to]) => ({ from, to }));
+    this.windows = data.windows;
     this.audit = data.audit;
     this.losses = data.losses.map(({ replica, counts }) => ({
       where: replica === "" ? "lost by the cluster" : "missing on " + replica,

@@ -83,6 +83,26 @@ class IntervalPanel {
   }
 }
 
+/** Shows the periods with a healthy majority, and how long the first write in each took. */
+class WindowPanel {
+  constructor(model) {
+    this.windows = model.windows;
+    this.height = STRIP;
+  }
+
+  paint(board) {
+    const { palette } = board;
+    gutterText(board, "windows", this.top + STRIP / 2, palette.ink, "600 ");
+    board.clipped(this.top, this.height, () => {
+      for (const period of this.windows) {
+        const recovery = period.recovery === NONE ? "" : duration(period.recovery);
+        const text = period.isJudged ? "judged" + (recovery && ", served after " + recovery) : recovery;
+        stripBar(board, period, this.top, STRIP, period.isJudged ? palette.state : palette.line, text, palette.ink);
+      }
+    });
+  }
+}
+
 const CHARS_PER_LANE = 150;
 const MAX_FAULT_LANES = 12;
 

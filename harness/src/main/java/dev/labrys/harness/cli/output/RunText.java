@@ -2,7 +2,6 @@ package dev.labrys.harness.cli.output;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.crash.Crashes;
-import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.report.Latencies;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
@@ -77,7 +76,7 @@ public final class RunText {
     for (CheckResult result : worstFirst) {
       lines.add(
           ("  %-12s %-" + Math.max(1, width) + "s  %s")
-              .formatted(ExitCode.of(result.status()).word(), result.checker(), result.reason()));
+              .formatted(result.label(), result.checker(), result.reason()));
     }
     lines.add("");
   }

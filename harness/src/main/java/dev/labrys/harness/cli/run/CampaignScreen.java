@@ -1,5 +1,6 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.checker.Status;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.cli.terminal.Diagnosis;
@@ -111,13 +112,21 @@ final class CampaignScreen implements Monitor {
       throws IOException {
     SummaryText text =
         new SummaryText(new Summarizer(results, earlier, folder, terminal::displayPath).summary());
-    folder.write(results, earlier, attachments, false);
+    Status status = results.status();
+    String page = terminal.displayPath(folder.page()).toString();
+    try {
+      folder.write(results, earlier, attachments, false);
+    } catch (IOException | RuntimeException e) {
+      log("the results and their page could not be saved: " + Diagnosis.of(e).message());
+      page = "not saved";
+    }
+
     // Shards leave this to the merge, and tests to their framework, so each finding appears once.
     if (results.shard().isEmpty() && results.origin().kind() != Origin.Kind.TEST) {
       publishToGitHub(text);
     }
-    terminal.print(text.terminal(terminal.displayPath(folder.page())));
-    return ExitCode.of(results.status()).code();
+    terminal.print(text.terminal(page));
+    return ExitCode.of(status).code();
   }
 
   private void publishToGitHub(SummaryText text) {

@@ -178,6 +178,11 @@ public final class HuntCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nCluster:%n")
   private ClusterArguments cluster = new ClusterArguments();
 
+  @ArgGroup(
+      validate = false,
+      heading = "%nBound and load (default: from the system file, or drawn for each run):%n")
+  private HuntTuning tuning = new HuntTuning();
+
   public HuntCommand(Terminal terminal, Drivers drivers) {
     this.terminal = terminal;
     this.drivers = drivers;
@@ -332,7 +337,7 @@ public final class HuntCommand implements Callable<Integer> {
     List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
     new CampaignScreen(terminal).showSources(plan.withFirstAlternatives(), drivers);
     KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();
-    Swarm swarm = Swarm.of(plan, cluster.chosenNodes(), accepted, drivers);
+    Swarm swarm = Swarm.of(plan, cluster.chosenNodes(), accepted, drivers).tuned(tuning.tuning());
     return selected.isEmpty() ? swarm : swarm.only(selected);
   }
 }

@@ -1,6 +1,7 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.cli.terminal.CountArgument;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.systemfile.SystemUnderTest;
@@ -27,7 +28,7 @@ final class LoadOptions {
       description =
           "Minimum duration of the workload, such as 30s or 5m. Default: "
               + ExperimentBuilder.DEFAULT_TIME_SECONDS
-              + "s, or as long as a plan needs.")
+              + "s, or as long as the faults need.")
   private @Nullable Duration time;
 
   @Option(
@@ -65,8 +66,9 @@ final class LoadOptions {
       names = "--client-timeout",
       paramLabel = "TIME",
       description =
-          "Maximum time to wait for a response. The outcome of an operation that times out is"
-              + " recorded as unknown. In simulation, each attempt also ends after 1s. Default: "
+          "Time to wait for a response, after which the outcome is unknown. It grows up to 40%% of"
+              + " --recovery if a server is slower. In simulation, each attempt also ends after 1s."
+              + " Default: "
               + ExperimentBuilder.DEFAULT_TIMEOUT_SECONDS
               + "s.")
   private @Nullable Duration timeout;
@@ -75,10 +77,17 @@ final class LoadOptions {
   void applyTo(ExperimentBuilder builder) {
     Optional.ofNullable(workload).ifPresent(builder::workload);
     Optional.ofNullable(time).ifPresent(builder::time);
-    Optional.ofNullable(rate).map(Long::doubleValue).ifPresent(builder::rate);
-    Optional.ofNullable(clients).ifPresent(builder::clients);
+
     Optional.ofNullable(routing).ifPresent(builder::routing);
-    Optional.ofNullable(timeout).ifPresent(builder::timeout);
+    builder.tuned(tuning());
+  }
+
+  Tuning tuning() {
+    return new Tuning(
+        Optional.empty(),
+        Optional.ofNullable(timeout),
+        Optional.ofNullable(rate),
+        Optional.ofNullable(clients));
   }
 
   boolean hasTime() {

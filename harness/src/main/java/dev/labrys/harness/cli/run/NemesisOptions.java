@@ -1,5 +1,6 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -12,6 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,9 @@ final class NemesisOptions {
             + " skips those that are impossible here, and 'none' injects nothing.",
         "A path, which must contain . or /, selects a schedule, a plan, or the directory of a"
             + " saved run whose faults to repeat. See docs/reference/faults.md.",
-        "Default: auto:" + SystemUnderTest.DEFAULT_FAULTS + ", unless the system has its own."
+        "Default: auto:"
+            + SystemUnderTest.DEFAULT_FAULTS
+            + ", unless the system has its own, after the loss of a minority."
       })
   private @Nullable String faults;
 
@@ -42,8 +46,8 @@ final class NemesisOptions {
       names = "--recovery",
       paramLabel = "TIME",
       description =
-          "Report a violation if the cluster does not recover within this time after the"
-              + " last fault. Default: "
+          "The bound within which a healthy majority must make progress; see"
+              + " docs/reference/liveness.md. Default: that of the system file, or else "
               + Experiment.ClusterPlan.MIN_RECOVERY_SECONDS
               + "s or "
               + Experiment.ClusterPlan.RECOVERY_ELECTIONS
@@ -54,7 +58,7 @@ final class NemesisOptions {
   /// @param cluster the cluster under test
   /// @throws IllegalArgumentException if a file is malformed; the message says where
   /// @throws IOException if a file cannot be read
-  Experiment.NemesisPlan nemesis(Experiment.ClusterPlan cluster, Terminal terminal)
+  Experiment.NemesisPlan nemesis(Experiment.ClusterPlan cluster, Tuning load, Terminal terminal)
       throws IOException {
     Plan plan = plan(cluster, terminal);
     Optional<FaultKind> rollout = cluster.targetRelease().map(FaultKind::changingTo);
@@ -66,7 +70,11 @@ final class NemesisOptions {
               .formatted(rollout.get()));
     }
     return new Experiment.NemesisPlan(
-        plan, recovery == null ? cluster.defaultRecovery() : recovery);
+        plan,
+        recovery == null ? cluster.recovery(load) : recovery,
+        faults == null && !plan.equals(Plan.NONE)
+            ? List.of(Experiment.Demand.EVERY_FAULT, Experiment.Demand.MINORITY_LOSS)
+            : List.of(Experiment.Demand.EVERY_FAULT));
   }
 
   private static String defaultFaults(Experiment.ClusterPlan cluster) {

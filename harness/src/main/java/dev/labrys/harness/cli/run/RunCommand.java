@@ -16,6 +16,7 @@ import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.Timed;
+import dev.labrys.nemesis.AvailabilityPlan;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,6 +74,9 @@ import picocli.CommandLine.Parameters;
       "  labrys run --faults runs/20261121T101500-mixed --workload register"
     })
 public final class RunCommand implements Callable<Integer> {
+
+  /// The minimum time for the random faults of a default run.
+  private static final Duration FAULT_TIME = Duration.ofSeconds(20);
 
   private final Terminal terminal;
   private final Drivers drivers;
@@ -144,7 +148,7 @@ public final class RunCommand implements Callable<Integer> {
       load.applyTo(builder);
 
       Experiment experiment =
-          withTimeForPlan(builder.nemesis(nemesis.nemesis(plan, terminal)).build());
+          withTimeForPlan(builder.nemesis(nemesis.nemesis(plan, load.tuning(), terminal)).build());
       new CampaignScreen(terminal).showSources(plan, drivers);
       // Validate before starting the cluster.
       List<String> omitted = Run.check(experiment, drivers);
@@ -158,6 +162,10 @@ public final class RunCommand implements Callable<Integer> {
   /// Extends the default time to fit the plan, and rejects a chosen one that does not. The last
   /// faults of a schedule may be healed early.
   private Experiment withTimeForPlan(Experiment experiment) {
+    if (!load.hasTime()
+        && experiment.nemesis().demands().contains(Experiment.Demand.MINORITY_LOSS)) {
+      return experiment.toBuilder().time(defaultTime(experiment)).build();
+    }
     if (experiment.planNanos() <= experiment.quietNanos()
         || (load.hasTime() && experiment.nemesis().plan().isTimed())) {
       return experiment;
@@ -172,5 +180,14 @@ public final class RunCommand implements Callable<Integer> {
     }
     terminal.warn("labrys: %s: using --time %ds%n".formatted(reason, time.toSeconds()));
     return experiment.toBuilder().time(time).build();
+  }
+
+  /// Returns the time for the loss of a minority, random faults, and the recovery from them.
+  private static Duration defaultTime(Experiment experiment) {
+    AvailabilityPlan times =
+        experiment.cluster().availabilityPlan(experiment.nemesis().recovery(), _ -> true);
+    long lossNanos = times.startNanos() + times.windowNanos();
+    return Duration.ofNanos(
+        lossNanos + Math.max(lossNanos, FAULT_TIME.toNanos()) + times.windowNanos());
   }
 }

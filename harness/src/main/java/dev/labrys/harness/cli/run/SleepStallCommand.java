@@ -1,18 +1,22 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.report.StallPage;
 import dev.labrys.harness.repro.Fix;
+import dev.labrys.harness.repro.StallAnswer;
 import dev.labrys.harness.repro.StallOutcome;
 import dev.labrys.harness.repro.StallRun;
 import dev.labrys.harness.repro.StallText;
@@ -22,11 +26,15 @@ import dev.labrys.nemesis.SleepStall.Cause;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -45,8 +53,8 @@ import picocli.CommandLine.Parameters;
           + " The stall is then repeated with each possible fix. This takes a few minutes.",
       "",
       "With a system or --set, runs the same plan on that system and reports whether it is"
-          + " affected. Being affected is not a violation: the exit code is 0 either way."
-          + " See docs/background/sleep-stall.md."
+          + " affected. The exit code is 0 either way, unless it promises idle-periods or has"
+          + " another bug. See docs/background/sleep-stall.md."
     },
     footer = {
       "  # Reproduce the stall and try each fix",
@@ -70,6 +78,8 @@ public final class SleepStallCommand implements Callable<Integer> {
   private final Terminal terminal;
   private final Drivers drivers;
   private final List<StallRun> runs = new ArrayList<>();
+  private final List<StallRun> stalls = new ArrayList<>();
+  private final List<StallPage.Case> fixes = new ArrayList<>();
   private volatile boolean isInterrupted;
 
   @Parameters(arity = "0..1", paramLabel = "SYSTEM", description = ClusterArguments.SYSTEM)
@@ -108,6 +118,7 @@ public final class SleepStallCommand implements Callable<Integer> {
     if (isDemonstration && length != null) {
       throw CommandFailure.usage("--stall requires a system");
     }
+    requirePrerequisites(cluster);
     try {
       drivers.of(cluster).check();
       return (isDemonstration ? compareFixes(cluster) : test(cluster)).code();
@@ -122,23 +133,44 @@ public final class SleepStallCommand implements Callable<Integer> {
     }
   }
 
+  private static void requirePrerequisites(ClusterPlan cluster) {
+    if (!cluster.tested().reportsStatus()) {
+      throw lackOfStatus("%s does not declare 'status: true'".formatted(cluster.tested().name()));
+    }
+    if (cluster.nodes() < DEFAULT_NODES) {
+      throw CommandFailure.usage(
+          "the sleep stall needs at least 3 nodes, so that another leader can be elected");
+    }
+  }
+
+  private static CommandFailure lackOfStatus(String cause) {
+    return CommandFailure.usage(
+        cause
+            + ". To show the sleep stall, each node must report its role, its term, and its commit"
+            + " or applied index: see 'status' in docs/reference/line-protocol.md");
+  }
+
   private ExitCode compareFixes(ClusterPlan cluster) throws IOException {
     terminal.print(StallText.STORY);
     runEachCause(cluster.with(cluster.nodes(), Fix.LAB_SETTINGS), SleepStall.ORIGINAL_LENGTH);
-    boolean isReproduced =
-        runs.stream().allMatch(run -> run.outcome() instanceof StallOutcome.Stalled);
-    StallRun original = runs.getFirst();
+    StallRun original = stalls.getFirst();
     terminal.print("The first stall again, with each fix\n\n");
     terminal.print(StallText.FIX_HEADER + StallText.rowsWithoutFix(original));
     for (Fix fix : Fix.ALL) {
       ClusterPlan fixed = cluster.with(cluster.nodes(), fix.settings());
       StallRun run = run(fixed, stall(fixed, original.stall().cause(), fix.stall()));
       terminal.print(StallText.row(fix, run));
+      fixes.add(
+          run.toCase(
+              "%s, with a stall of %s"
+                  .formatted(fix.title(), Seconds.format(fix.stall().toNanos(), 1)),
+              " Drawback: %s.".formatted(fix.drawback())));
     }
-    if (printBugs()) {
-      return ExitCode.VIOLATION;
-    }
-    return isReproduced ? ExitCode.SUCCESS : ExitCode.INCONCLUSIVE;
+    terminal.print("\n");
+    ExitCode code = conclude();
+    return code == ExitCode.SUCCESS && !(original.outcome() instanceof StallOutcome.Stalled)
+        ? ExitCode.INCONCLUSIVE
+        : code;
   }
 
   private ExitCode test(ClusterPlan cluster) throws IOException {
@@ -148,24 +180,31 @@ public final class SleepStallCommand implements Callable<Integer> {
         length == null
             ? Collections.max(List.of(twoTimeouts, SleepStall.ORIGINAL_LENGTH))
             : length);
-    if (printBugs()) {
+    return conclude();
+  }
+
+  /// Prints any other violations, the answer, and the path of the page.
+  private ExitCode conclude() throws IOException {
+    boolean hasBugs = printBugs();
+    StallAnswer answer = StallAnswer.of(stalls);
+    terminal.print(
+        "%s\n%s"
+            .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
+    Path page = stalls.getFirst().folder().path().resolve("sleep-stall.html");
+    AtomicFile.write(
+        page,
+        new StallPage(
+                answer.status(),
+                answer.verdict(),
+                answer.explanation(),
+                stalls.stream().map(run -> run.toCase(StallText.title(run), "")).toList(),
+                fixes)
+            ::write);
+    terminal.print("\n  page  %s\n".formatted(terminal.displayPath(page)));
+    if (hasBugs) {
       return ExitCode.VIOLATION;
     }
-    if (runs.stream().anyMatch(run -> run.outcome() instanceof StallOutcome.Stalled)) {
-      terminal.print(StallText.AFFECTED);
-      return ExitCode.SUCCESS;
-    }
-    if (runs.stream().anyMatch(run -> run.outcome() instanceof StallOutcome.Committed)) {
-      terminal.print(StallText.NOT_AFFECTED);
-      return ExitCode.SUCCESS;
-    }
-    Conclusion last = runs.getLast().report().conclusion();
-    if (last.status() == Status.INCONCLUSIVE) {
-      terminal.print("INCONCLUSIVE  %s\n".formatted(last.reasons().getFirst()));
-      return ExitCode.INCONCLUSIVE;
-    }
-    terminal.print("VACUOUS  no run showed what a new leader does with a pending command\n");
-    return ExitCode.VACUOUS;
+    return answer.status() == Status.INVALID ? ExitCode.SUCCESS : ExitCode.of(answer.status());
   }
 
   /// Runs and prints the stall for each cause that the cluster supports.
@@ -176,13 +215,17 @@ public final class SleepStallCommand implements Callable<Integer> {
       if (stall.isSupportedBy(drivers.of(cluster).capabilities())
           || (cause == Cause.FROZEN_PROCESS && runs.isEmpty())) {
         StallRun run = run(cluster, stall);
-        terminal.print(StallText.of(run) + reportLine(run) + "\n");
+        if (run.timeline().lacksIndexes() && run.bugs().isEmpty()) {
+          throw lackOfStatus("the statuses of the nodes have no index");
+        }
+        stalls.add(run);
+        terminal.print(StallText.of(run) + "\n");
       }
     }
   }
 
   private static SleepStall stall(ClusterPlan cluster, Cause cause, Duration length) {
-    return new SleepStall(cause, length, cluster.electionTimeout(), cluster.defaultRecovery());
+    return new SleepStall(cause, length, cluster.electionTimeout(), cluster.recovery(Tuning.NONE));
   }
 
   /// Runs `stall` until a run is conclusive, and returns the last run.
@@ -194,8 +237,8 @@ public final class SleepStallCommand implements Callable<Integer> {
       Run.check(experiment, drivers);
       RunFolder folder = RunFolder.create(terminal.folder(out), experiment.name(), Instant.now());
       StallRun run = perform(experiment, stall, folder);
+      runs.add(run);
       if (run.isConclusive() || attempt + 1 == maxAttempts) {
-        runs.add(run);
         return run;
       }
     }
@@ -220,12 +263,15 @@ public final class SleepStallCommand implements Callable<Integer> {
 
   /// Prints the violations other than an expected stall, and returns whether there are any.
   private boolean printBugs() {
+    Set<Violation.Id> printed = new HashSet<>();
     for (StallRun run : runs) {
       for (Violation bug : run.bugs()) {
-        terminal.print("INVALID  %s\n%s".formatted(bug.describe(), reportLine(run)));
+        if (printed.add(bug.id())) {
+          terminal.print("INVALID  %s\n%s".formatted(bug.describe(), reportLine(run)));
+        }
       }
     }
-    return runs.stream().anyMatch(run -> !run.bugs().isEmpty());
+    return !printed.isEmpty();
   }
 
   private String reportLine(StallRun run) {

@@ -12,6 +12,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 
 /// The exit code and the message for a failure. The message names the cause and, if known, the fix.
 public record Diagnosis(ExitCode exitCode, String message) {
@@ -37,6 +38,7 @@ public record Diagnosis(ExitCode exitCode, String message) {
       case SystemMissingException missing -> unavailable(messageOf(missing));
       case IOException failure -> unavailable(messageOf(failure));
       case UncheckedIOException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
+      case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
       case OutOfMemoryError _ ->
           unavailable(
               "out of memory; increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx8g");

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -135,7 +136,7 @@ public final class Audit {
         expected.keySet().stream().filter(read -> connector.readsLocally(read.model())).toList();
     List<Action> others =
         expected.keySet().stream().filter(read -> !connector.readsLocally(read.model())).toList();
-    List<NodeId> nodes = probe(probes(others));
+    List<NodeId> nodes = probe(probes(others), local.stream().limit(1).toList());
     if (!local.isEmpty()) {
       for (NodeId node : nodes) {
         readLocally(node, local);
@@ -185,9 +186,17 @@ public final class Audit {
   }
 
   /// Sends `reads` to each node that is up, and returns those that don't hang, the leader first.
-  private List<NodeId> probe(List<Action> reads) throws InterruptedException {
+  ///
+  /// @param local a local read, by which a node without a state machine is recognized
+  private List<NodeId> probe(List<Action> reads, List<Action> local) throws InterruptedException {
     List<NodeId> nodes = new ArrayList<>(cluster.nodes());
     nodes.removeIf(node -> isDown(node) || events.isRetired(node.name()));
+    for (NodeId node : List.copyOf(nodes)) {
+      if (readOwnReplica(node, local, retryBudget(0)).lacksStateMachine()) {
+        recorder.record(new Entry.ReplicaAbsent(node.name()));
+        nodes.remove(node);
+      }
+    }
     List<NodeId> suspects = new ArrayList<>();
     for (NodeId node : probeOnce(nodes, reads)) {
       BooleanSupplier isCleared = () -> !Replicas.mustPassProbe(events, node.name());
@@ -239,17 +248,13 @@ public final class Audit {
   /// Reads the replica of `node` until it agrees with the cluster, or has stopped catching up.
   private void readLocally(NodeId node, List<Action> reads) throws InterruptedException {
     RetryBudget budget = retryBudget(REPLICA_BOUNDS);
-    OperationRecorder unrecorded =
-        new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
+
     BooleanSupplier hasAdvanced = catchUpOf(List.of(node));
     Map<Action, Value> actual = new HashMap<>();
     Set<Action> pending = new LinkedHashSet<>(reads);
     ReadBack round;
     do {
-      round =
-          new ReadBack(pending, 0, retryBudget(REPLICA_BOUNDS))
-              .perform(listener ->
-                  connector.connectLocally(clientsOf(List.of(node)), unrecorded, listener));
+      round = readOwnReplica(node, pending, retryBudget(REPLICA_BOUNDS));
       Map<Action, Value> outputs = round.outputs();
       actual.keySet().removeAll(pending);
       actual.putAll(outputs);
@@ -280,6 +285,15 @@ public final class Audit {
         round.isComplete()
             ? budget.toEntry(AuditStep.LOCAL, node.name(), reads.size(), 0, "")
             : round.toEntry(AuditStep.LOCAL, node.name()));
+  }
+
+  private ReadBack readOwnReplica(NodeId node, Collection<Action> reads, RetryBudget budget)
+      throws InterruptedException {
+    OperationRecorder unrecorded =
+        new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
+    return new ReadBack(reads, 0, budget)
+        .perform(
+            listener -> connector.connectLocally(clientsOf(List.of(node)), unrecorded, listener));
   }
 
   /// Returns a test of whether `nodes` have come closer, since it was last made, to the highest

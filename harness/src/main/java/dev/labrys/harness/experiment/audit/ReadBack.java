@@ -6,6 +6,7 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FailureReason;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Context;
 import dev.labrys.workload.FollowUps;
@@ -36,6 +37,7 @@ final class ReadBack {
   private long followUpsLeft;
   private long nextRoundNanos;
   private boolean hasGivenUp;
+  private boolean lacksStateMachine = true;
   private int succeeded;
   private String error = "the audit was cut short";
 
@@ -76,6 +78,7 @@ final class ReadBack {
   }
 
   private synchronized void completed(Action read, long timeNanos, Reply reply) {
+    lacksStateMachine &= reply.reason() == FailureReason.NO_STATE_MACHINE;
     if (reply.outcome() instanceof Outcome.Ok(Value output)) {
       budget.renew();
       succeeded++;
@@ -94,6 +97,11 @@ final class ReadBack {
   /// Returns the last result of each read that has succeeded.
   synchronized Map<Action, Value> outputs() {
     return new LinkedHashMap<>(outputs);
+  }
+
+  /// Returns whether the node has answered each read by saying that it has no state machine.
+  synchronized boolean lacksStateMachine() {
+    return lacksStateMachine && !failed.isEmpty();
   }
 
   synchronized boolean isComplete() {

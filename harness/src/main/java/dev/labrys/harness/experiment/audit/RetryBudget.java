@@ -1,6 +1,6 @@
 package dev.labrys.harness.experiment.audit;
 
-import dev.labrys.checker.run.liveness.HostStalls;
+import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
@@ -60,7 +60,7 @@ final class RetryBudget {
     return nanos == 0
         || isOver()
         || overdueNanos > MAX_EXTENSION_NANOS
-        || (overdueNanos > 0 && new HostStalls(events).hadEnoughTime(progressNanos, attemptNanos));
+        || (overdueNanos > 0 && new HostStalls(events).leaveBound(progressNanos, attemptNanos));
   }
 
   private boolean isOver() {

@@ -1,23 +1,30 @@
 package dev.labrys.harness.experiment.host;
 
 import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Records the stalls of this machine, until it is closed.
+/// Records the stalls and shortages of this machine, and the resources that nodes use, until it is
+/// closed.
 public final class HostMonitor implements AutoCloseable {
   /// The interval between measurements, and thus the delay with which stalls are recorded.
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /// The shortest stall that is recorded.
   private static final long MIN_STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /// The free memory or disk space below which the host is exhausted.
+  private static final long MIN_FREE_BYTES = 128 << 20;
 
   private final Cluster cluster;
   private final Path history;
@@ -45,10 +52,43 @@ public final class HostMonitor implements AutoCloseable {
 
   /// Records measurements periodically, so that they survive if the runner is killed.
   private void watch() {
-    while (!isClosed) {
-      LockSupport.parkNanos(INTERVAL_NANOS);
-      sync();
-      recordReport(host.report());
+    try {
+      while (!isClosed) {
+        LockSupport.parkNanos(INTERVAL_NANOS);
+        sync();
+        recordReport(host.report());
+        recordExhaustion(recorder, history);
+        if (cluster instanceof Cluster.Local local) {
+          cluster.nodes().forEach(node -> measure(local, node));
+        }
+      }
+    } catch (UncheckedIOException _) {
+      // The record cannot be written, which the run reports when it closes the recorder.
+    }
+  }
+
+  private void measure(Cluster.Local local, NodeId node) {
+    try {
+      local.measure(node).ifPresent(recorder::record);
+    } catch (IOException _) {
+      // The chart has a gap.
+    }
+  }
+
+  /// Records whether this machine is out of memory, or of space on the disk of `file`.
+  public static void recordExhaustion(RunRecorder recorder, Path file) {
+    try {
+      if (file.toFile().getUsableSpace() < MIN_FREE_BYTES) {
+        recorder.record(new Entry.HostExhausted("disk space"));
+      }
+      if (Files.readAllLines(Path.of("/proc/meminfo")).stream()
+          .anyMatch(line ->
+              line.startsWith("MemAvailable:")
+                  && Long.parseLong(line.replaceAll("\\D", "")) < MIN_FREE_BYTES >> 10)) {
+        recorder.record(new Entry.HostExhausted("memory"));
+      }
+    } catch (IOException _) {
+      // Without a measurement, the host is not blamed.
     }
   }
 

@@ -10,9 +10,9 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.running.ClusterFile;
@@ -20,6 +20,11 @@ import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.history.Seed;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.Tolerance;
+import dev.labrys.nemesis.AvailabilityPlan;
+import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.TimedFault;
@@ -29,11 +34,13 @@ import dev.labrys.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -259,11 +266,37 @@ public record Experiment(
       return tested().tolerances(deployment, settings);
     }
 
-    /// Returns the time within which the cluster should recover from a fault.
-    public Duration defaultRecovery() {
+    /// Returns what the system file has chosen. The file of a running cluster has its own limits on
+    /// the load.
+    public Tuning tuning() {
+      return running.isPresent() ? tested().tuning().withoutLoad() : tested().tuning();
+    }
+
+    /// Returns the time within which a healthy majority must make progress.
+    public Duration recovery(Tuning chosen) {
+      Tuning all = chosen.or(tuning());
       // After a split vote, the next election begins another timeout later.
       Duration elections = electionTimeout().multipliedBy(RECOVERY_ELECTIONS);
-      return elections.compareTo(MIN_RECOVERY) > 0 ? elections : MIN_RECOVERY;
+      // A client may lose a request before an election, and another during it.
+      Duration retries = all.clientTimeout().orElse(Duration.ZERO).multipliedBy(5).dividedBy(2);
+      return all.recovery().orElse(Collections.max(List.of(MIN_RECOVERY, elections, retries)));
+    }
+
+    /// Returns the steps that test availability, with those of the possible faults that the system
+    /// tolerates.
+    public AvailabilityPlan availabilityPlan(Duration recovery, Predicate<Fault> isPossible) {
+      // A real run begins with a leader.
+      long electionNanos =
+          deployment.has(Guarantee.VIRTUAL_TIME)
+              ? RECOVERY_ELECTIONS * electionTimeout().toNanos()
+              : 0;
+      // Kubernetes restarts a node at once.
+      Predicate<Fault> lasts = fault -> !isOnKubernetes() || !fault.has(FaultEffect.STOPS_PROCESS);
+      return new AvailabilityPlan(
+          Math.max(TimeUnit.SECONDS.toNanos(2), electionNanos),
+          electionTimeout(),
+          recovery,
+          fault -> nodes > 2 && fault.avoids(notTolerated()) && lasts.and(isPossible).test(fault));
     }
 
     /// Returns the configuration of nodes that the run starts.
@@ -274,6 +307,14 @@ public record Experiment(
     /// Throws an [InvalidInputException] if the system does not support the deployment.
     public void requireSupportedDeployment() {
       Set<Deployment> supported = tested().deployments();
+      require(
+          deployment == Deployment.SIMULATION
+              || !tested().needsIpAddresses()
+              || links instanceof LinkPlan.Kernel
+              || links.equals(LinkPlan.EMBEDDED),
+          system()
+              + " needs IP addresses, so its traffic would bypass a Toxiproxy server: omit"
+              + " --links");
       if (running.isEmpty() && !supported.contains(deployment)) {
         throw new InvalidInputException(
             "%s can be deployed as %s, not as %s%s"
@@ -394,17 +435,16 @@ public record Experiment(
       Duration timeout,
       Client.Routing routing) {
 
-    /// The maximum number of clients.
-    public static final int MAX_CLIENTS = 10_000;
-
     /// The maximum length of a run.
     public static final Duration MAX_TIME = Duration.ofDays(7);
 
     public Load {
       require(
-          clients >= 1 && clients <= MAX_CLIENTS,
+          clients >= 1 && clients <= Tuning.MAX_CLIENTS,
           "the number of clients must be between 1 and 10000, not " + clients);
-      require(rate >= 0 && rate <= 1e6, "the rate must be between 0 and 1000000, not " + rate);
+      require(
+          rate >= 0 && rate <= Tuning.MAX_RATE,
+          "the rate must be between 0 and 1000000, not " + rate);
       require(
           time.isPositive() && time.compareTo(MAX_TIME) <= 0,
           "the time must be positive and at most 7 days");
@@ -412,12 +452,34 @@ public record Experiment(
     }
   }
 
+  /// What a run requires besides its plan.
+  public enum Demand {
+    /// Each kind of fault in the plan must be injected, because the user has asked for it.
+    EVERY_FAULT,
+    /// A minority must be away for a bound. Random faults get that as a first step, if there is
+    /// time.
+    MINORITY_LOSS,
+    /// The system is held to the promise `idle-periods`, whether or not it makes it.
+    IDLE_PERIODS
+  }
+
   /// The faults of a run.
   ///
-  /// @param recovery the time within which the cluster must serve again after all faults are healed
-  public record NemesisPlan(Plan plan, Duration recovery) {
+  /// @param recovery the time within which a healthy majority must make progress
+  public record NemesisPlan(Plan plan, Duration recovery, List<Demand> demands) {
+    public NemesisPlan(Plan plan, Duration recovery, Demand... demands) {
+      this(plan, recovery, List.of(demands));
+    }
+
     public NemesisPlan {
       require(recovery.isPositive(), "the recovery time must be positive");
+      demands = List.copyOf(demands);
+    }
+
+    /// Returns a copy with another plan, without the demands that concern this one.
+    NemesisPlan with(Plan other) {
+      return new NemesisPlan(
+          other, recovery, demands.stream().filter(Demand.IDLE_PERIODS::equals).toList());
     }
 
     /// Returns whether there are any faults.

@@ -2,6 +2,7 @@ package dev.labrys.harness.experiment.spec;
 
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment.Load;
@@ -31,10 +32,11 @@ public final class ExperimentBuilder {
   private @Nullable String name;
   private @Nullable Long seed;
   private @Nullable String workload;
-  private int clients;
+  private @Nullable Integer clients;
   private @Nullable Double rate;
   private Duration time = Duration.ofSeconds(DEFAULT_TIME_SECONDS);
-  private Duration timeout = Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS);
+  private @Nullable Duration timeout;
+  private Tuning tuning = Tuning.NONE;
   private Client.Routing routing = Client.Routing.OWN_NODE;
   private @Nullable NemesisPlan nemesis;
   private HuntContext huntContext = HuntContext.NONE;
@@ -42,7 +44,6 @@ public final class ExperimentBuilder {
 
   ExperimentBuilder(ClusterPlan cluster) {
     this.cluster = cluster;
-    this.clients = cluster.running().map(ClusterFile::maxClients).orElse(DEFAULT_CLIENTS);
   }
 
   public ExperimentBuilder name(String name) {
@@ -102,11 +103,21 @@ public final class ExperimentBuilder {
         .routing(load.routing());
   }
 
+  /// Sets the values that `chosen` has. Its bound applies to faults that are set later.
+  public ExperimentBuilder tuned(Tuning chosen) {
+    tuning = chosen;
+    chosen.clientTimeout().ifPresent(this::timeout);
+    chosen.rate().ifPresent(this::rate);
+    chosen.clients().ifPresent(this::clients);
+    return this;
+  }
+
   /// Reduces the load to a level that slow systems and shared machines can sustain.
   public ExperimentBuilder lightLoad() {
-    return clients(Math.min(clients, LIGHT_CLIENTS))
+    return clients(Math.min(clientsOrDefault(), LIGHT_CLIENTS))
         .rate(Math.min(rateOrDefault(), LIGHT_RATE))
-        .timeout(LIGHT_TIMEOUT);
+        .timeout(LIGHT_TIMEOUT)
+        .tuned(tuning.or(cluster.tuning()));
   }
 
   public ExperimentBuilder nemesis(NemesisPlan nemesis) {
@@ -126,13 +137,16 @@ public final class ExperimentBuilder {
 
   /// Sets the plan, and keeps the recovery time.
   public ExperimentBuilder plan(Plan plan) {
-    return nemesis(
-        nemesis == null ? withDefaultRecovery(plan) : new NemesisPlan(plan, nemesis.recovery()));
+    return nemesis(nemesis == null ? withDefaultRecovery(plan) : nemesis.with(plan));
   }
 
   /// Sets random faults in the syntax of `--faults`, with the cluster's default recovery time.
   public ExperimentBuilder faults(String kinds) {
-    return nemesis(withDefaultRecovery(Plan.select(kinds, cluster.electionTimeout())));
+    return nemesis(
+        new NemesisPlan(
+            Plan.select(kinds, cluster.electionTimeout()),
+            cluster.recovery(tuning),
+            Experiment.Demand.EVERY_FAULT));
   }
 
   /// Returns the experiment.
@@ -145,7 +159,18 @@ public final class ExperimentBuilder {
         name == null ? selectedWorkload : name,
         seed == null ? Seed.random().number() : seed,
         cluster,
-        new Load(selectedWorkload, clients, rateOrDefault(), time, timeout, routing),
+        new Load(
+            selectedWorkload,
+            clientsOrDefault(),
+            rateOrDefault(),
+            time,
+            timeout == null
+                ? cluster
+                    .tuning()
+                    .clientTimeout()
+                    .orElse(Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS))
+                : timeout,
+            routing),
         nemesis == null ? withDefaultRecovery(Plan.NONE) : nemesis,
         huntContext,
         isShrunk);
@@ -160,11 +185,22 @@ public final class ExperimentBuilder {
     return cluster
         .running()
         .map(ClusterFile::maxRate)
+        .or(() -> cluster.tuning().rate().map(Long::intValue))
         .orElse(simulatesServers ? SIMULATED_SERVER_RATE : DEFAULT_RATE);
   }
 
   private NemesisPlan withDefaultRecovery(Plan plan) {
-    return new NemesisPlan(plan, cluster.defaultRecovery());
+    return new NemesisPlan(plan, cluster.recovery(tuning));
+  }
+
+  private int clientsOrDefault() {
+    return clients == null
+        ? cluster
+            .running()
+            .map(ClusterFile::maxClients)
+            .or(cluster.tuning()::clients)
+            .orElse(DEFAULT_CLIENTS)
+        : clients;
   }
 
   private void checkLimits(ClusterFile file) {
@@ -172,7 +208,7 @@ public final class ExperimentBuilder {
     if (rateOrDefault() == 0 || rateOrDefault() > file.maxRate()) {
       throw new InvalidInputException(message.formatted("--rate", file.maxRate(), "max-rate"));
     }
-    if (clients > file.maxClients()) {
+    if (clientsOrDefault() > file.maxClients()) {
       throw new InvalidInputException(
           message.formatted("--clients", file.maxClients(), "max-clients"));
     }

@@ -1,5 +1,8 @@
 package dev.labrys.harness.experiment.spec;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
@@ -32,7 +35,7 @@ public record ExperimentFile(
     boolean shrunk,
     boolean failFast,
     Versions versions) {
-  private static final int VERSION = 6;
+  private static final int VERSION = 7;
 
   /// The cluster of the run.
   ///
@@ -112,13 +115,18 @@ public record ExperimentFile(
   /// The stored form of [Experiment.NemesisPlan].
   ///
   /// @param faults the text of the plan
-  public record Nemesis(String faults, long recoveryNanos) {
+  public record Nemesis(
+      String faults,
+      long recoveryNanos,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<Experiment.Demand> demands) {
     static Nemesis of(Experiment.NemesisPlan nemesis) {
-      return new Nemesis(nemesis.plan().text(), nemesis.recovery().toNanos());
+      return new Nemesis(nemesis.plan().text(), nemesis.recovery().toNanos(), nemesis.demands());
     }
 
     Experiment.NemesisPlan plan() {
-      return new Experiment.NemesisPlan(Plan.parse(faults), Duration.ofNanos(recoveryNanos));
+      return new Experiment.NemesisPlan(
+          Plan.parse(faults), Duration.ofNanos(recoveryNanos), demands);
     }
   }
 

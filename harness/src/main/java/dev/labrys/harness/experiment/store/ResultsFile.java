@@ -37,14 +37,25 @@ public record ResultsFile(
   ///
   /// @param culprit the index of the operation that cannot be linearized, if there is one
   public record Check(
-      String checker, Status verdict, long nanos, String reason, @Nullable Long culprit) {
+      String checker,
+      Status verdict,
+      CheckResult.Qualifier qualifier,
+      long nanos,
+      String reason,
+      @Nullable Long culprit) {
     private static Check of(CheckResult result) {
       Long culprit =
           result instanceof CheckResult.Checked judged
                   && judged.checkedHistory().verdict() instanceof Verdict.Invalid invalid
               ? Long.valueOf(invalid.counterexample().culprit().index())
               : null;
-      return new Check(result.checker(), result.status(), result.nanos(), result.reason(), culprit);
+      return new Check(
+          result.checker(),
+          result.status(),
+          result.qualifier(),
+          result.nanos(),
+          result.reason(),
+          culprit);
     }
   }
 

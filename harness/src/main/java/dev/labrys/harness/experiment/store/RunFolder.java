@@ -6,6 +6,7 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.JsonFiles;
+import dev.labrys.harness.experiment.spec.MalformedRunException;
 import dev.labrys.history.record.RunFiles;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.nemesis.Plan;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The folder of a run, which contains everything needed to judge, report and replay it.
@@ -105,7 +107,30 @@ public record RunFolder(Path path) {
   ///
   /// @throws IOException if they can't be read
   public Experiment readExperiment() throws IOException {
+    requireOwnFiles();
     return read(experiment());
+  }
+
+  /// A folder from elsewhere may have links to other files, or pipes that would block a reader.
+  private void requireOwnFiles() throws IOException {
+    for (Path file :
+        Stream.concat(
+                Stream.of(
+                    experiment(),
+                    huntContext(),
+                    target(),
+                    sourceLines(),
+                    history(),
+                    mark(),
+                    nodes()),
+                IntStream.rangeClosed(1, MAX_OTHERS).mapToObj(this::other))
+            .toList()) {
+      if (Files.isSymbolicLink(file)
+          || (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file))) {
+        throw new MalformedRunException(
+            file + " is a link or a special file, which a run must not contain");
+      }
+    }
   }
 
   private Experiment read(Path file) throws IOException {

@@ -265,6 +265,7 @@ final class Execution implements Observer {
           Output.CancelTimer _,
           Output.Print _,
           Output.Probe _,
+          Output.InjectedError _,
           Output.Ran _,
           Output.Abort _,
           Output.Via _,

@@ -33,6 +33,7 @@ final class ClusterArgumentsTest {
             Path.of("/suite.yaml"),
             """
             suite: s
+            availability: no
             canaries: no
             faults: [kill]
             systems:

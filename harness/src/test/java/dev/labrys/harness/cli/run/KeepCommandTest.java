@@ -83,7 +83,7 @@ final class KeepCommandTest {
     ObjectNode test =
         (ObjectNode) new ObjectMapper().readTree(folder.resolve(first("testdata/labrys")).toFile());
     ObjectNode tooShort = test.withArray("plans").get(0).deepCopy();
-    tooShort.withObject("load").put("time-nanos", 100_000_000);
+    tooShort.withObject("load").put("time-nanos", 100_000_000).put("rate", 0.01);
     test.withArray("plans").addAll(Collections.nCopies(7, tooShort));
     Files.writeString(folder.resolve("short.json"), test.toString());
 

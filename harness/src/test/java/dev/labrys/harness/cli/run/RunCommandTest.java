@@ -58,7 +58,7 @@ final class RunCommandTest {
     assertThat(result.out())
         .startsWith("VALID  register on 5 nodes of labrys-raft in simulation")
         .contains(
-            "linearizable register", "recovery", "availability", "report.html", "labrys replay");
+            "linearizable register", "liveness", "availability", "report.html", "labrys replay");
     assertThat(result.err()).contains("seed 1");
     assertThat(kept())
         .isDirectoryContaining("glob:**/report.html")
@@ -79,7 +79,12 @@ final class RunCommandTest {
     run();
     String first = kept().getFileName().toString();
 
-    CommandLineResult again = run("--faults", "runs/" + first, "-o", "again");
+    CommandLineResult again =
+        CommandLineResult.in(
+            folder,
+            "run --deploy simulation -w register -o again --faults runs/%s"
+                .formatted(first)
+                .split(" "));
 
     assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
     Path other;

@@ -25,6 +25,7 @@ import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Generator;
@@ -113,7 +114,7 @@ final class AuditTest {
                 Setup.FaultSource.NONE,
                 Map.of(),
                 true,
-                toleratesCorruption ? List.of(FaultEffect.CORRUPTS_DATA) : List.of(),
+                toleratesCorruption ? List.of(Tolerance.CORRUPT_FILES) : List.of(),
                 false),
             cluster::nowNanos);
     Experiment experiment = Samples.simulated("register", "kill", 1);

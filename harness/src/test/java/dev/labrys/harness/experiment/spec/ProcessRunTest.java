@@ -214,7 +214,7 @@ final class ProcessRunTest {
     RunReport report = Run.of(experiment, made, new Drivers()).perform();
 
     assertThat(report.checkResults())
-        .filteredOn(each -> each.checker().equals("recovery"))
+        .filteredOn(each -> each.checker().equals("liveness"))
         .extracting(CheckResult::status)
         .as("%s", report.checkResults())
         .containsExactly(Status.VALID);

@@ -1,9 +1,11 @@
 package dev.labrys.harness.experiment.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.spec.MalformedRunException;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
@@ -106,5 +108,19 @@ final class StoriesTest {
         .anyMatch(step -> step.text().contains("lead term"))
         .allMatch(step -> step.nanos() <= violation.timeNanos());
     assertThat(steps(story).getLast().text()).startsWith("Client");
+  }
+
+  @Test
+  void aPageThatCannotBeWrittenDoesNotLoseTheVerdict() throws Exception {
+    Files.createDirectories(folder.resolve("report.html/in-the-way"));
+
+    assertThat(story("no-fsync").violation().kind().isSafety()).isTrue();
+  }
+
+  @Test
+  void aSavedRunMustNotLinkToOtherFolders(@TempDir Path other) throws Exception {
+    Files.createSymbolicLink(folder.resolve("nodes"), other);
+
+    assertThatThrownBy(() -> story("no-fsync")).isInstanceOf(MalformedRunException.class);
   }
 }

@@ -494,10 +494,10 @@ final class DescribedProgram
       return clients().client(nodes, routing, system);
     }
     SequencedMap<String, Address> endpoints = new LinkedHashMap<>();
-    String prefix = file.gateway().isPresent() ? "the gateway of " : "";
+
     startGateways(nodes);
     nodes.forEach((node, address) ->
-        endpoints.put(prefix + node, gateways.find(node).map(Gateway::address).orElse(address)));
+        endpoints.put(node.name(), gateways.find(node).map(Gateway::address).orElse(address)));
     return new LineClient(
         new LineStore(dialer, endpoints, routing), system.keyPrefix(), file.operations());
   }

@@ -13,10 +13,10 @@ import static dev.labrys.harness.systemfile.FieldType.STRING_OR_LIST;
 
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Hazard;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.history.record.Tolerance;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +54,14 @@ public enum Field {
       Scope.ALL,
       "The maximum election timeout, including its random part: `300ms`, or with a setting,"
           + " `\"{timeout}ms\"` or `2 * {timeout}ms`. Hunts scale their faults by it."),
+  RECOVERY(
+      "recovery",
+      DURATION,
+      Scope.ALL,
+      "The [bound](liveness.md#the-bound) within which a healthy majority must make progress."),
+  CLIENT_TIMEOUT("client-timeout", DURATION, Scope.ALL, "How long clients wait for a reply."),
+  RATE("rate", STRING, Scope.ALL, "The operations per second of all clients together."),
+  CLIENTS("clients", STRING, Scope.ALL, "The number of concurrent clients."),
   SETTINGS(
       "settings",
       MAP,

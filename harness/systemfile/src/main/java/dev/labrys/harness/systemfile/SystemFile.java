@@ -4,6 +4,7 @@ import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
@@ -52,6 +53,7 @@ final class SystemFile {
         fields.optional(Field.DESCRIPTION.key(), YamlFields::text).orElse(""),
         settings,
         ElectionTimeout.parse(fields.required(Field.ELECTION_TIMEOUT.key()), settings),
+        Tuning.parse(fields),
         fields
             .optional(Field.WORKLOAD.key(), YamlFields::text)
             .orElseGet(() -> defaultWorkload(recipe.operations())),

@@ -9,12 +9,13 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
-import dev.labrys.cluster.Tolerance;
 import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.simulator.api.InProcessFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public record SystemUnderTest(
     String description,
     DeclaredSettings settings,
     ElectionTimeout timeout,
+    Tuning tuning,
     String defaultWorkload,
     String defaultFaults,
     boolean prefersSimulation,
@@ -109,6 +111,11 @@ public record SystemUnderTest(
   /// Returns whether a Java client replaces the line protocol.
   public boolean hasJavaClient() {
     return recipe.client().isPresent();
+  }
+
+  /// Returns whether a gateway translates the line protocol.
+  public boolean hasGateway() {
+    return recipe.gateway().isPresent();
   }
 
   /// Returns the maximum election timeout.

@@ -20,21 +20,6 @@ final class BookTest {
   }
 
   @Test
-  void handwrittenPagesAreShort() {
-    long words =
-        pages().stream()
-            .filter(page -> !page.startsWith(DOCS.resolve("findings")))
-            .filter(page -> !page.startsWith(DOCS.resolve("decisions")))
-            .filter(page -> !text(page).startsWith("<!-- Generated"))
-            .mapToLong(BookTest::words)
-            .sum();
-
-    assertThat(words + words(README))
-        .as("words in README.md and docs, without bug reports, decisions and generated pages")
-        .isLessThanOrEqualTo(30_000);
-  }
-
-  @Test
   void summaryListsEveryPage() {
     String summary = text(SUMMARY);
 

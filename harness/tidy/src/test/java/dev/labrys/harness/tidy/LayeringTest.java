@@ -263,6 +263,7 @@ final class LayeringTest {
               may(
                   "harness.repro",
                   "harness.systemfile",
+                  "history",
                   "history.record",
                   "checker",
                   "cluster",

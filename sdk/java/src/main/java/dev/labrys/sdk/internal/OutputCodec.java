@@ -86,6 +86,8 @@ public final class OutputCodec {
       return line.word("print").text(print.text());
     } else if (output instanceof Output.Ran ran) {
       return line.word("ran").text(ran.blocks());
+    } else if (output instanceof Output.InjectedError) {
+      return line.word("injected-error");
     } else if (output instanceof Output.Probe probe) {
       return line.word("probe").word(probe.bug());
     } else if (output instanceof Output.Source source) {
@@ -122,6 +124,7 @@ public final class OutputCodec {
       case "sync" -> new Output.Sync(line.number(), line.hasWord() ? line.word() : "");
       case "fsync" -> new Output.Fsync(line.hasWord() ? line.word() : "");
       case "ran" -> new Output.Ran(line.text());
+      case "injected-error" -> new Output.InjectedError();
       case "probe" -> new Output.Probe(line.word());
       case "print" -> new Output.Print(line.text());
       case "source" -> new Output.Source(line.text());

@@ -24,6 +24,7 @@ public sealed interface Output
         Output.Fsync,
         Output.Print,
         Output.Probe,
+        Output.InjectedError,
         Output.Ran,
         Output.Source,
         Output.Fields,
@@ -138,6 +139,9 @@ public sealed interface Output
 
   /// The faulty condition of a known bug has occurred. This has no effect on the run.
   record Probe(String bug) implements Output {}
+
+  /// The adapter has made a call of its library fail on purpose, which counts as a fault.
+  record InjectedError() implements Output {}
 
   /// The blocks of code that an instrumented build ran in this step. This has no effect on the run.
   ///

@@ -88,6 +88,7 @@ final class CodecTest {
             new Output.Delete("log"),
             new Output.Sync(7),
             new Output.Fsync(),
+            new Output.InjectedError(),
             new Output.Print("two words"),
             new Output.Probe("sole-voter"),
             new Output.Ran("step@raft.go:3 send@raft.go:9"),

@@ -10,6 +10,7 @@ import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStore;
+import dev.labrys.history.record.FailureReason;
 import dev.labrys.raft.sim.SessionClient;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.SimulatedSystem.RequestKind;
@@ -38,6 +39,7 @@ final class RaftClient implements Client {
   private final SessionClient session =
       new SessionClient((kind, request, done) -> done.accept(send(kind, request)));
   private long deadline;
+  private FailureReason failure = FailureReason.UNSPECIFIED;
 
   /// @param nodes the names and addresses of the nodes, starting with the client's own
   RaftClient(SequencedMap<String, Address> nodes, String cluster, Routing routing) {
@@ -55,9 +57,10 @@ final class RaftClient implements Client {
   @Override
   public Reply invoke(Action action, Duration timeout) {
     deadline = System.nanoTime() + timeout.toNanos();
+    failure = FailureReason.UNSPECIFIED;
     List<Reply> replies = new ArrayList<>();
     session.invoke(action, replies::add);
-    return replies.getFirst();
+    return replies.getFirst().because(failure);
   }
 
   private Response send(RequestKind kind, byte[] request) {
@@ -77,6 +80,7 @@ final class RaftClient implements Client {
         boolean isFinal =
             isRead && routing == Routing.OWN_NODE && e instanceof LineConnection.NotLeaderException;
         if (isFinal || !Await.sleep(BACKOFF) || System.nanoTime() - deadline >= 0) {
+          failure = e instanceof NotDoneException known ? known.reason() : failure;
           String reason = Objects.toString(e.getMessage(), e.toString());
           return new Response(
               mayHaveTakenEffect ? Output.Reply.unknown(0, reason) : Output.Reply.fail(0, reason),

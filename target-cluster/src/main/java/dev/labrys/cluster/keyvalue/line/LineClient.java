@@ -39,7 +39,7 @@ public final class LineClient implements Client {
     try {
       return Reply.of(Outcome.ok(send(action, timeout))).from(store.currentNode());
     } catch (IOException e) {
-      return KeyValueClient.replyTo(e);
+      return KeyValueClient.replyTo(e).from(store.currentNode());
     }
   }
 

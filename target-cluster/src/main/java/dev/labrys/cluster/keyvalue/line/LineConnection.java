@@ -4,6 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.history.record.FailureReason;
 import java.io.Closeable;
 import java.io.IOException;
 
@@ -13,6 +14,7 @@ public record LineConnection(String server, Dialer.Wire wire) implements Closeab
 
   private static final int MAX_QUOTED_LENGTH = 100;
   public static final String NOT_LEADER = "not-leader";
+  private static final String NO_STATE_MACHINE = "no-state-machine";
 
   /// Connects to a real server.
   ///
@@ -34,8 +36,12 @@ public record LineConnection(String server, Dialer.Wire wire) implements Closeab
     return switch (words[0]) {
       case "ok" -> rest;
       case "fail" ->
-          throw rest.startsWith(NOT_LEADER)
-              ? new NotLeaderException(answered(reply))
+          throw rest.startsWith(NOT_LEADER) || rest.startsWith(NO_STATE_MACHINE)
+              ? new NotLeaderException(
+                  answered(reply),
+                  rest.startsWith(NOT_LEADER)
+                      ? FailureReason.REDIRECTED
+                      : FailureReason.NO_STATE_MACHINE)
               : new NotDoneException(answered(reply));
       case "unknown" -> throw new IOException(answered(reply));
       default ->
@@ -60,12 +66,13 @@ public record LineConnection(String server, Dialer.Wire wire) implements Closeab
     wire.close();
   }
 
-  /// Thrown for the reply `fail not-leader`: the request can be sent to another node.
+  /// Thrown for `fail not-leader` and `fail no-state-machine`: the request can be sent to another
+  /// node.
   public static final class NotLeaderException extends NotDoneException {
     private static final long serialVersionUID = 1L;
 
-    NotLeaderException(String message) {
-      super(message);
+    NotLeaderException(String message, FailureReason reason) {
+      super(message, reason);
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.keyvalue.KeyValueStore;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.history.record.FailureReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// A key/value store accessed through the line protocol: `get K`, `put K V` and `cas K OLD NEW`,
 /// where `-` means no value.
 ///
-/// With own-node routing, each request goes to the client's own node, and moves to the next only
+/// With own-node routing, each request goes to the client's own node, and tries the others only
 /// after `fail not-leader`. With leader routing, the client stays with the last node that served
 /// it, and also moves on after any other failure or an unknown outcome.
 public final class LineStore implements KeyValueStore {
@@ -34,6 +35,11 @@ public final class LineStore implements KeyValueStore {
   private final String getRequest;
   private final Dialer dialer;
   private int node;
+  private int lastNode;
+
+  /// The node that a client tries next if its own redirects it.
+  private int fallback = 1;
+
   private @Nullable LineConnection connection;
 
   /// @param nodes the names and addresses of the nodes or their gateways, starting with the
@@ -90,7 +96,7 @@ public final class LineStore implements KeyValueStore {
 
   @Override
   public String currentNode() {
-    return nodes.get(node).getKey();
+    return nodes.get(lastNode).getKey();
   }
 
   @Override
@@ -114,15 +120,19 @@ public final class LineStore implements KeyValueStore {
           refusals.add(String.valueOf(e.getMessage()));
         }
         boolean isFinal = !isRetryable(e) || shouldStop(attempts, deadline);
-        if (!isFinal || routing == Client.Routing.LEADER) {
-          switchTo((node + 1) % nodes.size());
+        if (!isFinal || isSeeking()) {
+          moveOn();
         }
         if (isFinal) {
-          throw new NotDoneException(String.join("; ", refusals));
+          throw new NotDoneException(
+              String.join("; ", refusals),
+              attempts > 1 && e instanceof LineConnection.NotLeaderException
+                  ? FailureReason.NO_LEADER
+                  : e.reason());
         }
       } catch (IOException e) {
-        if (routing == Client.Routing.LEADER) {
-          switchTo((node + 1) % nodes.size());
+        if (isSeeking()) {
+          moveOn();
         }
         throw e;
       }
@@ -141,7 +151,23 @@ public final class LineStore implements KeyValueStore {
 
   private boolean isRetryable(NotDoneException failure) {
     return failure instanceof LineConnection.NotLeaderException
-        || (routing == Client.Routing.LEADER && connection == null);
+        || (isSeeking() && connection == null);
+  }
+
+  private boolean isSeeking() {
+    return routing == Client.Routing.LEADER || node != 0;
+  }
+
+  /// A client that always continued with the same node could be cut off by one that is paused.
+  private void moveOn() {
+    if (routing == Client.Routing.LEADER) {
+      switchTo((node + 1) % nodes.size());
+      return;
+    }
+    if (node != 0) {
+      fallback = node % (nodes.size() - 1) + 1;
+    }
+    switchTo(fallback % nodes.size());
   }
 
   private void switchTo(int next) {
@@ -154,6 +180,7 @@ public final class LineStore implements KeyValueStore {
   /// Sends a request to the current node. The connection is closed after an unknown outcome,
   /// because a late reply would be mistaken for the reply to the next request.
   private String sendToNode(String request, long deadline) throws IOException {
+    lastNode = node;
     LineConnection open = connection;
     if (open == null) {
       open =

@@ -3,6 +3,7 @@ package dev.labrys.cluster.keyvalue.line;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.history.record.FailureReason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,7 +27,7 @@ record SocketWire(String server, Socket socket) implements Dialer.Wire {
       return new SocketWire(server, socket);
     } catch (IOException _) {
       socket.close();
-      throw new NotDoneException("not-connected");
+      throw new NotDoneException("not-connected", FailureReason.UNREACHABLE);
     }
   }
 

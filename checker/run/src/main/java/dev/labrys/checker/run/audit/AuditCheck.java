@@ -121,7 +121,7 @@ public final class AuditCheck {
             Violation.Kind.NO_RECOVERY,
             List.of(),
             step.nanos(),
-            "%s for %s without any fault, from %s on (%s); the bound is %s"
+            "%s for %s with a healthy majority, from %s on (%s); the bound is %s"
                 .formatted(
                     problem,
                     Timed.seconds(step.nanos() - reads.progressNanos()),

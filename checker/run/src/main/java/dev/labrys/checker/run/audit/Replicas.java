@@ -5,7 +5,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.consistency.LostWrite;
 import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.excuse.Excuses;
-import dev.labrys.checker.run.liveness.HostStalls;
+import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.checker.run.liveness.UnusableReplies;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
@@ -98,6 +98,11 @@ public final class Replicas {
     if (events.isRetired(node)) {
       return new Extent(true, "not audited (retired)");
     }
+    if (events.entries(Entry.ReplicaAbsent.class).contains(new Entry.ReplicaAbsent(node))) {
+      return new Extent(
+          2 * events.entries(Entry.ReplicaAbsent.class).size() < record.setup().nodes().size(),
+          "not audited (it says that it has no state machine)");
+    }
     List<String> methods = methods(node);
     String done = String.join(" and ", methods);
     String prefix = methods.isEmpty() ? "not audited" : "only " + done;
@@ -179,8 +184,11 @@ public final class Replicas {
         node ->
             maxApplied(poll -> poll.nanos() <= nanos && poll.entry().node().equals(node)) < target;
     List<String> nodes = record.setup().nodes();
-    return events.faults().stream().noneMatch(RecordedFault::isFailed)
-        && nodes.stream().noneMatch(node -> isDown(node) || isExcused(node) || lags.test(node))
+    return new Health(events)
+            .windowUntil(events.endNanos())
+            .filter(window -> window.core().containsAll(nodes))
+            .isPresent()
+        && nodes.stream().noneMatch(node -> isExcused(node) || lags.test(node))
         && nodes.stream().anyMatch(node -> hasPassed(node, AuditStep.LEADER));
   }
 
@@ -189,7 +197,7 @@ public final class Replicas {
         .filter(step ->
             step.entry().step() != AuditStep.TRANSFER && !isDown(node) && hadEnoughTime(step))
         // A follower that has missed the quiet period may need new writes to catch up.
-        .filter(step -> step.entry().step() == AuditStep.LEADER || !events.hasPermanentFault(node))
+        .filter(step -> step.entry().step() == AuditStep.LEADER || !missedEndOfLoad(node))
         .map(step ->
             judge(
                 new Violation(
@@ -197,7 +205,8 @@ public final class Replicas {
                     Violation.Kind.STUCK_REPLICA,
                     List.of(node),
                     step.nanos(),
-                    "%s is up and no fault is active, but %s".formatted(node, describe(step))),
+                    "%s is healthy and connected to a majority, but %s"
+                        .formatted(node, describe(step))),
                 excuses.forViolation(node, step.nanos()),
                 List.of()));
   }
@@ -265,7 +274,7 @@ public final class Replicas {
     long applied = maxApplied(poll -> poll.entry().node().equals(node));
     long startNanos = events.start(Entry.Phase.REPLICA_AUDIT).orElseThrow();
     return applied < 0
-        ? events.hasPermanentFault(node) || isDown(node)
+        ? missedEndOfLoad(node) || isDown(node)
         : applied < maxApplied(poll -> poll.nanos() <= startNanos);
   }
 
@@ -381,10 +390,23 @@ public final class Replicas {
   /// stall, a backlog nor malformed replies explain that.
   boolean hadEnoughTime(Timed<Entry.Audited> step) {
     long fromNanos = step.entry().progressNanos();
-    return events.faults().stream().noneMatch(fault -> fault.overlaps(fromNanos + 1, step.nanos()))
-        && !replies.mayHideSuccess(new Interval(fromNanos, step.nanos()))
+    return !replies.mayHideSuccess(new Interval(fromNanos, step.nanos()))
         && !isBacklogged(step)
-        && new HostStalls(events).hadEnoughTime(fromNanos, step.nanos());
+        && new Health(events)
+            .hadBound(
+                fromNanos,
+                step.nanos(),
+                window ->
+                    window.hasClients()
+                        && (step.entry().node().isEmpty()
+                            || window.core().contains(step.entry().node())));
+  }
+
+  private boolean missedEndOfLoad(String node) {
+    return new Health(events)
+        .windowUntil(events.loadEndNanos())
+        .filter(window -> window.core().contains(node))
+        .isEmpty();
   }
 
   /// Returns whether a backlog may have kept `node` from being audited.

@@ -115,8 +115,7 @@ final class Messages {
   }
 
   private Optional<String> node(Operation operation) {
-    return Optional.of(history.contactedNodes().get(operation.index()))
-        .filter(node -> !node.isEmpty());
+    return Optional.of(history.contactedNode(operation.index())).filter(node -> !node.isEmpty());
   }
 
   /// Returns the first violation of each kind, or else whether there could have been one.

@@ -16,12 +16,13 @@ import dev.labrys.history.record.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /// Checks the operations of each model with its checker, and classifies a counterexample.
 public final class Consistency {
-  private final List<String> contactedNodes;
+  private final IntFunction<String> contactedNodes;
 
-  private Consistency(List<String> contactedNodes) {
+  private Consistency(IntFunction<String> contactedNodes) {
     this.contactedNodes = contactedNodes;
   }
 
@@ -40,7 +41,7 @@ public final class Consistency {
           .ifPresent(results::add);
       CheckedHistory checked =
           new CheckedHistory(spec.model(), checker.name(), part, checker.check(part));
-      Consistency consistency = new Consistency(history.contactedNodes());
+      Consistency consistency = new Consistency(history::contactedNode);
       List<LostWrite> lost =
           checked.verdict() instanceof Verdict.Valid
               ? List.of()
@@ -77,7 +78,7 @@ public final class Consistency {
                             Violation.Kind.STALE_READ,
                             read.read(),
                             read.read().returnTime(),
-                            read.describe(contactedNodes::get))))
+                            read.describe(contactedNodes))))
             .orElseGet(() ->
                 violation(
                     property,
@@ -105,12 +106,12 @@ public final class Consistency {
         Violation.Kind.LOST_WRITE,
         lost.write(),
         nanos,
-        lost.describe(contactedNodes.get(lost.write().index())));
+        lost.describe(contactedNodes.apply(lost.write().index())));
   }
 
   private Violation violation(
       String property, Violation.Kind kind, Operation culprit, long nanos, String evidence) {
-    String node = contactedNodes.get(culprit.index());
+    String node = contactedNodes.apply(culprit.index());
     return new Violation(
         property,
         kind,

@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Collects the violations of one model, and keeps the earliest of each kind and property.
 final class Contradictions {
   private final String model;
-  private final List<String> contactedNodes;
+  private final IntFunction<String> contactedNodes;
   private final Map<Violation.Id, CheckResult.Violated> earliest = new LinkedHashMap<>();
 
   /// Reports count all of these, but explain only one.
@@ -26,7 +27,7 @@ final class Contradictions {
 
   Contradictions(String model, RunRecord record) {
     this.model = model;
-    this.contactedNodes = record.history().contactedNodes();
+    this.contactedNodes = record.history()::contactedNode;
   }
 
   /// Adds a fact that is impossible by itself, or given the `premises`.
@@ -93,7 +94,7 @@ final class Contradictions {
   }
 
   private Optional<String> node(Fact fact) {
-    return Optional.of(contactedNodes.get(fact.operation().index()))
+    return Optional.of(contactedNodes.apply(fact.operation().index()))
         .filter(node -> !node.isEmpty());
   }
 }

@@ -3,12 +3,14 @@ package dev.labrys.checker.run.coordination;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.liveness.HostStalls;
+import dev.labrys.checker.run.excuse.HostStalls;
+import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.NodePeriod;
-import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,7 @@ public final class Leases {
   private static final double MAX_DRIFT = 0.01;
 
   private final RunEvents events;
-  private final List<RecordedFault> faults;
+  private final List<Window> windows;
   private final List<NodePeriod> leaderships;
   private final HostStalls stalls;
   private final Contradictions found;
@@ -36,7 +38,11 @@ public final class Leases {
 
   private Leases(RunRecord record) {
     events = record.events();
-    faults = events.faults();
+    windows =
+        new Health(events)
+            .windows(0, events.endNanos(), events.setup().recoveryNanos()).stream()
+                .filter(window -> window.isWhole() && window.hasClients())
+                .toList();
     leaderships = events.leaderships();
     stalls = new HostStalls(events);
     found = new Contradictions(MODEL, record);
@@ -92,14 +98,11 @@ public final class Leases {
   /// and without faults counts, and the recovery bound is granted on top.
   private void checkNotLate(Lease lease, Fact alive) {
     long now = alive.operation().callTime();
-    long since = lease.lastRenewalNanos();
+    Optional<Window> window =
+        Timed.since(windows, Window::toNanos, alive.nanos()).stream().findFirst();
+    long since = Math.max(lease.lastRenewalNanos(), window.map(Window::fromNanos).orElse(now));
     if (since >= now) {
       return;
-    }
-    for (RecordedFault fault : faults) {
-      if (fault.overlaps(lease.startNanos(), alive.nanos())) {
-        since = Math.max(since, Math.min(now, fault.healedNanos()));
-      }
     }
     Lease.Promise last = lease.promises().toList().getLast();
     for (NodePeriod leader : leaderships) {
@@ -107,7 +110,7 @@ public final class Leases {
           Math.max(since, leader.interval().fromNanos())
               + last.ttlNanos()
               + events.setup().electionNanos();
-      if (stalls.hadEnoughTime(due, Math.min(now, leader.interval().toNanos()))) {
+      if (stalls.leaveBound(due, Math.min(now, leader.interval().toNanos()))) {
         found.add(
             Violation.Kind.LATE_EXPIRY,
             alive,

@@ -3,12 +3,11 @@ package dev.labrys.checker.run.coordination;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.liveness.HostStalls;
+import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.history.History;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
@@ -85,14 +84,13 @@ public final class Watches {
                 .formatted(CheckResult.count(watches.events, "event")));
   }
 
-  /// Returns whether a silence has outlasted the faults by a recovery bound.
+  /// Returns whether a silence has lasted for a recovery bound without faults.
   private static boolean isUnexplained(Interval silence, RunEvents events) {
-    long fromNanos =
-        events.faults().stream()
-            .filter(fault -> fault.overlaps(silence.fromNanos(), silence.toNanos()))
-            .mapToLong(RecordedFault::healedNanos)
-            .reduce(silence.fromNanos(), Math::max);
-    return new HostStalls(events).hadEnoughTime(fromNanos, silence.toNanos());
+    return new Health(events)
+        .hadBound(
+            silence.fromNanos(),
+            silence.toNanos(),
+            window -> window.isWhole() && window.hasClients());
   }
 
   private void checkContents() {

@@ -52,7 +52,11 @@ public final class CoverageCheck {
           case MANUAL -> !record.events().faults().isEmpty();
         };
     return hasFaults
-        ? List.of(operations.orElseGet(check::checkFailover), new FaultCoverage(record).check())
+        ? List.of(
+            operations.orElseGet(check::checkFailover),
+            new FaultLeaks(record)
+                .find()
+                .orElseGet(() -> new FaultCoverage(record.events()).check()))
         : List.of(operations.orElseGet(() -> check.valid("; no faults were requested")));
   }
 
@@ -82,7 +86,7 @@ public final class CoverageCheck {
       return Optional.of(vacuous("no write succeeded", prefix + "no write succeeded" + error));
     }
     return OperationEffects.hasObservedWrite(history)
-        ? checkKinds(history.operations(), prefix)
+        ? checkKinds(model, history.operations())
         : Optional.of(
             vacuous(
                 "no write was read back",
@@ -95,15 +99,15 @@ public final class CoverageCheck {
     return operations.stream().filter(operation -> operation.callTime() < endNanos).toList();
   }
 
-  private static Optional<CheckResult> checkKinds(List<Operation> operations, String prefix) {
-    Evidence evidence = Evidence.ofOperations(operations);
+  private static Optional<CheckResult> checkKinds(String model, List<Operation> operations) {
+    Evidence evidence = Evidence.ofOperations(model, operations);
     return evidence.untested().stream()
         .findFirst()
         .map(kind ->
             vacuous(
                 kind.toString(),
-                "%s%s, and %,d failed or had no reply"
-                    .formatted(prefix, kind, evidence.failures().get(kind.name()))));
+                "%s, and %,d failed or had no reply"
+                    .formatted(kind, evidence.failures().get(kind.name()))));
   }
 
   private Optional<CheckResult> checkFeatures() {

@@ -1,5 +1,7 @@
 package dev.labrys.checker.run.coverage;
 
+import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,8 +53,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
 
   /// Something that needs evidence.
   ///
-  /// @param name the function of an operation, the protocol's name of a feature, the title of an
-  ///   invariant, a number of nodes, `KEY=VALUE`, or a fault
+  /// @param name the model and function of an operation, the protocol's name of a feature, the
+  ///   title of an invariant, a number of nodes, `KEY=VALUE`, or a fault
   public record Subject(Kind kind, String name) implements Comparable<Subject> {
     private static final Comparator<Subject> ORDER =
         Comparator.comparing(Subject::kind).thenComparing(Subject::name);
@@ -64,11 +67,12 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
       CLUSTER_SIZE,
       SETTING,
       COMMAND,
-      ROLLOUT
+      ROLLOUT,
+      AVAILABILITY
     }
 
-    static Subject of(Operation operation) {
-      return new Subject(Kind.OPERATION, operation.function());
+    static Subject of(String model, Operation operation) {
+      return new Subject(Kind.OPERATION, model + "." + operation.function());
     }
 
     static Subject of(Invariant invariant) {
@@ -93,6 +97,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
         case SETTING -> "no write succeeded with " + name;
         case COMMAND -> "the fault '%s' never succeeded".formatted(name);
         case ROLLOUT -> "no %s of all nodes succeeded".formatted(name);
+        case AVAILABILITY -> "no minority was away for a whole bound";
         case INVARIANT -> "the events that %s needs are missing".formatted(name);
         case FEATURE -> "the events of the declared feature '%s' are missing".formatted(name);
       };
@@ -105,10 +110,22 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
   /// @param checked the invariants that were checked in it
   public static Evidence of(RunRecord record, List<String> settings, Set<Invariant> checked) {
     return new Evidence(Set.of(), checked.stream().map(Subject::of).collect(Collectors.toSet()))
-        .plus(ofOperations(record.operations()))
+        .plus(
+            record.history().parts().entrySet().stream()
+                .map(part -> ofOperations(part.getKey(), part.getValue().operations()))
+                .reduce(NONE, Evidence::plus))
         .plus(ofFeatures(record.events()))
         .plus(ofRunbook(record.events()))
         .plus(ofConfiguration(record, settings));
+  }
+
+  /// Runs with all nodes don't make up for one whose loss of a minority has failed, or was left
+  /// undecided.
+  public static Evidence ofAvailability(RunEvents events) {
+    Set<Subject> subject = Set.of(new Subject(Subject.Kind.AVAILABILITY, ""));
+    return new Evidence(
+        events.all(Entry.MinorityLossPlanned.class).isEmpty() ? Set.of() : subject,
+        new Health(events).judgedWindows().stream().allMatch(Window::isWhole) ? Set.of() : subject);
   }
 
   /// If a cluster accepts no write at all, runs with another size or setting don't make up for it.
@@ -128,17 +145,18 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
 
   /// A write counts only if it changed the state, which a compare-and-set that does not match does
   /// not.
-  static Evidence ofOperations(List<Operation> operations) {
+  static Evidence ofOperations(String model, List<Operation> operations) {
+    Function<Operation, Subject> subject = each -> Subject.of(model, each);
     return new Evidence(
-        operations.stream().map(Subject::of).collect(Collectors.toSet()),
+        operations.stream().map(subject).collect(Collectors.toSet()),
         operations.stream()
             .filter(each ->
                 OperationEffects.isWrite(each) ? OperationEffects.changedState(each) : each.isOk())
-            .map(Subject::of)
+            .map(subject)
             .collect(Collectors.toSet()),
         operations.stream()
             .filter(each -> !each.isOk())
-            .collect(Collectors.groupingBy(Operation::function, Collectors.counting())));
+            .collect(Collectors.groupingBy(subject.andThen(Subject::name), Collectors.counting())));
   }
 
   static Evidence ofFeatures(RunEvents events) {
@@ -264,7 +282,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
     return switch (kind) {
       case OPERATION -> MIN_FAILURES;
       case COMMAND -> MIN_COMMAND_FAILURES;
-      case FEATURE, INVARIANT, CLUSTER_SIZE, SETTING, ROLLOUT -> 0;
+      case FEATURE, INVARIANT, CLUSTER_SIZE, SETTING, ROLLOUT, AVAILABILITY -> 0;
     };
   }
 }

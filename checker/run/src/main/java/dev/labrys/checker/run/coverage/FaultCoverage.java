@@ -3,14 +3,11 @@ package dev.labrys.checker.run.coverage;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.crash.Crashes;
-import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
-import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
-import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,9 +17,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Determines whether the faults of a run took effect.
@@ -30,10 +27,10 @@ import java.util.stream.Collectors;
 /// A correct Raft implementation masks many faults, so no outage is required. It is enough that an
 /// impaired link had carried traffic, that a process was stopped or paused, or that a file was
 /// changed.
-final class FaultCoverage {
-  private static final String CHECKER = "faults";
+public final class FaultCoverage {
+  static final String CHECKER = "faults";
 
-  private final RunRecord record;
+  private final RunEvents events;
   private final List<RecordedFault> faults;
 
   /// The links that had carried traffic, by the time of each change of the network.
@@ -44,9 +41,6 @@ final class FaultCoverage {
 
   /// The intervals that each node spent in each state, as a map from start time to end time.
   private final Map<NodeInState, NavigableMap<Long, Long>> intervals = new HashMap<>();
-
-  /// The intervals in which all nodes were down, as a map from start time to end time.
-  private final NavigableMap<Long, Long> allDown = new TreeMap<>();
 
   private record NodeInState(String node, NodeState state) {}
 
@@ -65,19 +59,34 @@ final class FaultCoverage {
     }
   }
 
-  FaultCoverage(RunRecord record) {
-    RunEvents events = record.events();
-    this.record = record;
+  FaultCoverage(RunEvents events) {
+    this.events = events;
     this.faults = events.faults().stream().filter(RecordedFault::wasInjected).toList();
     for (Timed<Entry.LinksUsed> used : events.all(Entry.LinksUsed.class)) {
       traffic.computeIfAbsent(used.nanos(), _ -> new HashSet<>()).addAll(used.entry().links());
     }
-    Set<String> liveNodes = new HashSet<>(record.setup().nodes());
-    events.all(Entry.ProcessChanged.class).forEach(change -> add(change, liveNodes));
+    events.all(Entry.ProcessChanged.class).forEach(this::add);
   }
 
-  /// @param liveNodes the nodes that are not known to be down; updated by this method
-  private void add(Timed<Entry.ProcessChanged> change, Set<String> liveNodes) {
+  /// Returns the required faults of which none has taken effect so far, as far as that can be
+  /// observed.
+  public static List<String> missing(RunEvents events) {
+    return new FaultCoverage(events).missing();
+  }
+
+  private List<String> missing() {
+    List<String> missing =
+        new ArrayList<>(
+            neverInjected(
+                fault -> effect(fault) == Effect.VERIFIED || effect(fault) == Effect.UNOBSERVED));
+    missing.retainAll(
+        events.entries(Entry.FaultsRequired.class).stream()
+            .flatMap(required -> required.names().stream())
+            .toList());
+    return missing;
+  }
+
+  private void add(Timed<Entry.ProcessChanged> change) {
     long time = change.nanos();
     Entry.ProcessChanged process = change.entry();
     Timed<Entry.ProcessChanged> before = states.put(process.node(), change);
@@ -85,14 +94,6 @@ final class FaultCoverage {
       intervalsOf(process.node(), before.entry().state()).put(before.nanos(), time);
     }
     intervalsOf(process.node(), process.state()).put(time, RecordedFault.NEVER);
-    if (process.state() != NodeState.STOPPED) {
-      if (liveNodes.isEmpty()) {
-        allDown.put(allDown.lastKey(), time);
-      }
-      liveNodes.add(process.node());
-    } else if (liveNodes.remove(process.node()) && liveNodes.isEmpty()) {
-      allDown.put(time, RecordedFault.NEVER);
-    }
   }
 
   private NavigableMap<Long, Long> intervalsOf(String node, NodeState state) {
@@ -100,45 +101,6 @@ final class FaultCoverage {
   }
 
   CheckResult check() {
-    return findWriteDuringTotalOutage().or(this::findPartitionLeak).orElseGet(this::coverage);
-  }
-
-  private Optional<CheckResult> findPartitionLeak() {
-    return new PartitionLeaks(record)
-        .find()
-        .map(leak ->
-            CheckResult.StatusOnly.anomaly(
-                CHECKER,
-                "an isolated node kept committing",
-                ("%s kept committing new entries after it was isolated at %s: either its traffic"
-                     + " bypasses the links that were cut (try 'addresses: ip' in the system file),"
-                     + " or it commits without a quorum")
-                    .formatted(leak.node(), Timed.seconds(leak.cut().activeNanos()))));
-  }
-
-  /// Finds a write that was acknowledged while all nodes were down. This is inconclusive, because
-  /// the history does not show whether the system or its adapter is responsible.
-  private Optional<CheckResult> findWriteDuringTotalOutage() {
-    return record.operations().stream()
-        .filter(OperationEffects::changedState)
-        .filter(this::isDuringTotalOutage)
-        .findFirst()
-        .map(write ->
-            CheckResult.StatusOnly.anomaly(
-                CHECKER,
-                "write acknowledged while all nodes were down",
-                ("operation %d (%s) began at %s and was acknowledged while all nodes were down: an"
-                        + " adapter or client responded by itself, or the serving nodes are not"
-                        + " the processes that Labrys started")
-                    .formatted(write.index(), write.function(), Timed.seconds(write.callTime()))));
-  }
-
-  private boolean isDuringTotalOutage(Operation operation) {
-    Map.Entry<Long, Long> down = allDown.lowerEntry(operation.callTime());
-    return down != null && operation.returnTime() < down.getValue();
-  }
-
-  private CheckResult coverage() {
     Map<Effect, Map<String, Integer>> counts = new EnumMap<>(Effect.class);
     for (RecordedFault fault : faults) {
       counts
@@ -153,11 +115,11 @@ final class FaultCoverage {
       parts.add("no fault had its intended effect");
     }
     counts.forEach((effect, kinds) -> parts.add(effect.label + ": " + list(kinds)));
-    List<String> missing = neverInjected();
+    List<String> missing = neverInjected(_ -> true);
     if (!missing.isEmpty()) {
       parts.add("requested but never injected: " + String.join(", ", missing));
     }
-    record.events().faults().stream()
+    events.faults().stream()
         .filter(
             fault -> fault.has(FaultEffect.RUNS_COMMAND) && fault.isMissed() && fault.wasStarted())
         .findFirst()
@@ -165,11 +127,21 @@ final class FaultCoverage {
             parts.add(
                 "the first command that failed: %s: %s"
                     .formatted(fault.fault(), Crashes.toSingleLine(fault.reason()))));
-    return new CheckResult.StatusOnly(
-        CHECKER,
-        isTested ? Status.VALID : Status.VACUOUS,
-        "no fault took effect",
-        String.join("; ", parts));
+    List<String> untested = missing();
+    if (isTested && !untested.isEmpty()) {
+      parts.addFirst("not tested: " + String.join(", ", untested));
+    }
+    String reason = String.join("; ", parts);
+    if (!isTested || !untested.isEmpty()) {
+      return new CheckResult.StatusOnly(
+          CHECKER,
+          Status.VACUOUS,
+          isTested ? "a requested fault is missing" : "no fault took effect",
+          reason);
+    }
+    return counts.containsKey(Effect.VERIFIED)
+        ? new CheckResult.StatusOnly(CHECKER, Status.VALID, reason)
+        : CheckResult.StatusOnly.unchecked(CHECKER, reason);
   }
 
   private static String list(Map<String, Integer> kinds) {
@@ -183,14 +155,14 @@ final class FaultCoverage {
       return Effect.UNCONFIRMED;
     }
     List<String> nodes = fault.fault().nodes();
-    if (record.events().hasLeftFilesIntact(fault)) {
+    if (events.hasLeftFilesIntact(fault)) {
       return Effect.UNDAMAGED;
     }
     if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
-      return verifiedIf(nodes.stream().anyMatch(node -> record.events().hasFired(fault, node)));
+      return verifiedIf(nodes.stream().anyMatch(node -> events.hasFired(fault, node)));
     }
     if (fault.has(FaultEffect.MAY_CRASH)) {
-      return verifiedIf(Crashes.hasCausedExit(record.events(), fault));
+      return verifiedIf(Crashes.hasCausedExit(events, fault));
     }
     if (!fault.fault().links().isEmpty()) {
       return effectOnLinks(fault);
@@ -225,10 +197,13 @@ final class FaultCoverage {
   }
 
   /// Returns the requested faults or groups of faults that were never injected.
-  private List<String> neverInjected() {
+  private List<String> neverInjected(Predicate<RecordedFault> counts) {
     Set<String> injected =
-        faults.stream().map(fault -> fault.fault().kind()).collect(Collectors.toSet());
-    return record.setup().requestedFaults().entrySet().stream()
+        faults.stream()
+            .filter(counts)
+            .map(fault -> fault.fault().kind())
+            .collect(Collectors.toSet());
+    return events.setup().requestedFaults().entrySet().stream()
         .filter(requested -> Collections.disjoint(requested.getValue(), injected))
         .map(Map.Entry::getKey)
         .toList();

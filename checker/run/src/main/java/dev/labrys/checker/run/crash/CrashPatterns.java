@@ -1,6 +1,7 @@
 package dev.labrys.checker.run.crash;
 
 import dev.labrys.history.record.Shortage;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,13 +34,7 @@ public final class CrashPatterns {
   /// Matches messages about the host's other resources than those of a [Shortage].
   private static final Pattern RESOURCE_EXHAUSTION =
       Pattern.compile(
-          "no space left on device|disk quota exceeded|address already in use"
-              + "|resource temporarily unavailable",
-          Pattern.CASE_INSENSITIVE);
-
-  private static final Pattern TERMINATION =
-      Pattern.compile(
-          "\\bSIG(TERM|INT|HUP|QUIT)\\b|received signal|signal: (terminated|interrupt)",
+          "no space left on device|disk quota exceeded|resource temporarily unavailable",
           Pattern.CASE_INSENSITIVE);
 
   /// Matches a line that begins with an error, or that a logger has given that level.
@@ -79,8 +74,8 @@ public final class CrashPatterns {
     return Shortage.ANY.isReportedIn(output) || RESOURCE_EXHAUSTION.matcher(output).find();
   }
 
-  /// Returns whether the output reports a termination signal.
-  static boolean isTerminated(String output) {
-    return TERMINATION.matcher(output).find();
+  /// Returns whether the output reports a port that is in use.
+  static boolean isPortTaken(String output) {
+    return output.toLowerCase(Locale.ROOT).contains("address already in use");
   }
 }

@@ -1,14 +1,13 @@
 package dev.labrys.checker.run.crash;
 
-import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
-import dev.labrys.history.record.Shortage;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.UnexpectedExit;
 import dev.labrys.history.record.node.Limit;
@@ -76,7 +75,7 @@ public final class Crashes {
   private List<CheckResult> check() {
     List<Timed<Entry.Exited>> exits =
         events.all(Entry.Exited.class).stream()
-            .filter(exited -> !isShutdownAfterRemoval(exited))
+            .filter(exited -> !isRequestedShutdown(exited))
             .toList();
     FailedRestarts restarts =
         new FailedRestarts(
@@ -163,7 +162,10 @@ public final class Crashes {
         && exited.exit().output().contains(logged.line());
   }
 
-  private boolean isShutdownAfterRemoval(Timed<Entry.Exited> exited) {
+  private boolean isRequestedShutdown(Timed<Entry.Exited> exited) {
+    if (exited.entry().exit().wasStopping()) {
+      return !isUnmistakable(exited.entry().exit());
+    }
     return isCleanShutdown(exited.entry().exit())
         && events.faults().stream()
             .anyMatch(fault ->
@@ -174,12 +176,19 @@ public final class Crashes {
   }
 
   /// Returns whether a node crashed, as opposed to being terminated externally, running out of a
-  /// host resource, or shutting down cleanly.
+  /// resource, or shutting down cleanly.
   static boolean isCrash(UnexpectedExit exit) {
     return !EXTERNAL_SIGNALS.contains(exit.code().orElse(0))
         && !CrashPatterns.isShortage(exit.output())
         && !isCleanShutdown(exit)
-        && (CrashPatterns.isCrash(exit.output()) || !CrashPatterns.isTerminated(exit.output()));
+        && !CrashPatterns.isPortTaken(exit.output());
+  }
+
+  /// Returns whether an exit has a crash message or a fatal signal, and not just the code of an
+  /// error.
+  public static boolean isUnmistakable(UnexpectedExit exit) {
+    return isCrash(exit)
+        && (CrashPatterns.isCrash(exit.output()) || SIGNALS.containsKey(exit.code().orElse(0)));
   }
 
   private static boolean isCleanShutdown(UnexpectedExit exit) {
@@ -211,44 +220,48 @@ public final class Crashes {
                     cause,
                     toSingleLine(exit.output()))
             + causes(exit.output());
-    if (!EXTERNAL_SIGNALS.contains(code) && isOwnShortage(exit.output(), exited.nanos())) {
-      return exceeded(
-          new Entry.LimitExceeded(exited.entry().node(), Limit.RESOURCES, evidence),
-          exited.nanos());
+    String node = exited.entry().node();
+    if (EXTERNAL_SIGNALS.contains(code) || (exit.code().isEmpty() && !isCrash)) {
+      return CheckResult.StatusOnly.ofHost("crash", "node stopped from outside", evidence);
     }
-    if (exit.code().isPresent()
-        && isCleanShutdown(exit)
-        && !isResourceExhaustion
-        && !CrashPatterns.isTerminated(exit.output())) {
-      return CheckResult.StatusOnly.anomaly("crash", "node exited without a reason", evidence);
+    if (isResourceExhaustion) {
+      return shortage(node, exited.nanos(), evidence);
     }
     return isCrash
-        ? crash(exited.entry().node(), exited.nanos(), evidence, CrashPlace.ofOutput(exit.output()))
-        : new CheckResult.StatusOnly(
-            "crash", Status.INCONCLUSIVE, "node stopped from outside", evidence);
+        ? crash(node, exited.nanos(), evidence, CrashPlace.ofOutput(exit.output()))
+        : CheckResult.StatusOnly.anomaly("crash", "node exited without a crash", evidence);
   }
 
   private CheckResult classifyLine(Timed<Entry.CrashLogged> logged) {
     String node = logged.entry().node();
     String evidence = "%s logged a crash: %s".formatted(node, logged.entry().line());
-    if (isOwnShortage(logged.entry().line(), logged.nanos())) {
-      return exceeded(new Entry.LimitExceeded(node, Limit.RESOURCES, evidence), logged.nanos());
-    }
+
     return CrashPatterns.isShortage(logged.entry().line())
-        ? new CheckResult.StatusOnly(
-            "crash", Status.INCONCLUSIVE, "host out of resources", evidence)
+        ? shortage(node, logged.nanos(), evidence)
         : crash(node, logged.nanos(), evidence, CrashPlace.of(logged.entry().line()));
   }
 
-  /// Returns whether a real node has used up what only it can use. On a host that stalls, even a
-  /// correct node may pile up requests and connections.
-  private boolean isOwnShortage(String output, long nanos) {
-    return Shortage.PROCESS.isReportedIn(output)
-        && (events.isComplete() || events.hostMonitored().untilNanos() >= nanos)
-        && events.entries(Entry.HostStalled.class).stream()
-            .noneMatch(stall ->
-                stall.fromNanos() <= nanos
-                    && stall.fromNanos() + stall.nanos() >= nanos - events.setup().recoveryNanos());
+  /// Blames a node that has run out of a resource, unless the host was measured to lack one. On a
+  /// host that stalls, even a correct node may pile up requests, so then neither is known to be at
+  /// fault.
+  private CheckResult shortage(String node, long nanos, String evidence) {
+    long boundNanos = events.setup().recoveryNanos();
+    for (Timed<Entry.HostExhausted> host : events.all(Entry.HostExhausted.class)) {
+      if (Math.abs(host.nanos() - nanos) <= boundNanos) {
+        return CheckResult.StatusOnly.ofHost(
+            "crash",
+            "host out of resources",
+            "the host was out of %s: %s".formatted(host.entry().resource(), evidence));
+      }
+    }
+    long fromNanos = Math.max(0, nanos - boundNanos);
+    HostStalls stalls = new HostStalls(events);
+    return stalls.wasOverloaded(fromNanos, nanos)
+        ? CheckResult.StatusOnly.anomaly(
+            "crash",
+            "node out of resources",
+            "%s; shortly before, %s".formatted(evidence, stalls.explain(fromNanos, nanos)))
+        : exceeded(new Entry.LimitExceeded(node, Limit.RESOURCES, evidence), nanos);
   }
 
   private static CheckResult exceeded(Entry.LimitExceeded excess, long nanos) {

@@ -14,6 +14,7 @@ import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
+import dev.labrys.history.record.Tolerance;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,7 @@ public record Excuses(RunEvents events) {
   /// Returns the fault that may have caused the replicas of `nodes` to differ at `nanos`.
   public Optional<RecordedFault> forDivergence(List<String> nodes, long nanos) {
     return started(nanos)
-        .filter(fault -> events.setup().toleratedDamage().stream().noneMatch(fault::has))
+        .filter(fault -> !isTolerated(fault))
         .filter(fault -> nodes.stream().anyMatch(node -> corrupts(fault, node, nanos)))
         .findFirst();
   }
@@ -111,12 +112,9 @@ public record Excuses(RunEvents events) {
         : !fault.has(FaultEffect.MAY_RESTART_PROCESS) || events.hasFired(fault, node);
   }
 
-  /// Returns the time at which the last effect of a fault has ended, or [RecordedFault#NEVER].
-  public long endNanos(RecordedFault fault) {
-    boolean isPermanent =
-        fault.healedNanos() == NEVER
-            || (fault.has(CORRUPTS_DATA, LOSES_DURABLE_DATA) && repairNanos(fault) == NEVER);
-    return isPermanent ? NEVER : fault.healedNanos() + fault.fault().delayNanos();
+  private boolean isTolerated(RecordedFault damage) {
+    return (damage.has(CORRUPTS_DATA) && events.setup().promises(Tolerance.CORRUPT_FILES))
+        || (damage.has(LOSES_DURABLE_DATA) && events.setup().promises(Tolerance.TRUNCATED_FILES));
   }
 
   /// Returns the time of the last repair, which is in the distant past if nothing was damaged.

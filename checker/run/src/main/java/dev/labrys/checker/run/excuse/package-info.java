@@ -1,4 +1,4 @@
-/// Decides which failures of a node a fault may have caused.
+/// Decides which failures of a node a fault or the host may have caused.
 @NullMarked
 package dev.labrys.checker.run.excuse;
 

@@ -10,17 +10,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 
-/// The availability of a system: its outages, and its recovery after each fault.
+/// The availability of a system: its outages, and its recovery after each fault. It is reported,
+/// and no verdict depends on it.
 public final class Availability {
-  static final long OUTAGE_NANOS = 500_000_000L;
+  private static final long OUTAGE_NANOS = 500_000_000L;
 
-  private final String noun;
-  private final List<Operation> all;
-  private final List<Operation> requests;
   private final long[] successes;
 
   /// The start times of the requests that the system could have served.
@@ -31,15 +27,7 @@ public final class Availability {
   /// The intervals with outstanding requests, ignoring gaps shorter than [#OUTAGE_NANOS].
   private final List<Interval> requestIntervals;
 
-  private Availability(
-      String noun,
-      List<Operation> all,
-      List<Operation> served,
-      List<Operation> requests,
-      long maxGapNanos) {
-    this.noun = noun;
-    this.all = all;
-    this.requests = requests;
+  private Availability(List<Operation> all, List<Operation> served, List<Operation> requests) {
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
     this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
@@ -52,10 +40,9 @@ public final class Availability {
         merge(
             requests,
             (from, to) ->
-                to - from <= maxGapNanos
-                    || (countUpTo(anySuccesses, from) == countUpTo(anySuccesses, to)
-                        && busy.stream()
-                            .anyMatch(each -> each.fromNanos() <= from && to <= each.toNanos())));
+                countUpTo(anySuccesses, from) == countUpTo(anySuccesses, to)
+                    && busy.stream()
+                        .anyMatch(each -> each.fromNanos() <= from && to <= each.toNanos()));
   }
 
   /// Returns the intervals in which `requests` were outstanding.
@@ -81,106 +68,35 @@ public final class Availability {
   /// Returns the availability for writes, or for reads if the workload has no writes. A system can
   /// serve reads while it is unable to commit.
   public static Availability of(History history) {
-    return ofWrites(history.operations(), 0);
-  }
-
-  /// Returns the availability for writes, in which a time of up to `maxGapNanos` without a write
-  /// does not end an outage.
-  Availability forWrites(long maxGapNanos) {
-    return ofWrites(all, maxGapNanos);
-  }
-
-  private static Availability ofWrites(List<Operation> all, long maxGapNanos) {
+    List<Operation> all = history.operations();
     List<Operation> writes =
         all.stream()
-            .filter(operation ->
-                operation.isOk()
-                    ? OperationEffects.changedState(operation)
-                    : OperationEffects.isWrite(operation))
+            .filter(each ->
+                each.isOk() ? OperationEffects.changedState(each) : OperationEffects.isWrite(each))
             .toList();
-    return counting("write", writes.isEmpty() ? all : writes, all, maxGapNanos);
-  }
-
-  /// Returns the availability for requests of any kind, which shows an outage in which clients
-  /// happened to send few writes.
-  ///
-  /// @param maxGapNanos the longest time without a request that does not end an outage
-  Availability forAllRequests(long maxGapNanos) {
-    return counting("request", all, all, maxGapNanos);
-  }
-
-  /// Returns the availability for reads, which may bypass the log and so fail on their own.
-  Availability forReads() {
-    List<Operation> reads =
-        all.stream().filter(operation -> OperationEffects.isRead(operation.function())).toList();
-    // If none has ever succeeded, the system may not implement them.
-    return counting("read", reads.stream().anyMatch(Operation::isOk) ? reads : List.of(), all, 0);
-  }
-
-  /// Returns the name of the operations that are counted.
-  String noun() {
-    return noun;
-  }
-
-  private static Availability counting(
-      String noun, List<Operation> counted, List<Operation> all, long maxGapNanos) {
+    List<Operation> counted = writes.isEmpty() ? all : writes;
     return new Availability(
-        noun,
         all,
         counted.stream().filter(Operation::isOk).toList(),
-        counted.stream().filter(operation -> !isPromptRejection(operation)).toList(),
-        maxGapNanos);
-  }
-
-  /// Returns whether the system served requests before `time`, but never changed its state.
-  boolean isReadOnly(long time) {
-    return all.stream().anyMatch(operation -> operation.isOk() && operation.callTime() < time)
-        && all.stream().noneMatch(OperationEffects::changedState);
+        counted.stream().filter(each -> !isPromptRejection(each)).toList());
   }
 
   /// Returns whether an operation was legitimately and promptly rejected, such as an attempt to
   /// acquire a held lock. A client that reaches no node takes longer to fail.
   private static boolean isPromptRejection(Operation operation) {
-    return OperationEffects.isLocking(operation)
+    return OperationEffects.isLocking(operation.function())
         && operation.outcome() instanceof Outcome.Failed
         && operation.returnTime() - operation.callTime() < OUTAGE_NANOS;
   }
 
   /// Returns the earliest time at or after `time` at which a request was outstanding, or
   /// [RecordedFault#NEVER].
-  long nextRequestTime(long time) {
+  private long nextRequestTime(long time) {
     int next = countUpTo(calls, time);
     if (next > countUpTo(returns, time)) {
       return time;
     }
     return next == calls.length ? RecordedFault.NEVER : calls[next];
-  }
-
-  /// Returns the first interval of more than `boundNanos` between `from` and `to` without a
-  /// success, in which requests were still failing after half that time. Unlike an
-  /// [outage][#outages], it may contain very few requests.
-  ///
-  /// @param isExcused selects the requests that a correct system need not serve. They are ignored
-  ///   only if a later success shows that it still served others.
-  Optional<Interval> suspectedOutage(
-      long from, long to, long boundNanos, Predicate<Operation> isExcused) {
-    long[] failedCalls =
-        requests.stream()
-            .filter(request -> !request.isOk() && !isExcused.test(request))
-            .mapToLong(Operation::callTime)
-            .sorted()
-            .toArray();
-    long last = from;
-    for (int i = countUpTo(successes, from); last < to; i++) {
-      long next = i < successes.length ? Math.min(successes[i], to) : to;
-      long[] attempts = i < countUpTo(successes, to) ? failedCalls : calls;
-      if (next - last > boundNanos
-          && countUpTo(attempts, next) > countUpTo(attempts, last + boundNanos / 2)) {
-        return Optional.of(new Interval(last, next));
-      }
-      last = next;
-    }
-    return Optional.empty();
   }
 
   /// Returns how many of `times` are not after `time`.
@@ -235,20 +151,5 @@ public final class Availability {
     return at == successes.length
         ? RecordedFault.NEVER
         : Math.max(0, successes[at] - nextRequestTime(time));
-  }
-
-  /// Returns for how long requests are known to have been served between `from` and `to`. Each
-  /// success accounts for the time since the previous one, up to `maxNanos`, unless it ends an
-  /// outage.
-  long servedNanos(long from, long to, long maxNanos) {
-    long served = 0;
-    long last = from;
-    for (int i = countUpTo(successes, from); i < successes.length && successes[i] <= to; i++) {
-      List<Interval> outages = new ArrayList<>();
-      addOutage(last, successes[i], outages);
-      served += outages.isEmpty() ? Math.min(successes[i] - last, maxNanos) : 0;
-      last = successes[i];
-    }
-    return served;
   }
 }

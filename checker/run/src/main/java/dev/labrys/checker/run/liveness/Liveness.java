@@ -2,57 +2,336 @@ package dev.labrys.checker.run.liveness;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.checker.run.excuse.HostStalls;
+import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
-/// Checks that a cluster makes progress whenever nothing prevents it. It has one recovery bound of
-/// [stall-free time][HostStalls] for each of these:
+/// Checks the one rule of liveness: while a majority is healthy and connected and the other nodes
+/// are silent, what the cluster owes is done within the bound.
 ///
-/// - to serve writes and reads again ([Recovery]);
-/// - to bring all running nodes up to date ([Replication]);
-/// - to complete an admin operation ([AdminFailures]);
-/// - to answer each request, if it promises to ([UnansweredRequests]).
-///
-/// [QuietPeriod] keeps a run going until its record decides this. A healthy cluster must also keep
-/// its leader ([LeaderStability]).
+/// [Health] finds those windows, a [Ledger] turns the observations in each into attempts at
+/// obligations, and a [Debt] decides whether they have failed for too long. The windows of at least
+/// one bound are judged, and so is the last one, which [LivenessWatch] keeps open until it is
+/// decided.
 public final class Liveness {
-  private Liveness() {}
+  private static final String CHECKER = "liveness";
+
+  private final RunRecord record;
+  private final RunEvents events;
+  private final long boundNanos;
+  private final Health health;
+  private final HostStalls stalls;
+  private final List<Request> requests;
+  private final List<Timed<?>> entries;
+  private final Map<Obligation.Kind, Set<String>> senders = new EnumMap<>(Obligation.Kind.class);
+
+  /// The first violation of each property.
+  private final Map<String, CheckResult> violations = new LinkedHashMap<>();
+
+  private final List<CheckResult> undecided = new ArrayList<>();
+
+  private Liveness(RunRecord record) {
+    this.record = record;
+    this.events = record.events();
+    this.boundNanos = record.setup().recoveryNanos();
+    this.health = new Health(events);
+    this.stalls = new HostStalls(events);
+    this.requests = record.history().requests();
+    this.entries = events.all();
+    long endNanos = events.loadEndNanos();
+    List<Request> load =
+        requests.stream().filter(each -> each.interval().fromNanos() < endNanos).toList();
+    Set<Obligation.Kind> served = EnumSet.noneOf(Obligation.Kind.class);
+    for (Request request : load) {
+      Obligation.Kind.of(request)
+          .ifPresent(kind -> {
+            senders.computeIfAbsent(kind, _ -> new HashSet<>()).add(request.assignedNode());
+            if (kind == Obligation.Kind.WRITE ? request.hasChangedState() : request.isOk()) {
+              served.add(kind);
+            }
+          });
+    }
+    // If only one kind of request never succeeds, the system may lack it, and the run is vacuous.
+    if (!served.isEmpty()) {
+      senders.keySet().retainAll(served);
+    }
+  }
 
   public static List<CheckResult> check(RunRecord record) {
-    RunEvents events = record.events();
-    Availability availability = Availability.of(record.history().whole());
-    HostStalls stalls = new HostStalls(events);
-    Replication replication = new Replication(events);
-    // The audit's transfers of the leadership would hide a leader that is stuck.
-    events.all().stream()
-        .takeWhile(
-            timed -> !timed.entry().equals(new Entry.PhaseStarted(Entry.Phase.REPLICA_AUDIT)))
-        .forEach(replication::accept);
-    List<CheckResult> results =
-        new ArrayList<>(new AdminFailures(events, availability, stalls).checkResults());
-    results.add(
-        new Recovery(
-                availability,
-                events,
-                stalls,
-                replication,
-                new UnusableReplies(record),
-                record.history().contactedNodes())
-            .check());
-    replication.check(stalls).ifPresent(results::add);
-    boolean hasRecovered =
-        !availability.isReadOnly(events.endNanos())
-            && results.stream()
-                .map(CheckResult::status)
-                .allMatch(status -> status == Status.VALID || status == Status.VACUOUS);
-    // Unless the cluster has recovered, pending requests and elections may be mere symptoms.
-    if (hasRecovered) {
-      UnansweredRequests.check(events).ifPresent(results::add);
-      new LeaderStability(events).check().ifPresent(results::add);
+    return new Liveness(record).check();
+  }
+
+  /// Returns the time for which one attempt may wait, so that a bound has room for a failure and a
+  /// retry.
+  public static long patienceNanos(long boundNanos) {
+    return boundNanos / 5 * 2;
+  }
+
+  private List<CheckResult> check() {
+    List<Window> windows = health.judgedWindows();
+    windows.forEach(this::judge);
+    checkStarts().ifPresent(result -> violations.put("restart", result));
+    Optional<Window> last = health.windowUntil(events.loadEndNanos());
+    if (events.start(Entry.Phase.QUIET).isEmpty()) {
+      undecide(
+          Status.INCONCLUSIVE, "run ended early", "the run ended before everything was healed");
+    } else if (last.isEmpty()) {
+      undecide(
+          Status.VACUOUS,
+          "no healthy majority",
+          "recovery was not tested, because no majority was known to be healthy and undisturbed"
+              + " when the load ended");
+    } else if (last.get().nanos() < boundNanos) {
+      judge(last.get());
     }
-    return results;
+    // Unless the cluster has recovered, a request without an answer may be a mere symptom.
+    if (violations.isEmpty()
+        && undecided.stream().allMatch(result -> result.status() == Status.VACUOUS)) {
+      checkAnswers().ifPresent(result -> violations.put("requests", result));
+    }
+    if (violations.isEmpty() && undecided.isEmpty()) {
+      return List.of(met(windows));
+    }
+    return violations.isEmpty()
+        ? List.of(
+            Collections.max(
+                undecided,
+                Comparator.comparing(CheckResult::isAnomaly).thenComparing(CheckResult::status)))
+        : List.copyOf(violations.values());
+  }
+
+  /// Reports at most one violation, because a cluster that is stuck fails at many obligations.
+  private void judge(Window window) {
+    Ledger ledger = new Ledger(events, window, senders);
+    feed(ledger, window.fromNanos(), window.toNanos());
+    List<Debt> unmet =
+        ledger.unmet().stream()
+            .filter(
+                debt -> !debt.obligation.isRequest() || senders.containsKey(debt.obligation.kind()))
+            .sorted(Comparator.comparing(debt -> debt.obligation, Obligation.WIDEST_FIRST))
+            .toList();
+    for (Debt debt : unmet) {
+      Optional<Debt.Failure> proof = debt.proof(stalls);
+      if (proof.isEmpty()) {
+        leaveUnproven(debt, window);
+        continue;
+      }
+      if (!violations.containsKey(debt.obligation.kind().property)) {
+        // The rest of the record shows whether the cluster was slow or stuck.
+        feed(ledger, window.toNanos() + 1, events.endNanos());
+        report(debt, proof.get(), window);
+      }
+      return;
+    }
+  }
+
+  private void feed(Ledger ledger, long fromNanos, long toNanos) {
+    Timed.since(requests, each -> each.interval().toNanos(), fromNanos).stream()
+        .takeWhile(each -> each.interval().toNanos() <= toNanos)
+        .forEach(ledger::accept);
+    Timed.since(entries, Timed::nanos, fromNanos).stream()
+        .takeWhile(each -> each.nanos() <= toNanos)
+        .forEach(ledger::accept);
+  }
+
+  private void leaveUnproven(Debt debt, Window window) {
+    long toNanos = Math.min(debt.settledNanos(), window.toNanos());
+    String problem = describe(debt, toNanos, window);
+    if (stalls.leaveBound(debt.fromNanos, toNanos) || toNanos - debt.fromNanos < boundNanos) {
+      String reason = problem + ", but too few attempts failed to prove a violation";
+      // Other runs must not make up for one in which clients may have waited for too long.
+      undecided.add(
+          debt.isOverdue() && debt.obligation.isRequest()
+              ? CheckResult.StatusOnly.anomaly(CHECKER, "possible outage", reason)
+              : new CheckResult.StatusOnly(CHECKER, Status.VACUOUS, "too few attempts", reason));
+    } else if (debt.settledNanos() == RecordedFault.NEVER) {
+      undecided.add(
+          CheckResult.StatusOnly.ofHost(
+              CHECKER,
+              "host stalled",
+              problem + ", but " + stalls.explain(debt.fromNanos, toNanos)));
+    }
+  }
+
+  private void report(Debt debt, Debt.Failure proof, Window window) {
+    String problem = describe(debt, proof.toNanos(), window);
+    UnusableReplies replies = new UnusableReplies(record);
+    Interval outage = new Interval(debt.fromNanos, Math.min(debt.settledNanos(), window.toNanos()));
+    Obligation.Kind kind = debt.obligation.kind();
+    if (debt.obligation.isRequest() && replies.mayHideSuccess(outage)) {
+      undecide(
+          Status.INCONCLUSIVE,
+          "malformed replies",
+          problem + ", unless a malformed reply meant success");
+    } else if (debt.obligation.isRequest() && replies.suggestBacklog(outage)) {
+      undecided.add(UnusableReplies.backlog(CHECKER, problem));
+    } else {
+      String diagnosis =
+          StallDiagnosis.of(events, window, debt.fromNanos, proof.toNanos())
+              .map(text -> "; " + text)
+              .orElse("");
+      String evidence =
+          "%s; the bound is %s; %s (%s%s)"
+              .formatted(
+                  problem,
+                  Timed.seconds(boundNanos),
+                  describeEnd(debt, window),
+                  proof.detail().get(),
+                  diagnosis);
+      violations.put(
+          kind.property,
+          new CheckResult.Violated(
+              CHECKER,
+              new Violation(kind.property, kind.violation, List.of(), proof.toNanos(), evidence)));
+    }
+  }
+
+  private static String describe(Debt debt, long toNanos, Window window) {
+    return "%s between %s and %s, %s"
+        .formatted(
+            debt.obligation.describeFailure(),
+            Timed.seconds(debt.fromNanos),
+            Timed.seconds(toNanos),
+            window.describe());
+  }
+
+  private String describeEnd(Debt debt, Window window) {
+    long nanos = debt.settledNanos();
+    if (nanos == RecordedFault.NEVER) {
+      return "it had not recovered by the last attempt, at " + Timed.seconds(debt.lastNanos());
+    }
+    if (nanos <= window.toNanos()) {
+      return "it recovered by itself at " + Timed.seconds(nanos);
+    }
+    return "it recovered only at %s, after %s"
+        .formatted(
+            Timed.seconds(nanos),
+            health
+                    .windowUntil(nanos)
+                    .filter(later -> later.fromNanos() == window.fromNanos())
+                    .isPresent()
+                ? "the load had ended"
+                : "the faults had changed");
+  }
+
+  /// A node that promises to answer every request owes each single answer. Clients don't show that
+  /// it is missing, because they time out.
+  private Optional<CheckResult> checkAnswers() {
+    for (Timed<Entry.Unanswered> pending : events.all(Entry.Unanswered.class)) {
+      Entry.Unanswered request = pending.entry();
+      if (health.hadBound(
+          request.fromNanos(),
+          pending.nanos(),
+          window -> window.isWhole() && window.core().contains(request.node()))) {
+        String evidence =
+            "%s received '%s' at %s and kept running, but had not answered it %s later"
+                .formatted(
+                    request.node(),
+                    request.request(),
+                    Timed.seconds(request.fromNanos()),
+                    Timed.seconds(pending.nanos() - request.fromNanos()));
+        return Optional.of(
+            new CheckResult.Violated(
+                CHECKER,
+                new Violation(
+                    "requests",
+                    Violation.Kind.UNANSWERED_REQUEST,
+                    List.of(request.node()),
+                    pending.nanos(),
+                    evidence)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// A node owes its restart within its own timeout. Some become ready only once they reach a
+  /// majority.
+  private Optional<CheckResult> checkStarts() {
+    for (Timed<Entry.StartTimedOut> timeout : events.all(Entry.StartTimedOut.class)) {
+      String node = timeout.entry().node();
+      long fromNanos = timeout.entry().fromNanos();
+      boolean hasOtherFault =
+          events.faults().stream()
+              .anyMatch(fault ->
+                  fault.wasStarted()
+                      && fault.startNanos() < timeout.nanos()
+                      && fault.healingNanos() > (fromNanos + timeout.nanos()) / 2);
+      if (!hasOtherFault
+          && health.windowUntil(timeout.nanos()).isPresent()
+          && !stalls.wasOverloaded(fromNanos, timeout.nanos())
+          && new Excuses(events).forCrash(node, fromNanos, timeout.nanos()).isEmpty()) {
+        String evidence =
+            "%s was restarted at %s, and was not ready %s later, although a majority was healthy"
+                .formatted(
+                    node, Timed.seconds(fromNanos), Timed.seconds(timeout.nanos() - fromNanos));
+        return Optional.of(
+            new CheckResult.Violated(
+                CHECKER,
+                new Violation(
+                    "restart",
+                    Violation.Kind.FAILED_RESTART,
+                    List.of(node),
+                    timeout.nanos(),
+                    evidence)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private CheckResult met(List<Window> windows) {
+    if (!senders.containsKey(Obligation.Kind.WRITE)) {
+      return new CheckResult.StatusOnly(
+          CHECKER,
+          Status.VACUOUS,
+          "no write succeeded",
+          "no write succeeded at any time, so recovery was not tested");
+    }
+    if (!events.all(Entry.MinorityLossPlanned.class).isEmpty()
+        && windows.stream().allMatch(Window::isWhole)) {
+      return new CheckResult.StatusOnly(
+          CHECKER,
+          Status.VACUOUS,
+          "no minority was away",
+          "the run did not succeed in taking a minority away for a whole bound");
+    }
+    if (windows.isEmpty()) {
+      return CheckResult.StatusOnly.unchecked(
+          CHECKER,
+          "no period with a healthy majority lasted for the bound of %s, so only the final recovery was tested"
+              .formatted(Timed.seconds(boundNanos)));
+    }
+    long degradedNanos =
+        windows.stream().filter(window -> !window.isWhole()).mapToLong(Window::nanos).sum();
+    return new CheckResult.StatusOnly(
+        CHECKER,
+        Status.VALID,
+        "judged %s of %s, %s with a minority away; the bound is %s"
+            .formatted(
+                Timed.seconds(windows.stream().mapToLong(Window::nanos).sum()),
+                Timed.seconds(events.loadEndNanos()),
+                degradedNanos == 0 ? "none of it" : Timed.seconds(degradedNanos) + " of it",
+                Timed.seconds(boundNanos)));
+  }
+
+  private void undecide(Status status, String cause, String reason) {
+    undecided.add(new CheckResult.StatusOnly(CHECKER, status, cause, reason));
   }
 }

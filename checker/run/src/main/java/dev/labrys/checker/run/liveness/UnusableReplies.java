@@ -1,6 +1,5 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
@@ -41,14 +40,12 @@ public final class UnusableReplies {
   /// Returns the result for a problem that a backlog may explain. A node that withholds its replies
   /// looks the same, so other runs must not make up for this one.
   public static CheckResult backlog(String checker, String problem) {
-    return new CheckResult.StatusOnly(
+    return CheckResult.StatusOnly.anomaly(
         checker,
-        Status.INCONCLUSIVE,
         "late replies",
         problem
             + ", but successful replies kept arriving late: the cluster is overloaded or delays its"
-            + " replies",
-        /* isAnomaly= */ true);
+            + " replies");
   }
 
   /// Returns whether malformed replies, which may have meant success, were frequent enough to

@@ -1,4 +1,4 @@
-/// Checks that the cluster makes progress. `docs/reference/checks.md` describes the rule.
+/// Checks that the cluster makes progress. `docs/reference/liveness.md` describes the rule.
 @NullMarked
 package dev.labrys.checker.run.liveness;
 

@@ -55,7 +55,7 @@ final class AuditCheckTest {
     run.phase(Entry.Phase.QUIET);
     long fault = run.inject("n1");
     run.after(isPermanent ? 5 : 0).heal(fault);
-    run.audit();
+    run.after(isPermanent ? 0 : 1).audit();
     run.after(10).audited(AuditStep.PROBE, "n1", 10, 0, 1);
 
     assertThat(verdict()).isEqualTo(status);
@@ -86,7 +86,7 @@ final class AuditCheckTest {
     script.follower("n1", 1);
     script.leader("n2", 1);
     script.follower("n3", 1);
-    script.audit();
+    script.after(1).audit();
     for (int second = 1; second < 10; second++) {
       script.after(1).record(new Entry.SucceededLate(slow));
     }
@@ -100,7 +100,7 @@ final class AuditCheckTest {
   @ParameterizedTest
   @CsvSource({"1, INVALID", "19, INCONCLUSIVE"})
   void malformedRepliesExcuseStuckReplicaOnlyWhileTheyLast(int seconds, Status status) {
-    run.audit();
+    run.after(1).audit();
     for (int second = 1; second <= seconds; second++) {
       run.at(second).writeWithMalformedReply(second, false);
     }

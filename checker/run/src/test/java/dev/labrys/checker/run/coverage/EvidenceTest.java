@@ -51,7 +51,7 @@ final class EvidenceTest {
       CheckResult result = withCas(attempts, outcome).result("coverage");
 
       assertThat(result.status()).isEqualTo(expected);
-      assertThat(result.reason()).contains("no 'cas' operation succeeded");
+      assertThat(result.reason()).contains("no 'cas-register.cas' operation succeeded");
     }
   }
 
@@ -61,7 +61,7 @@ final class EvidenceTest {
         withCas(Evidence.MIN_FAILURES, Outcome.ok(Value.of(false))).result("coverage");
 
     assertThat(result.status()).isEqualTo(Status.VALID);
-    assertThat(result.reason()).contains("no 'cas' operation succeeded");
+    assertThat(result.reason()).contains("no 'cas-register.cas' operation succeeded");
   }
 
   @Test
@@ -79,7 +79,7 @@ final class EvidenceTest {
 
     assertThat(failed.plus(evidence(serving())).plus(succeeded.withoutObservations()).missing())
         .extracting(Evidence.Subject::name)
-        .containsExactly("cas");
+        .containsExactly("cas-register.cas");
     assertThat(failed.plus(succeeded)).isEqualTo(succeeded.plus(failed));
     assertThat(failed.plus(succeeded).missing()).isEmpty();
   }

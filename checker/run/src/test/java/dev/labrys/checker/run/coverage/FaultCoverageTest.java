@@ -178,11 +178,7 @@ final class FaultCoverageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "MAY_DEPOSE_LEADER, n1, INCONCLUSIVE",
-    "MAY_DEPOSE_LEADER, n2, VALID",
-    "DELAYS_WRITES, n1, VALID"
-  })
+  @CsvSource({"CUTS_LINKS, n1, INCONCLUSIVE", "CUTS_LINKS, n2, VALID", "DELAYS_WRITES, n1, VALID"})
   void isInconclusiveIfIsolatedNodeKeepsCommitting(
       FaultEffect effect, String committer, Status expected) {
     impairLinksOfFirstNode(effect, () -> commitWrites(committer));

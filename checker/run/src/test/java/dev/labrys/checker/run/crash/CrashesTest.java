@@ -62,9 +62,7 @@ final class CrashesTest {
           137 | all is well                                              | INCONCLUSIVE
           143 | all is well                                              | INCONCLUSIVE
           0   | removed from the cluster                                 | INCONCLUSIVE
-          1   | received signal; shutting down                           | INCONCLUSIVE
-          1   | panic: open wal: no space left on device                 | INCONCLUSIVE
-          3   | Terminating due to java.lang.OutOfMemoryError: no thread | INCONCLUSIVE
+          1   | received signal; shutting down                           | INVALID
           1   | {"level":"fatal","msg":"address already in use"}         | INCONCLUSIVE
           1   | can't read entry 5                                       | INVALID
           139 | all is well                                              | INVALID
@@ -78,7 +76,7 @@ final class CrashesTest {
 
     assertThat(verdicts()).containsExactly("crash " + status);
     assertThat(Crashes.check(run.events()).getFirst().isAnomaly())
-        .isEqualTo(code == 0 && status == Status.INCONCLUSIVE);
+        .isEqualTo(code < 128 && status == Status.INCONCLUSIVE);
   }
 
   @Test
@@ -239,10 +237,10 @@ final class CrashesTest {
     "java.lang.OutOfMemoryError: Java heap space, 1, limits INVALID",
     "java.lang.OutOfMemoryError: Java heap space, 18, crash INCONCLUSIVE",
     "panic: accept: too many open files, 1, limits INVALID",
-    "panic: accept: too many open files in system, 1, crash INCONCLUSIVE",
-    "fatal error: out of memory, 1, crash INCONCLUSIVE"
+    "panic: open wal: no space left on device, 1, limits INVALID",
+    "fatal error: out of memory, 1, limits INVALID"
   })
-  void blamesNodeForItsOwnLimitsUnlessHostStalled(String output, int stallSecond, String verdict) {
+  void blamesNodeForShortageUnlessHostStalled(String output, int stallSecond, String verdict) {
     run.stall(stallSecond, 1);
     run.at(20).exit("n1", 2, output, 0);
     run.finish();
@@ -256,5 +254,24 @@ final class CrashesTest {
     run.record(new Entry.LimitExceeded("n1", limit, "too much"));
 
     assertThat(run.result("limits").violation()).map(Violation::kind).contains(kind);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, limits INVALID", "19, crash INCONCLUSIVE"})
+  void blamesHostForShortageOnlyIfItWasMeasuredThen(int second, String verdict) {
+    run.at(second).record(new Entry.HostExhausted("memory"));
+    run.at(20).exit("n1", 2, "fatal error: out of memory", 0);
+    run.finish();
+
+    assertThat(verdicts()).containsExactly(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"panic: close of closed channel, 1", "shutting down, 0"})
+  void aShutdownMayFailButNotCrash(String output, int crashes) {
+    run.record(
+        new Entry.Exited("n1", new UnexpectedExit(OptionalInt.of(2), false, output, 1, true)));
+
+    assertThat(verdicts()).hasSize(crashes);
   }
 }

@@ -2,10 +2,13 @@ package dev.labrys.checker.run.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.Status;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Tolerance;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +27,7 @@ final class UnansweredRequestsTest {
     run.record(new Entry.Unanswered("n2", "put a 1", arrivalSecond * RunScript.SECOND));
     run.finish();
 
-    assertThat(run.results("requests"))
+    assertThat(run.results("liveness").stream().filter(each -> each.violation().isPresent()))
         .hasSize(violations)
         .allMatch(result -> result.reason().contains("n2 received 'put a 1'"));
   }
@@ -38,8 +41,18 @@ final class UnansweredRequestsTest {
   })
   void lateReplyIsExcusedOnlyByFaultsOfNodesOrByRetirement(
       FaultEffect effect, String target, int healingSecond, int violations) {
-    RunScript run = RunScript.simulated(true);
-    long fault = run.inject(target, effect);
+    RunScript run = RunScript.promising(Tolerance.IDLE_PERIODS, Tolerance.MEMBERSHIP_CHANGES);
+    long fault =
+        run.inject(
+            new FaultDescription(
+                "fault",
+                "fault",
+                List.of(target),
+                effect == FaultEffect.CUTS_OFF_CLIENTS ? List.of("clients>" + target) : List.of(),
+                effect == FaultEffect.RETIRES_NODE
+                    ? Set.of(effect, FaultEffect.CHANGES_MEMBERSHIP)
+                    : Set.of(effect),
+                0));
     run.at(healingSecond).heal(fault);
     run.at(20).record(new Entry.Unanswered("n2", "get a", RunScript.SECOND));
     run.at(21).heal(run.inject("n3", FaultEffect.PAUSES_PROCESS));
@@ -48,7 +61,8 @@ final class UnansweredRequestsTest {
     run.audit();
     run.finish();
 
-    assertThat(run.results("requests")).hasSize(violations);
+    assertThat(run.results("liveness").stream().filter(each -> each.violation().isPresent()))
+        .hasSize(violations);
   }
 
   @Test
@@ -62,8 +76,8 @@ final class UnansweredRequestsTest {
     run.record(new Entry.Unanswered("n2", "get a", RunScript.SECOND));
     run.finish();
 
-    assertThat(run.result("recovery").status()).isEqualTo(Status.VACUOUS);
-    assertThat(run.results("requests")).hasSize(1);
+    assertThat(run.results("liveness").stream().filter(each -> each.violation().isPresent()))
+        .hasSize(1);
   }
 
   @Test
@@ -78,6 +92,7 @@ final class UnansweredRequestsTest {
     run.at(20).record(new Entry.Unanswered("n2", "get a", RunScript.SECOND));
     run.finish();
 
-    assertThat(run.results("requests")).hasSize(1);
+    assertThat(run.results("liveness").stream().filter(each -> each.violation().isPresent()))
+        .hasSize(1);
   }
 }

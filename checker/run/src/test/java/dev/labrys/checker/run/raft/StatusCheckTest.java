@@ -13,6 +13,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Tolerance;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -167,7 +168,7 @@ final class StatusCheckTest {
   @CsvSource({"true, n1, 1", "true, n2, 1", "false, n1, 0", "false, n2, 0", "false, n3, 1"})
   void toleratedCorruptionDoesNotExcuseDifferentState(
       boolean isTolerated, String damaged, int violations) {
-    RunScript script = isTolerated ? RunScript.toleratingCorruption() : run;
+    RunScript script = isTolerated ? RunScript.promising(Tolerance.CORRUPT_FILES) : run;
     NodeStatus.Log log = new NodeStatus.Log(9, -1, -1, 9, -1);
     script.heal(script.inject(damaged, STOPS_PROCESS, CORRUPTS_DATA));
     script.at(1).status("n1", new NodeStatus(true, 1, log, OptionalLong.of(1)));

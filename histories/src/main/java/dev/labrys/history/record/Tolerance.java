@@ -1,4 +1,4 @@
-package dev.labrys.cluster;
+package dev.labrys.history.record;
 
 import java.util.Locale;
 

@@ -1,4 +1,4 @@
-package dev.labrys.checker.run.liveness;
+package dev.labrys.checker.run.excuse;
 
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -9,13 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 
-/// Decides whether the cluster had enough time, given the stalls of its host. Every liveness check
-/// asks here before it reports a violation.
+/// The time that a run has lost to stalls of its host, which never counts against the cluster.
 public final class HostStalls {
-  /// An interval counts as stall-free if at most 1/`TOLERANCE` of it was lost.
-  private static final int TOLERANCE = 10;
 
   private final List<Entry.HostStalled> stalls;
   private final long boundNanos;
@@ -49,28 +45,24 @@ public final class HostStalls {
     }
   }
 
-  boolean isEmpty() {
-    return stalls.isEmpty();
+  /// Returns whether a recovery bound remains of an interval after its stalls are subtracted.
+  public boolean leaveBound(long from, long to) {
+    return calmNanos(from, to) >= boundNanos;
   }
 
-  /// Returns whether the host is known to have been stall-free for a whole recovery bound between
-  /// `from` and `to`.
-  public boolean hadEnoughTime(long from, long to) {
-    long last = Math.min(to, monitoredNanos) - boundNanos;
-    // It suffices to try the earliest and latest start times and the end of each stall.
-    return last >= from
-        && LongStream.concat(
-                LongStream.of(from, last),
-                sums.subMap(from, last).keySet().stream().mapToLong(Long::longValue))
-            .anyMatch(begin -> isStallFree(begin, begin + boundNanos));
+  /// Returns the part of an interval in which the host is known not to have stalled.
+  public long calmNanos(long from, long to) {
+    long end = Math.min(to, monitoredNanos);
+    return end <= from ? 0 : end - from - (until(end) - until(from));
   }
 
-  boolean isStallFree(long from, long to) {
-    return until(to) - until(from) <= (to - from) / TOLERANCE;
+  /// Returns whether the host may have been stalled for more than a tenth of an interval.
+  public boolean wasOverloaded(long from, long to) {
+    return calmNanos(from, to) < (to - from) / 10 * 9;
   }
 
   /// Explains why the cluster did not have enough time between `from` and `to`.
-  String explain(long from, long to) {
+  public String explain(long from, long to) {
     if (monitoredNanos < to) {
       return "the host was not monitored all that time";
     }
@@ -80,7 +72,7 @@ public final class HostStalls {
             .max(Comparator.comparingLong(Entry.HostStalled::nanos))
             .map(Entry.HostStalled::cause)
             .orElse("");
-    return "the host was stalled for %s of it (%s)"
+    return "the host was stalled for %s (%s)"
         .formatted(Timed.seconds(until(to) - until(from)), cause);
   }
 

@@ -1,0 +1,187 @@
+package dev.labrys.checker.run.coverage;
+
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.Request;
+import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Finds evidence that a fault did not work, although it was injected: nodes may join through the
+/// proxies and then exchange their own addresses, and a signal may miss the process that serves.
+/// The record does not show whether the system or its setup is responsible, so the run is
+/// inconclusive.
+final class FaultLeaks {
+  /// The time within which a write shows in the status of the leader that has acknowledged it.
+  private static final long STATUS_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /// Messages that a node had buffered before the cut can advance its commit index too, but
+  /// briefly.
+  private static final int MIN_ADVANCES = 5;
+
+  private final RunRecord record;
+  private final List<String> nodes;
+  private final List<Request> writes;
+  private final List<Timed<Entry.Polled>> polls;
+
+  FaultLeaks(RunRecord record) {
+    this.record = record;
+    this.nodes = record.setup().nodes();
+    this.writes = record.history().requests().stream().filter(Request::hasChangedState).toList();
+    this.polls = record.events().all(Entry.Polled.class);
+  }
+
+  Optional<CheckResult> find() {
+    // The simulator itself carries the messages, and runs the nodes.
+    Stream<RecordedFault> real =
+        record.setup().has(Guarantee.EXACT_RECORD)
+            ? Stream.empty()
+            : record.events().faults().stream();
+    return findWriteWhileAllHalted()
+        .or(() ->
+            real.filter(fault -> !fault.isFailed() && fault.activeNanos() < fault.healingNanos())
+                .flatMap(
+                    fault -> findAnswerWhilePaused(fault).or(() -> findLeakingCut(fault)).stream())
+                .findFirst());
+  }
+
+  private Optional<CheckResult> findWriteWhileAllHalted() {
+    Set<String> running = new HashSet<>(nodes);
+    long fromNanos = RecordedFault.NEVER;
+    List<Request> found = new ArrayList<>();
+    for (Timed<Entry.ProcessChanged> change : record.events().all(Entry.ProcessChanged.class)) {
+      if (change.entry().state() == NodeState.RUNNING) {
+        running.add(change.entry().node());
+        writes(fromNanos, change.nanos()).findFirst().ifPresent(found::add);
+        fromNanos = RecordedFault.NEVER;
+      } else if (running.remove(change.entry().node()) && running.isEmpty()) {
+        fromNanos = change.nanos();
+      }
+    }
+    return Stream.concat(found.stream(), writes(fromNanos, RecordedFault.NEVER))
+        .findFirst()
+        .map(write ->
+            anomaly(
+                "write acknowledged while all nodes were down",
+                "a '%s' operation began at %s and was acknowledged while all nodes were down or paused: an adapter or client responded by itself, or the serving nodes are not the processes that Labrys started"
+                    .formatted(write.function(), Timed.seconds(write.interval().fromNanos()))));
+  }
+
+  /// An orchestrator may replace a paused node. A gateway may repeat its last status.
+  private Optional<CheckResult> findAnswerWhilePaused(RecordedFault pause) {
+    if (!pause.has(FaultEffect.PAUSES_PROCESS) || record.setup().hasExternalRestarts()) {
+      return Optional.empty();
+    }
+    return pause.fault().nodes().stream()
+        .filter(node ->
+            Timed.since(polls, Timed::nanos, pause.activeNanos()).stream()
+                        .takeWhile(poll -> poll.nanos() < pause.healingNanos())
+                        .filter(poll -> poll.entry().node().equals(node))
+                        .flatMap(poll -> poll.entry().status().stream())
+                        .distinct()
+                        .count()
+                    >= MIN_ADVANCES
+                || keptServing(node, pause))
+        .findFirst()
+        .map(node ->
+            anomaly(
+                "a paused node kept answering",
+                "%s kept answering after it was paused at %s: the pause did not reach the process that serves"
+                    .formatted(node, Timed.seconds(pause.activeNanos()))));
+  }
+
+  private Optional<CheckResult> findLeakingCut(RecordedFault cut) {
+    if (!cut.has(FaultEffect.CUTS_LINKS) || nodes.size() == 1 || mayHaveSoleVoter(cut)) {
+      return Optional.empty();
+    }
+    List<String> isolated = nodes.stream().filter(node -> isIsolated(node, cut)).toList();
+
+    Optional<String> leak =
+        isolated.stream()
+            .filter(node -> commitsNewEntries(node, cut) || keptServing(node, cut))
+            .findFirst()
+            .or(() ->
+                Optional.of("a node")
+                    .filter(_ -> isolated.equals(nodes) && keptAcknowledging(cut, _ -> true)));
+    return leak.map(node ->
+        anomaly(
+            "an isolated node kept committing",
+            "%s kept committing new entries after it was isolated at %s: either its traffic bypasses the links that were cut (try 'addresses: ip' in the system file), or it commits without a quorum"
+                .formatted(node, Timed.seconds(cut.activeNanos()))));
+  }
+
+  /// A gateway may pass a request to any node, so its replies show nothing about its own.
+  private boolean keptServing(String node, RecordedFault fault) {
+    return record.events().all(Entry.GatewaysUsed.class).isEmpty()
+        && keptAcknowledging(fault, node::equals);
+  }
+
+  private boolean keptAcknowledging(RecordedFault fault, Predicate<String> senders) {
+    return writes(fault.activeNanos(), fault.healingNanos())
+            .filter(write -> senders.test(write.lastNode()))
+            .count()
+        >= MIN_ADVANCES;
+  }
+
+  /// Returns the writes that began and were acknowledged between two times.
+  private Stream<Request> writes(long fromNanos, long toNanos) {
+    return Timed.since(writes, write -> write.interval().toNanos(), fromNanos).stream()
+        .takeWhile(write -> write.interval().toNanos() < toNanos)
+        .filter(write -> write.interval().fromNanos() > fromNanos);
+  }
+
+  private static CheckResult anomaly(String cause, String reason) {
+    return CheckResult.StatusOnly.anomaly(FaultCoverage.CHECKER, cause, reason);
+  }
+
+  private boolean mayHaveSoleVoter(RecordedFault cut) {
+    return record.events().faults().stream()
+        .anyMatch(fault ->
+            fault.has(FaultEffect.CHANGES_MEMBERSHIP) && fault.overlaps(0, cut.healingNanos()));
+  }
+
+  private boolean isIsolated(String node, RecordedFault cut) {
+    return record.setup().nodes().stream()
+        .filter(other -> !other.equals(node))
+        .flatMap(other -> Stream.of(node + ">" + other, other + ">" + node))
+        .allMatch(cut.fault().links()::contains);
+  }
+
+  /// Returns whether the commit index of `node` has passed a write that began during the cut.
+  private boolean commitsNewEntries(String node, RecordedFault cut) {
+    OptionalLong acknowledgedNanos =
+        writes(cut.activeNanos(), cut.healingNanos())
+            .mapToLong(write -> write.interval().toNanos())
+            .findFirst();
+    if (acknowledgedNanos.isEmpty()) {
+      return false;
+    }
+    long writeIndexBound =
+        commitIndexes(record.setup().nodes(), acknowledgedNanos.getAsLong() + STATUS_DELAY_NANOS)
+            .reduce(-1L, Math::max);
+    return commitIndexes(List.of(node), cut.healingNanos())
+            .filter(index -> index > writeIndexBound)
+            .distinct()
+            .count()
+        >= MIN_ADVANCES;
+  }
+
+  private Stream<Long> commitIndexes(List<String> reporters, long untilNanos) {
+    return polls.stream()
+        .filter(poll -> poll.nanos() < untilNanos && reporters.contains(poll.entry().node()))
+        .flatMap(poll -> poll.entry().status().stream())
+        .map(status -> status.log().committed());
+  }
+}

@@ -1,0 +1,326 @@
+package dev.labrys.checker.run.liveness;
+
+import static dev.labrys.history.record.RecordedFault.NEVER;
+
+import dev.labrys.checker.run.excuse.HostStalls;
+import dev.labrys.history.Interval;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultDescription;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.NodePeriod;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Timed;
+import dev.labrys.history.record.Tolerance;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// The [windows][Window] of a run, in which its cluster must make progress. This is the only
+/// definition of a healthy cluster. It knows faults, and nothing about what the cluster owes.
+public final class Health {
+  /// A delay of up to this fraction of the election timeout is no fault, nor is a drift of this
+  /// size.
+  private static final int MILD_DIVISOR = 20;
+
+  private final RunEvents events;
+  private final Setup setup;
+  private final List<Span> spans = new ArrayList<>();
+  private final NavigableSet<Long> changes = new TreeSet<>();
+  private final List<RecordedFault> membershipChanges;
+  private final List<Timed<Entry.Polled>> polls;
+  private final long quietNanos;
+  private boolean awaitsPolls;
+
+  private enum State {
+    /// The node or link may misbehave.
+    IMPAIRED,
+    /// The node or link can't disturb the others.
+    SILENT,
+    /// Some node may not count this node's vote.
+    MAYBE_NO_VOTE,
+    /// No node counts its vote.
+    NO_VOTE,
+    /// The leader may have stopped sending it entries.
+    MAYBE_REMOVED
+  }
+
+  /// Some nodes, or links such as `n1>n2`, are in a state for a time.
+  private record Span(State state, List<String> parts, long fromNanos, long toNanos) {}
+
+  /// Computes the health from the entries so far.
+  public Health(RunEvents events) {
+    this.events = events;
+    this.setup = events.setup();
+    List<RecordedFault> faults = events.faults().stream().filter(this::disturbs).toList();
+    membershipChanges =
+        faults.stream().filter(fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP)).toList();
+    polls = membershipChanges.isEmpty() ? List.of() : events.all(Entry.Polled.class);
+    quietNanos = events.start(Entry.Phase.QUIET).orElse(NEVER);
+    for (RecordedFault fault : faults) {
+      if (fault.has(FaultEffect.CHANGES_MEMBERSHIP)) {
+        addMembershipChange(fault);
+      } else {
+        addFault(fault);
+      }
+    }
+    addDowntime(faults);
+    events
+        .all(Entry.StartTimedOut.class)
+        .forEach(start ->
+            add(
+                State.SILENT,
+                List.of(start.entry().node()),
+                start.entry().fromNanos(),
+                start.nanos()));
+    events.all(Entry.ErrorInjected.class).forEach(error -> changes.add(error.nanos()));
+    changes.add(events.start(Entry.Phase.LOAD).orElse(0));
+    spans.sort(Comparator.comparingLong(Span::fromNanos));
+  }
+
+  /// Returns the windows of the load that last at least one bound.
+  public List<Window> judgedWindows() {
+    return windows(
+        events.start(Entry.Phase.LOAD).orElse(0), events.loadEndNanos(), setup.recoveryNanos());
+  }
+
+  /// Returns the window that was open just before `nanos`, up to that time.
+  public Optional<Window> windowUntil(long nanos) {
+    return Optional.ofNullable(changes.lower(nanos))
+        .flatMap(from -> windows(from, nanos, 0).stream().findFirst());
+  }
+
+  /// Returns whether a suitable window lasted for a bound between two times, without host stalls.
+  public boolean hadBound(long fromNanos, long toNanos, Predicate<Window> isSuitable) {
+    return windows(fromNanos, toNanos, setup.recoveryNanos()).stream()
+        .filter(isSuitable)
+        .anyMatch(
+            window -> new HostStalls(events).leaveBound(window.fromNanos(), window.toNanos()));
+  }
+
+  /// Returns the parts of the windows between two times that last at least `minNanos`.
+  public List<Window> windows(long fromNanos, long toNanos, long minNanos) {
+    List<Window> windows = new ArrayList<>();
+    List<Span> active = new ArrayList<>();
+    int next = 0;
+    for (long end = fromNanos; end < toNanos; ) {
+      long start = end;
+      end = Math.min(toNanos, Objects.requireNonNullElse(changes.higher(start), NEVER));
+      if (end - start >= minNanos) {
+        while (next < spans.size() && spans.get(next).fromNanos() <= start) {
+          active.add(spans.get(next++));
+        }
+        active.removeIf(span -> span.toNanos() <= start);
+        new Moment(active).window(start, end).ifPresent(windows::add);
+      }
+    }
+    return windows;
+  }
+
+  /// Returns whether later statuses may show that the nodes have learned of a membership change.
+  boolean awaitsPolls() {
+    return awaitsPolls;
+  }
+
+  private boolean disturbs(RecordedFault fault) {
+    if (fault.has(FaultEffect.TRANSFERS_LEADERSHIP)) {
+      // A transfer that is refused again and again must not excuse itself.
+      return fault.wasInjected();
+    }
+    long drift = fault.fault().driftMillionths();
+    boolean isMild =
+        (drift > 0 || fault.has(FaultEffect.DELAYS_MESSAGES, FaultEffect.DELAYS_WRITES))
+            && !fault.has(FaultEffect.RUNS_COMMAND)
+            && drift <= 1_000_000 / MILD_DIVISOR
+            && fault.fault().delayNanos() <= setup.electionNanos() / MILD_DIVISOR;
+    return fault.wasStarted() && !isMild;
+  }
+
+  private void addFault(RecordedFault fault) {
+    FaultDescription what = fault.fault();
+    List<String> parts = what.links().isEmpty() ? what.nodes() : what.links();
+    changes.add(fault.startNanos());
+    add(
+        State.IMPAIRED,
+        parts,
+        fault.startNanos(),
+        fault.healedNanos() == NEVER ? NEVER : fault.healedNanos() + what.delayNanos());
+    if (fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS, FaultEffect.CUTS_LINKS)) {
+      add(State.SILENT, parts, fault.activeNanos(), fault.healingNanos());
+    }
+    // By making a fault permanent, a plan declares that the other nodes must tolerate it.
+    if (fault.activeNanos() <= quietNanos && fault.healedNanos() > quietNanos) {
+      add(State.IMPAIRED, what.nodes(), quietNanos, fault.healingNanos());
+      add(State.SILENT, what.nodes(), quietNanos, fault.healingNanos());
+    }
+  }
+
+  private void addMembershipChange(RecordedFault fault) {
+    List<String> nodes = fault.fault().nodes();
+    boolean isFinal = fault.has(FaultEffect.RETIRES_NODE);
+    long healingNanos = isFinal ? NEVER : fault.healingNanos();
+    long healedNanos = isFinal ? NEVER : fault.healedNanos();
+    // Undoing a change is another request, even if the change was never confirmed.
+    changes.add(fault.healingNanos());
+    add(State.MAYBE_NO_VOTE, nodes, fault.startNanos(), knownNanos(healedNanos));
+    add(State.NO_VOTE, nodes, knownNanos(fault.activeNanos()), healingNanos);
+    if (!fault.has(FaultEffect.MAKES_LEARNER)) {
+      add(State.MAYBE_REMOVED, nodes, fault.startNanos(), healedNanos);
+      if (!setup.promises(Tolerance.MEMBERSHIP_CHANGES)
+          && !setup.promises(Tolerance.REPLACEMENTS)) {
+        // A removed node that keeps running may disrupt the others (Raft paper, §6).
+        add(State.IMPAIRED, nodes, fault.activeNanos(), healingNanos);
+      }
+    }
+  }
+
+  /// Returns when all members that answer have applied a confirmed change. Until then, one of them
+  /// may still count the votes of the old configuration. From its end on, a plan vouches for the
+  /// majority.
+  private long knownNanos(long confirmedNanos) {
+    Map<String, Long> applied = new HashMap<>();
+    long index = -1;
+    for (Timed<Entry.Polled> poll : Timed.since(polls, Timed::nanos, confirmedNanos)) {
+      if (poll.nanos() >= quietNanos) {
+        break;
+      }
+      String node = poll.entry().node();
+      Optional<NodeStatus.Log> log = poll.entry().status().map(NodeStatus::log);
+      if (!applied.containsKey(node)) {
+        index = Math.max(index, log.map(NodeStatus.Log::committed).orElse(-1L));
+      }
+      applied.put(
+          node,
+          log.filter(_ -> !mayBeRemoved(node, poll.nanos()))
+              .map(NodeStatus.Log::progress)
+              .orElse(Long.MAX_VALUE));
+      if (applied.size() == setup.nodes().size() && Collections.min(applied.values()) >= index) {
+        return poll.nanos();
+      }
+    }
+    awaitsPolls |= confirmedNanos != NEVER && quietNanos == NEVER;
+    return Math.max(confirmedNanos, quietNanos);
+  }
+
+  private boolean mayBeRemoved(String node, long nanos) {
+    return membershipChanges.stream()
+        .filter(fault -> fault.targets(node) && !fault.has(FaultEffect.MAKES_LEARNER))
+        .anyMatch(fault -> fault.overlaps(fault.has(FaultEffect.RETIRES_NODE) ? 0 : nanos, nanos));
+  }
+
+  /// A node may also be down without a fault. The check of crashes judges that.
+  private void addDowntime(List<RecordedFault> faults) {
+    Map<String, NavigableMap<Long, RecordedFault>> stops = new HashMap<>();
+    faults.stream()
+        .filter(fault -> fault.has(FaultEffect.STOPS_PROCESS))
+        .forEach(stop ->
+            stop.fault()
+                .nodes()
+                .forEach(node ->
+                    stops
+                        .computeIfAbsent(node, _ -> new TreeMap<>())
+                        .put(stop.activeNanos(), stop)));
+    long endNanos = events.endNanos();
+    for (NodePeriod period : events.periods()) {
+      if (period.condition() == NodePeriod.Condition.DOWN) {
+        Interval down = period.interval();
+        // A poll that is late in noticing a fault must not restart the clock.
+        long fromNanos =
+            Optional.ofNullable(stops.get(period.node()))
+                .map(byTime -> byTime.floorEntry(down.fromNanos()))
+                .filter(stop -> stop.getValue().healingNanos() > down.fromNanos())
+                .map(Map.Entry::getKey)
+                .orElse(down.fromNanos());
+        long toNanos =
+            down.toNanos() >= endNanos
+                    && events.current(period.node()).orElseThrow().condition() == period.condition()
+                ? NEVER
+                : down.toNanos();
+        add(State.IMPAIRED, List.of(period.node()), fromNanos, toNanos);
+        add(State.SILENT, List.of(period.node()), fromNanos, toNanos);
+      }
+    }
+  }
+
+  private void add(State state, List<String> parts, long fromNanos, long toNanos) {
+    if (fromNanos < toNanos) {
+      spans.add(new Span(state, parts, fromNanos, toNanos));
+      changes.add(fromNanos);
+      changes.add(toNanos);
+    }
+  }
+
+  /// The states of all nodes and links between two changes.
+  private final class Moment {
+    private final Map<State, Set<String>> parts = new EnumMap<>(State.class);
+
+    Moment(List<Span> active) {
+      active.forEach(
+          span -> parts.computeIfAbsent(span.state(), _ -> new HashSet<>()).addAll(span.parts()));
+    }
+
+    Optional<Window> window(long fromNanos, long toNanos) {
+      return setup.nodes().stream()
+          .map(this::healthyPeers)
+          .filter(this::isAble)
+          .findFirst()
+          .map(group ->
+              new Window(
+                  fromNanos,
+                  toNanos,
+                  select(node -> group.contains(node) && !is(State.MAYBE_REMOVED, node)),
+                  group.size() == setup.nodes().size(),
+                  group.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node))))
+          .filter(window -> window.hasClients() || setup.promises(Tolerance.IDLE_PERIODS));
+    }
+
+    private Set<String> healthyPeers(String node) {
+      return select(peer ->
+          !is(State.IMPAIRED, peer)
+              && !is(State.IMPAIRED, node + ">" + peer)
+              && !is(State.IMPAIRED, peer + ">" + node));
+    }
+
+    /// Assumes the worst configuration: a doubtful vote counts only if it is outside the group.
+    private boolean isAble(Set<String> group) {
+      Set<String> others = select(node -> !group.contains(node));
+      long votes = group.stream().filter(node -> !is(State.MAYBE_NO_VOTE, node)).count();
+      long missingVotes = others.stream().filter(node -> !is(State.NO_VOTE, node)).count();
+      return (others.isEmpty() || votes > missingVotes)
+          && group.stream().allMatch(node -> healthyPeers(node).containsAll(group))
+          && others.stream().allMatch(other -> isHarmless(other, group));
+    }
+
+    private boolean isHarmless(String other, Set<String> group) {
+      return is(State.SILENT, other)
+          || group.stream().allMatch(node -> is(State.SILENT, other + ">" + node))
+          || (setup.promises(Tolerance.PARTIAL_PARTITIONS)
+              && group.stream().allMatch(node -> is(State.SILENT, node + ">" + other)));
+    }
+
+    private boolean is(State state, String part) {
+      return parts.getOrDefault(state, Set.of()).contains(part);
+    }
+
+    private SortedSet<String> select(Predicate<String> test) {
+      return setup.nodes().stream().filter(test).collect(Collectors.toCollection(TreeSet::new));
+    }
+  }
+}

@@ -1,0 +1,301 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.liveness.Obligation.Kind;
+import dev.labrys.history.Interval;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FailureReason;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.Request;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Timed;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Turns the observations in one [Window] into attempts at obligations, and keeps a [Debt] for each
+/// that is failing. It knows no fault. Requests must arrive in the order of their ends, and so must
+/// entries.
+final class Ledger {
+  /// The election timeouts after which a leader has lasted.
+  private static final int STABLE_ELECTIONS = 4;
+
+  private final RunEvents events;
+  private final Setup setup;
+  private final Window window;
+  private final Map<Obligation, Debt> open = new LinkedHashMap<>();
+  private final List<Debt> settledLate = new ArrayList<>();
+  private final Map<Kind, Long> firstSuccesses = new EnumMap<>(Kind.class);
+  private final Map<Obligation, Long> lastSuccesses = new HashMap<>();
+  private final Map<Obligation, Request> failedRequests = new HashMap<>();
+  private final Map<String, Replica> replicas = new HashMap<>();
+  private long term = -1;
+  private long electedNanos;
+
+  /// The indexes of one node.
+  private static final class Replica {
+    /// What all nodes must apply, according to its last status.
+    long known = -1;
+
+    /// What it must apply itself. This does not grow until it is reached.
+    long target = Long.MAX_VALUE;
+
+    /// The highest index that it has applied in this window, once it has answered.
+    OptionalLong applied = OptionalLong.empty();
+
+    boolean hasCaughtUp;
+  }
+
+  /// @param senders for each kind of request that the workload has, the nodes whose clients send it
+  Ledger(RunEvents events, Window window, Map<Kind, Set<String>> senders) {
+    this.events = events;
+    this.setup = events.setup();
+    this.window = window;
+    window.core().stream().filter(events::hasReportedStatus).forEach(this::replica);
+    if (window.hasClients()) {
+      senders.entrySet().stream()
+          .filter(kind -> kind.getValue().stream().anyMatch(this::isEntitled))
+          .map(Map.Entry::getKey)
+          .sorted()
+          .map(Obligation::of)
+          .forEach(each ->
+              open.put(each, new Debt(each, window.fromNanos(), true, setup.recoveryNanos())));
+    }
+  }
+
+  Window window() {
+    return window;
+  }
+
+  /// Returns the debts that no success has settled yet.
+  Collection<Debt> open() {
+    return open.values();
+  }
+
+  /// Returns the debts that are not known to have been settled in time.
+  List<Debt> unmet() {
+    return Stream.concat(settledLate.stream(), open.values().stream())
+        .filter(debt -> debt.isOverdue() || debt.isInitial)
+        .toList();
+  }
+
+  /// Returns the last request that has failed at an obligation.
+  Optional<Request> failedRequest(Obligation obligation) {
+    return Optional.ofNullable(failedRequests.get(obligation));
+  }
+
+  /// Returns whether each node of the core that has a status has caught up with a leader.
+  boolean hasCaughtUp() {
+    return replicas.values().stream().allMatch(replica -> replica.hasCaughtUp);
+  }
+
+  void accept(Request request) {
+    // A lock that is held is refused by a cluster that works.
+    boolean mayBeRefusal =
+        OperationEffects.isLocking(request.function())
+            && request.outcome() instanceof Outcome.Failed
+            && request.reason() == FailureReason.UNSPECIFIED;
+    if (window.hasClients() && !mayBeRefusal) {
+      Kind.of(request).ifPresent(kind -> accept(kind, request));
+    }
+  }
+
+  private void accept(Kind kind, Request request) {
+    String node = request.assignedNode();
+    boolean isEntitled = isEntitled(node);
+    // A compare-and-set that does not match may be answered without a commit.
+    boolean isTrivial = request.isOk() && kind == Kind.WRITE && !request.hasChangedState();
+    // The writes of clients at removed nodes count, or a stuck membership change would hide an
+    // outage.
+    if (request.isOk() ? !isTrivial : isEntitled || (window.isWhole() && kind == Kind.WRITE)) {
+      attempt(Obligation.of(kind), request, request.isOk());
+    }
+    boolean isMet = request.isOk() || request.reason() == FailureReason.REDIRECTED;
+    boolean hasStayedInCore =
+        window.core().size() == setup.nodes().size() || window.core().contains(request.lastNode());
+    if (!isEntitled || !(isMet || hasStayedInCore)) {
+      return;
+    }
+    if (!node.isEmpty() && !isTrivial) {
+      attempt(new Obligation(kind, node, ""), request, isMet);
+    }
+    // Other models rightly refuse some keys, such as a lease that has expired.
+    if (!OperationEffects.isLocking(request.function())
+        && setup.checks().stream()
+            .anyMatch(
+                check -> check.isLinearizability() && check.model().equals(request.model()))) {
+      Obligation key =
+          new Obligation(kind, node, "key " + request.key().brief() + " of " + request.model());
+      if (open.containsKey(key) || (!isMet && wasServing(kind, request.interval().fromNanos()))) {
+        attempt(key, request, isMet);
+      }
+    }
+  }
+
+  private boolean isEntitled(String assignedNode) {
+    return assignedNode.isEmpty() || window.core().contains(assignedNode);
+  }
+
+  /// Returns whether the cluster had begun to serve. An election fails many keys, none of them
+  /// stuck.
+  private boolean wasServing(Kind kind, long nanos) {
+    return firstSuccesses.getOrDefault(kind, Long.MAX_VALUE) <= nanos;
+  }
+
+  private void attempt(Obligation obligation, Request request, boolean isMet) {
+    Interval time = request.interval();
+    if (request.isOk() && time.toNanos() >= window.fromNanos()) {
+      firstSuccesses.putIfAbsent(obligation.kind(), time.toNanos());
+    }
+    if (isMet) {
+      failedRequests.remove(obligation);
+      succeed(obligation, time.fromNanos(), time.toNanos());
+    } else {
+      failedRequests.put(obligation, request);
+      fail(obligation, time.fromNanos(), time.toNanos(), () -> lastError(request.error()));
+    }
+  }
+
+  void accept(Timed<?> timed) {
+    long nanos = timed.nanos();
+    if (nanos < window.fromNanos()) {
+      return;
+    }
+    switch (timed.entry()) {
+      case Entry.Polled poll when window.core().contains(poll.node()) -> onPoll(nanos, poll);
+      case Entry.RoleChanged role when role.isLeader() && window.core().contains(role.node()) ->
+          onLeader(nanos, role.term());
+      case Entry.AdminRequest request when window.isWhole() && window.hasClients() ->
+          onAdminRequest(nanos, request);
+      default -> {}
+    }
+  }
+
+  /// Each poll is an attempt. It succeeds if the node has advanced, or has applied all committed
+  /// entries and the whole log of the leader.
+  private void onPoll(long nanos, Entry.Polled poll) {
+    Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), "");
+    if (poll.status().isEmpty()) {
+      if (events.hasReportedStatus(poll.node())) {
+        fail(catchUp, nanos, nanos, () -> "it is running, but does not report its status");
+      }
+      return;
+    }
+    NodeStatus status = poll.status().get();
+    if (status.isLeader()) {
+      onLeader(nanos, status.term());
+    }
+    long applied = status.log().progress();
+    Replica replica = replica(poll.node());
+    replica.known =
+        Math.max(
+            Math.max(applied, status.log().committed()),
+            status.isLeader() ? status.log().last() : -1);
+    long due = replicas.values().stream().mapToLong(each -> each.known).max().orElseThrow();
+    long target = Math.min(replica.target, due);
+    boolean hasReached = applied < 0 || applied >= target;
+    long before = replica.applied.orElse(applied);
+    replica.target = hasReached ? Long.MAX_VALUE : target;
+    replica.applied = OptionalLong.of(Math.max(applied, before));
+    replica.hasCaughtUp |=
+        hasReached
+            && term >= 0
+            && replicas.values().stream().allMatch(each -> each.applied.isPresent());
+    if (hasReached || applied > before) {
+      succeed(catchUp, nanos, nanos);
+    } else {
+      fail(catchUp, nanos, nanos, () -> StallDiagnosis.describeLag(status.log(), target));
+    }
+  }
+
+  private Replica replica(String node) {
+    return replicas.computeIfAbsent(node, _ -> new Replica());
+  }
+
+  /// Each term with a leader is an attempt, which succeeds if the leader lasts.
+  private void onLeader(long nanos, long ledTerm) {
+    Obligation leader = Obligation.of(Kind.LASTING_LEADER);
+    if (nanos - electedNanos
+            >= Math.min(
+                STABLE_ELECTIONS * setup.electionNanos(),
+                Liveness.patienceNanos(setup.recoveryNanos()))
+        && ledTerm == term) {
+      succeed(leader, nanos, nanos);
+    }
+    if (ledTerm > term) {
+      // A leader from before the window may well be deposed by a node that has returned.
+      if (term >= 0 && electedNanos > window.fromNanos() + setup.electionNanos()) {
+        fail(leader, electedNanos, nanos, () -> "the last of their successors led term " + ledTerm);
+      }
+      term = ledTerm;
+      electedNanos = nanos;
+    }
+  }
+
+  private void onAdminRequest(long nanos, Entry.AdminRequest request) {
+    Obligation obligation =
+        Obligation.of(
+            switch (request.operation()) {
+              case MEMBERSHIP_CHANGE -> Kind.MEMBERSHIP_CHANGE;
+              case LEADERSHIP_TRANSFER -> Kind.LEADERSHIP_TRANSFER;
+            });
+    request
+        .error()
+        .ifPresentOrElse(
+            error ->
+                fail(
+                    obligation,
+                    request.fromNanos(),
+                    nanos,
+                    () ->
+                        "requested: %s; %s"
+                            .formatted(String.join("+", request.nodes()), lastError(error))),
+            () -> succeed(obligation, request.fromNanos(), nanos));
+  }
+
+  private static String lastError(String error) {
+    return "last error: " + (error.isEmpty() ? "no reply" : Crashes.toSingleLine(error));
+  }
+
+  private void succeed(Obligation obligation, long fromNanos, long toNanos) {
+    if (toNanos < window.fromNanos()) {
+      return;
+    }
+    long startNanos = Math.max(fromNanos, lastSuccess(obligation));
+    Debt debt =
+        Objects.requireNonNullElseGet(
+            open.remove(obligation),
+            () -> new Debt(obligation, startNanos, false, setup.recoveryNanos()));
+    debt.settle(fromNanos, toNanos);
+    if (debt.isOverdue()) {
+      settledLate.add(debt);
+    }
+    lastSuccesses.put(obligation, toNanos);
+  }
+
+  /// Ignores an attempt that began before the window, or before the last success.
+  private void fail(Obligation obligation, long fromNanos, long toNanos, Supplier<String> detail) {
+    if (fromNanos >= lastSuccess(obligation)) {
+      open.computeIfAbsent(
+              obligation, _ -> new Debt(obligation, fromNanos, false, setup.recoveryNanos()))
+          .add(new Debt.Failure(fromNanos, toNanos, detail));
+    }
+  }
+
+  private long lastSuccess(Obligation obligation) {
+    return lastSuccesses.getOrDefault(obligation, window.fromNanos());
+  }
+}

@@ -1,0 +1,137 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.checker.run.excuse.HostStalls;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.NodeState;
+import dev.labrys.history.record.Request;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/// Follows the current [Window] of a run, so that the run can retry what is failing, and keep the
+/// window open until the record decides [Liveness]. Nothing here is a verdict.
+///
+/// Observations may arrive on any thread. All other methods belong to one thread.
+public final class LivenessWatch {
+  private final RunEvents events;
+  private final long boundNanos;
+  private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
+  private final Queue<Timed<?>> entries = new ConcurrentLinkedQueue<>();
+  private final Map<Obligation.Kind, Set<String>> senders = new ConcurrentHashMap<>();
+  private final Map<String, NodeState> states = new ConcurrentHashMap<>();
+  private final AtomicBoolean isHealthStale = new AtomicBoolean(true);
+  private Health health;
+  private Optional<Ledger> ledger = Optional.empty();
+  private Optional<Debt> violated = Optional.empty();
+  private long nowNanos;
+
+  public LivenessWatch(RunEvents events) {
+    this.events = events;
+    this.boundNanos = events.setup().recoveryNanos();
+    this.health = new Health(events);
+  }
+
+  public void accept(Request request) {
+    Obligation.Kind.of(request)
+        .ifPresent(kind ->
+            senders
+                .computeIfAbsent(kind, _ -> ConcurrentHashMap.newKeySet())
+                .add(request.assignedNode()));
+    requests.add(request);
+  }
+
+  public void accept(Timed<?> timed) {
+    entries.add(timed);
+    boolean isChange =
+        switch (timed.entry()) {
+          case Entry.FaultChanged _, Entry.ErrorInjected _, Entry.PhaseStarted _ -> true;
+          case Entry.Polled poll -> states.put(poll.node(), poll.state()) != poll.state();
+          default -> false;
+        };
+    if (isChange) {
+      isHealthStale.set(true);
+    }
+  }
+
+  /// Consumes the observations so far. The other methods describe the state after this call.
+  public void update(long nanos) {
+    nowNanos = nanos;
+    if (isHealthStale.getAndSet(false) || health.awaitsPolls()) {
+      health = new Health(events);
+    }
+    Optional<Window> window = health.windowUntil(nanos);
+    if (!window
+        .map(Window::fromNanos)
+        .equals(ledger.map(current -> current.window().fromNanos()))) {
+      ledger = window.map(each -> new Ledger(events, each, senders));
+    }
+    while (!requests.isEmpty()) {
+      Request request = requests.remove();
+      ledger.ifPresent(current -> current.accept(request));
+    }
+    while (!entries.isEmpty()) {
+      Timed<?> entry = entries.remove();
+      ledger.ifPresent(current -> current.accept(entry));
+    }
+    if (violated.isEmpty() && debts(nanos).anyMatch(Debt::isOverdue)) {
+      HostStalls stalls = new HostStalls(events);
+      violated = debts(nanos).filter(debt -> debt.proof(stalls).isPresent()).findFirst();
+    }
+  }
+
+  /// Returns for how long the current window has lasted; 0 if there is none.
+  public long windowNanos() {
+    return ledger.map(current -> nowNanos - current.window().fromNanos()).orElse(0L);
+  }
+
+  /// Returns whether clients have been served in this window, and all its nodes have caught up.
+  public boolean hasRecovered() {
+    return ledger.filter(Ledger::hasCaughtUp).isPresent()
+        && debts(Long.MIN_VALUE).findAny().isEmpty();
+  }
+
+  /// Returns whether something has been failing since before `nanos`, and no violation is proven
+  /// yet.
+  public boolean isUndecided(long nanos) {
+    return violated.isEmpty() && debts(nanos).findAny().isPresent();
+  }
+
+  /// Returns whether a proven outage is in its second bound, in which it may prove to be a slow
+  /// recovery.
+  public boolean awaitsLateRecovery() {
+    return violated
+        .filter(debt ->
+            nowNanos - debt.fromNanos < 2 * boundNanos && debts(nowNanos).anyMatch(debt::equals))
+        .isPresent();
+  }
+
+  /// Returns the last request of each obligation that has been failing since before `nanos`.
+  public Map<Obligation, Request> failing(long nanos) {
+    Map<Obligation, Request> failing = new LinkedHashMap<>();
+    debts(nanos)
+        .filter(debt -> debt.fromNanos <= nanos)
+        .forEach(debt ->
+            ledger
+                .orElseThrow()
+                .failedRequest(debt.obligation)
+                .ifPresent(request -> failing.put(debt.obligation, request)));
+    return failing;
+  }
+
+  /// Omits what has not been attempted for a bound, because waiting would not decide it.
+  private Stream<Debt> debts(long beforeNanos) {
+    return ledger.stream()
+        .flatMap(current -> current.open().stream())
+        .filter(debt ->
+            debt.isInitial
+                || (debt.fromNanos <= beforeNanos && nowNanos - debt.lastNanos() < boundNanos));
+  }
+}

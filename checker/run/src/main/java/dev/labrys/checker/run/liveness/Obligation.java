@@ -1,0 +1,66 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.Request;
+import java.util.Comparator;
+import java.util.Optional;
+
+/// Something that a cluster owes in a [Window].
+///
+/// @param node the node that owes it; empty for the cluster as a whole
+/// @param key the object of a request, such as `key 3 of register`; empty for any
+public record Obligation(Kind kind, String node, String key) {
+  /// Orders obligations so that a likely cause precedes its symptoms: an outage of the whole
+  /// cluster, a stuck replica, and the rest.
+  static final Comparator<Obligation> WIDEST_FIRST =
+      Comparator.comparing((Obligation each) -> !each.key.isEmpty())
+          .thenComparing(each -> each.isRequest() && !each.node.isEmpty())
+          .thenComparing(Obligation::kind);
+
+  /// What is owed, and what its violation is called.
+  enum Kind {
+    WRITE(Violation.Kind.NO_RECOVERY, "recovery"),
+    READ(Violation.Kind.NO_RECOVERY, "recovery"),
+    CATCH_UP(Violation.Kind.STUCK_REPLICA, "replicas"),
+    LASTING_LEADER(Violation.Kind.UNSTABLE_LEADERSHIP, "leadership"),
+    MEMBERSHIP_CHANGE(Violation.Kind.FAILED_ADMIN_OPERATION, "membership change"),
+    LEADERSHIP_TRANSFER(Violation.Kind.FAILED_ADMIN_OPERATION, "leadership transfer");
+
+    final Violation.Kind violation;
+    final String property;
+
+    Kind(Violation.Kind violation, String property) {
+      this.violation = violation;
+      this.property = property;
+    }
+
+    /// Returns what a request attempts; empty for one that needs no replication, such as a poll.
+    static Optional<Kind> of(Request request) {
+      return request.isWrite()
+          ? Optional.of(WRITE)
+          : Optional.of(READ).filter(_ -> !OperationEffects.isConsuming(request.function()));
+    }
+  }
+
+  static Obligation of(Kind kind) {
+    return new Obligation(kind, "", "");
+  }
+
+  boolean isRequest() {
+    return kind == Kind.WRITE || kind == Kind.READ;
+  }
+
+  /// Returns a clause that says that this was not met.
+  String describeFailure() {
+    String scope =
+        (key.isEmpty() ? "" : " of " + key) + (node.isEmpty() ? "" : " by a client of " + node);
+    return switch (kind) {
+      case WRITE -> "no write%s succeeded".formatted(scope);
+      case READ -> "no read%s succeeded".formatted(scope);
+      case CATCH_UP -> node + " made no progress";
+      case LASTING_LEADER -> "one leader after another was deposed";
+      case MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER -> "every %s failed".formatted(kind.property);
+    };
+  }
+}

@@ -1,0 +1,124 @@
+package dev.labrys.checker.run.liveness;
+
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.Resource;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// A change for the worse that breaks no rule, but that a reader should know about.
+///
+/// @param subject what has changed, by which the trends of many runs are grouped
+public record Trend(String subject, String remark) {
+  private static final int MIN_SAMPLES = 10;
+  private static final int PARTS = 4;
+  private static final int SLOWDOWN = 10;
+  private static final long MIN_SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /// Returns at most one trend for each subject.
+  public static List<Trend> of(RunRecord record) {
+    Collection<List<Timed<Entry.ResourcesUsed>>> processes =
+        record.events().all(Entry.ResourcesUsed.class).stream()
+            .collect(
+                Collectors.groupingBy(
+                    sample -> sample.entry().process(), TreeMap::new, Collectors.toList()))
+            .values();
+    List<Trend> trends = new ArrayList<>(slowdown(record).stream().toList());
+    for (Resource resource : Resource.values()) {
+      processes.stream()
+          .flatMap(samples -> growth(resource, samples).stream())
+          .findFirst()
+          .ifPresent(trends::add);
+    }
+    return trends;
+  }
+
+  /// Finds an amount that has doubled without leveling off. Minima ignore garbage that is collected
+  /// later.
+  private static Optional<Trend> growth(
+      Resource resource, List<Timed<Entry.ResourcesUsed>> samples) {
+    List<Long> amounts =
+        samples.stream()
+            .flatMap(sample -> Stream.ofNullable(sample.entry().amounts().get(resource)))
+            .toList();
+    if (amounts.size() < MIN_SAMPLES) {
+      return Optional.empty();
+    }
+    long[] minima =
+        IntStream.range(0, PARTS)
+            .mapToLong(part ->
+                Collections.min(
+                    amounts.subList(
+                        part * amounts.size() / PARTS, (part + 1) * amounts.size() / PARTS)))
+            .toArray();
+    long growth = minima[PARTS - 1] - minima[0];
+    long noise = resource == Resource.DESCRIPTORS ? 50 : 16 << 20;
+    if (growth < Math.max(noise, minima[0])
+        || IntStream.range(1, PARTS)
+            .anyMatch(part -> minima[part] - minima[part - 1] < growth / (2 * PARTS))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Trend(
+            resource.name(),
+            "%s grew steadily from %s at %s to %s at %s"
+                .formatted(
+                    samples.getFirst().entry().node(),
+                    resource.describe(amounts.getFirst()),
+                    Timed.seconds(samples.getFirst().nanos()),
+                    resource.describe(amounts.getLast()),
+                    Timed.seconds(samples.getLast().nanos()))));
+  }
+
+  /// Compares the time before the first fault with the second half of the last window. Minima
+  /// ignore a busy host and a cold start.
+  private static Optional<Trend> slowdown(RunRecord record) {
+    RunEvents events = record.events();
+    long toNanos = events.loadEndNanos();
+    long quietNanos = events.start(Entry.Phase.QUIET).orElse(toNanos);
+    if (events.faults().isEmpty()
+        || toNanos - quietNanos < events.setup().recoveryNanos()
+        || new Health(events)
+            .windows(quietNanos, toNanos, events.setup().recoveryNanos()).stream()
+                .noneMatch(Window::isWhole)) {
+      return Optional.empty();
+    }
+    OptionalLong before = minLatency(record, 0, events.faults().getFirst().startNanos());
+    long after = minLatency(record, (quietNanos + toNanos) / 2, toNanos).orElse(0);
+    if (before.isEmpty() || after < Math.max(MIN_SLOW_NANOS, SLOWDOWN * before.getAsLong())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Trend(
+            "LATENCY",
+            String.format(
+                Locale.ROOT,
+                "the service stayed slow: the fastest write took %.1f ms before the faults, and"
+                    + " %.1f ms at the end",
+                before.getAsLong() / 1e6,
+                after / 1e6)));
+  }
+
+  private static OptionalLong minLatency(RunRecord record, long fromNanos, long toNanos) {
+    return record.operations().stream()
+        .filter(each ->
+            OperationEffects.changedState(each)
+                && each.returnTime() >= fromNanos
+                && each.returnTime() < toNanos)
+        .mapToLong(each -> each.returnTime() - each.callTime())
+        .min();
+  }
+}

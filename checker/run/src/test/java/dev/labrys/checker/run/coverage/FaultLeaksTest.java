@@ -1,0 +1,51 @@
+package dev.labrys.checker.run.coverage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultDescription;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.RunHistory;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The nodes of these runs report no status.
+final class FaultLeaksTest {
+  @ParameterizedTest
+  @CsvSource({
+    "PAUSES_PROCESS, n1, false, true",
+    "PAUSES_PROCESS, n2, false, false",
+    "PAUSES_PROCESS, n1, true, false",
+    "CUTS_LINKS, n1, false, true",
+    "CUTS_LINKS, n2, false, false",
+    "CUTS_LINKS, n1, true, false",
+    "CUTS_LINKS, n, true, true"
+  })
+  void writesThatN1AcknowledgesShowALeakIfNoOtherNodeCanHaveServedThem(
+      FaultEffect effect, String targets, boolean hasGateways, boolean isLeak) {
+    RunScript run = new RunScript();
+    if (hasGateways) {
+      run.record(new Entry.GatewaysUsed());
+    }
+    List<String> links =
+        RunScript.NODES.stream()
+            .flatMap(from -> RunScript.NODES.stream().map(to -> from + ">" + to))
+            .filter(link -> link.contains(targets))
+            .toList();
+    run.inject(new FaultDescription("fault", "fault", List.of(targets), links, Set.of(effect), 0));
+    for (int write = 0; write < 10; write++) {
+      run.after(0.1).beginWrite(1);
+      run.clients()
+          .complete(
+              1, Outcome.ok(Value.nil()), new Value.MapOf(Map.of(RunHistory.NODE, Value.of("n1"))));
+    }
+
+    assertThat(new FaultLeaks(run.recorder().toRecord()).find().isPresent()).isEqualTo(isLeak);
+  }
+}

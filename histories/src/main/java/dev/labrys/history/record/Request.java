@@ -1,0 +1,37 @@
+package dev.labrys.history.record;
+
+import dev.labrys.history.Interval;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+
+/// An operation that has ended, with the way that it took.
+///
+/// @param assignedNode the node to which its client is tied; empty if the client seeks the leader
+/// @param lastNode the node that served it, or at which it last failed; empty if that is unknown
+/// @param error the message for an outcome other than `ok`
+public record Request(
+    String model,
+    String function,
+    Value key,
+    Value input,
+    Outcome outcome,
+    Interval interval,
+    String assignedNode,
+    String lastNode,
+    FailureReason reason,
+    String error) {
+  public boolean isOk() {
+    return outcome instanceof Outcome.Ok;
+  }
+
+  public boolean isWrite() {
+    return OperationEffects.isWrite(function, input);
+  }
+
+  /// Returns whether it certainly changed the state.
+  public boolean hasChangedState() {
+    return isWrite()
+        && outcome instanceof Outcome.Ok(Value output)
+        && OperationEffects.isChange(function, output);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.labrys.nemesis;
+
+import dev.labrys.cluster.Timeline;
+import dev.labrys.history.record.FaultEffect;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// Counts the duration of a fault from the time at which it is in force, by delaying its healing
+/// for as long as its injection took. All methods run on the timeline's thread.
+final class FaultDurations {
+  private final Timeline timeline;
+  private final Map<Integer, Injection> injections = new HashMap<>();
+  private final PlanClock clock;
+  private int delayed;
+
+  private record Injection(long startNanos, CompletableFuture<Long> endNanos) {}
+
+  FaultDurations(Timeline timeline, PlanClock clock) {
+    this.clock = clock;
+    this.timeline = timeline;
+  }
+
+  /// Ignores requests to the cluster, which it may never confirm.
+  void begin(int entry, Fault fault) {
+    if (!fault.isEvent() && !fault.changesMembers() && !fault.has(FaultEffect.RUNS_COMMAND)) {
+      injections.put(entry, new Injection(timeline.nowNanos(), new CompletableFuture<>()));
+    }
+  }
+
+  /// Notes that a fault is in force, was missed, or has failed.
+  void injected(int entry) {
+    Optional.ofNullable(injections.get(entry))
+        .ifPresent(injection -> injection.endNanos().complete(timeline.nowNanos()));
+  }
+
+  /// Runs `heal` once the fault has been in force for as long as has passed since it began.
+  void end(int entry, Runnable heal) {
+    Injection injection = injections.get(entry);
+    long nowNanos = timeline.nowNanos();
+    if (injection == null || injection.endNanos().getNow(nowNanos) == injection.startNanos()) {
+      injections.remove(entry);
+      heal.run();
+      return;
+    }
+    delayed++;
+    var _ =
+        injection
+            .endNanos()
+            .thenAccept(activeNanos ->
+                clock.whenReleased(
+                    activeNanos + nowNanos - injection.startNanos(),
+                    () -> {
+                      delayed--;
+                      injections.remove(entry);
+                      heal.run();
+                    }));
+  }
+
+  /// Returns whether a fault has outlasted its planned end.
+  boolean isDelaying() {
+    return delayed > 0;
+  }
+}
