@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -132,12 +131,9 @@ final class ShopifyToxiproxyTest {
 
     CommandLineResult result = run(direction, cluster + variant.options);
     assertVerdict(variant, result);
-    assertThat(result.out()).containsPattern("faults +verified: \\d isolate");
-    try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {
-      assertThat(runs.findFirst().orElseThrow().resolve("report.html"))
-          .content()
-          .contains("invariants checked: Election Safety");
-    }
+    assertThat(result.out())
+        .containsPattern("faults +verified: \\d isolate")
+        .contains("invariants checked: Election Safety");
 
     assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL))
         .noneMatch(name -> name.contains("toxiproxy"));

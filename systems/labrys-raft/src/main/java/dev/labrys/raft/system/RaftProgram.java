@@ -81,7 +81,7 @@ public record RaftProgram(
         cluster,
         options,
         "",
-        false);
+        true);
   }
 
   /// Returns the jars or directories that contain the classes of the server.
